@@ -8,7 +8,7 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup test test-fast scenarios soak lint format types bench bench-ui bench-class profile assets docs check clean
+.PHONY: help run setup test test-fast scenarios soak lint format types bench bench-ui bench-class profile assets messages docs check clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
@@ -63,6 +63,9 @@ profile: setup ## where the microseconds of a write go, by stage
 
 assets: ## rebuild the vendored front-end files (needs npm)
 	@npm ci --ignore-scripts --no-audit --no-fund && node static/vendor/build.mjs
+
+messages: setup ## gather what the pages say into the catalogues of the languages, and compile them
+	@$(PY) -m docs.messages
 
 docs: setup ## write anew what is written from the code (a test compares it)
 	@$(PY) -m docs

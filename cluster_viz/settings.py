@@ -12,6 +12,7 @@ from typing import Any
 
 from cluster_viz import environment
 from cluster_viz.secrets import secret_key
+from core.language import speech
 
 BASE_DIR = Path(__file__).resolve().parent.parent
 DATA_DIR = environment.data_folder(BASE_DIR / ".data")
@@ -49,6 +50,7 @@ MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
     "django.middleware.gzip.GZipMiddleware",
     "core.dashboard.security.content_security_policy",
+    "core.dashboard.languages.interpreter",
     "core.dashboard.trouble.Unwritable",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
@@ -73,6 +75,8 @@ TEMPLATES = [
                 "django.contrib.messages.context_processors.messages",
             ],
             "builtins": [
+                "django.templatetags.i18n",
+                "core.dashboard.languages",
                 "core.dashboard.inspect.spoken",  # numbers as a learner reads them
                 "core.dashboard.moments",  # links to moments of the past
                 "core.labs.scripts.shelf",  # what can be shown to an audience
@@ -133,7 +137,10 @@ STATICFILES_DIRS = [BASE_DIR / "static"]
 STATIC_ROOT = DATA_DIR / "static"
 USE_TZ = True
 TIME_ZONE = "UTC"
-LANGUAGE_CODE = "en"
+LANGUAGE_CODE = speech.ENGLISH
+LANGUAGES = list(speech.LANGUAGES.items())
+LOCALE_PATHS = [speech.LOCALE]
+FORMAT_MODULE_PATH = "cluster_viz.locale"
 
 # Whatever goes wrong is told on the terminal, in production as in development.
 LOGGING = {

@@ -8,5 +8,5 @@ is doing, why, and what a real cluster would show; `kubectl/` is what a person d
 the kubectl that works there. The diagram itself is `static/js`. What etcd is doing comes from `core.engine.status`.
 
 May import: `apimachinery`, `apiserver`, `client`, `cloud`, `controllers`, `cost`, `engine`, `faults`, `journal`, `kube`,
-`kubelet`, `models`, `network`, `processes`, `runtime`, `scheduler`, `why`. Start with: `feed/broadcast.py`.
+`kubelet`, `language`, `models`, `network`, `processes`, `runtime`, `scheduler`, `why`. Start with: `feed/broadcast.py`.
 """

@@ -5,6 +5,7 @@ from channels.security.websocket import AllowedHostsOriginValidator  # type: ign
 from django.urls import path
 
 from core.dashboard.feed.consumers import ClusterConsumer
+from core.dashboard.languages import interpreted
 from core.dashboard.terminal.consumer import TerminalConsumer
 
 SOCKETS = [
@@ -13,4 +14,4 @@ SOCKETS = [
     path("shared/<slug:door>/ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="shared-feed"),
 ]
 
-websocket_application = AllowedHostsOriginValidator(URLRouter(SOCKETS))
+websocket_application = AllowedHostsOriginValidator(interpreted(URLRouter(SOCKETS)))
