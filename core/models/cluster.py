@@ -100,8 +100,9 @@ class Cluster(models.Model):
     @classmethod
     def unknown(cls, name: str, *, tells_others: bool = True) -> str:
         """That there is no cluster called `name`, and which there are: a mistyped name is the likeliest cause."""
-        said = f"there is no cluster {name!r}"
-        return f"{said}; there are: {', '.join(cls.names()) or 'none'}" if tells_others else said
+        if not tells_others:
+            return f"there is no cluster {name!r}"
+        return f"there is no cluster {name!r}; there are: {', '.join(cls.names()) or 'none'}"
 
     def is_watched(self, wall: float) -> bool:
         """Whether somebody looks at the cluster at the wall time `wall`, so that fine detail is journaled."""
