@@ -18,6 +18,10 @@ from core.kube.resources import REGISTRY
 LENGTH_MAX = 1000  # characters
 SECONDS_MAX = 3.0  # that an answer may take; who needs longer is not asked again
 TOO_COSTLY = "this expression takes too long; compare single things, not whole lists"
+NO_ORDER = (
+    "a map has no order, so a list made of `{map}` is another each time; ask with `exists`, `exists_one` or `all`, "
+    "or go through `members`"
+)
 
 EACH = cel.Type.List(cel.Type.DYN)
 VARIABLES: dict[str, tuple[cel.Type, str]] = {
@@ -34,6 +38,7 @@ VARIABLES: dict[str, tuple[cel.Type, str]] = {
     ),
     "journal": (EACH, "what else happened since then: `at`, `kind`, and the fields of docs/journal.md"),
     "parts": (cel.Type.Map(cel.Type.STRING, cel.Type.STRING), "running, stopped or paused, by what one can break"),
+    "members": (cel.Type.List(cel.Type.STRING), "the names of the etcd members, in their order"),
     "roles": (cel.Type.Map(cel.Type.STRING, cel.Type.STRING), "the role of each etcd member that runs"),
     "cuts": (cel.Type.List(cel.Type.STRING), "wires that are cut, as `etcd-0 etcd-1`"),
     "answers": (cel.Type.Map(cel.Type.STRING, cel.Type.DYN), "what was answered before, by the names of the questions"),
@@ -48,6 +53,8 @@ empty text where nobody did. The ends are named as the packet's panel names them
 
 STRINGS = re.compile(r"'[^']*'|\"[^\"]*\"")
 RESOURCE = re.compile(r"objects(?:\.(\w+)|\[\s*(?:'([^']*)'|\"([^\"]*)\")\s*\])")
+MAPS = ("objects", "parts", "roles", "answers")
+LISTED = re.compile(rf"(?<![\w.])({'|'.join(MAPS)})\s*\.\s*(?:filter|map)\s*\(")
 PLACE = re.compile(r"<input>:(\d+):(\d+): ([^\n]*)")
 _environment = cel.NewEnv(
     variables={name: kind for name, (kind, _) in VARIABLES.items()},
@@ -79,6 +86,8 @@ class Expression:
             object.__setattr__(self, "_compiled", _environment.compile(self.text))
         except RuntimeError as error:
             raise BadExpression(_said(error)) from None
+        if listed := LISTED.search(STRINGS.sub("", self.text)):
+            raise BadExpression(NO_ORDER.format(map=listed[1]))
         for name in self.resources:
             stored_name(name)
 

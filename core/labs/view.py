@@ -130,6 +130,7 @@ READ: dict[str, Callable[[View, Expression], Any]] = {
     "history": _history,
     "journal": _journal,
     "parts": _parts,
+    "members": lambda view, expression: list(_roles(view, expression)),
     "roles": _roles,
     "cuts": lambda view, _: [" ".join(sorted(ends)) for ends in view.moment.cuts],
     "answers": lambda view, _: dict(view.answers),
