@@ -15,7 +15,8 @@ PROGRAM = [
 ]
 SAID_ELSEWHERE = [*(ROOT / "templates").rglob("*.html"), ROOT / "pyproject.toml", ROOT / "manage.py"]
 
-BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py"}
+FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale/*/formats.py")}
+BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", *FORMATS}
 """Files whose names Django looks for."""
 
 ENTRIES = {
@@ -27,6 +28,8 @@ ENTRIES = {
     "cluster_viz/asgi.py",
     "cluster_viz/urls.py",
     "docs/__main__.py",
+    "docs/messages.py",
+    *FORMATS,
 }
 """Files that Django, a server or Python begin with."""
 
