@@ -16,6 +16,7 @@ from django.utils import translation
 from django.utils.cache import patch_vary_headers
 
 from core import language
+from core.journal.terms import term
 
 Application = Callable[[MutableMapping[str, Any], Any, Any], Awaitable[None]]
 ASKED = "lang"
@@ -25,6 +26,7 @@ register = template.Library()
 register.filter("tr", stringfilter(language.tr))
 register.filter("retold", stringfilter(language.retold))
 register.filter("decimal", stringfilter(language.decimal))
+register.filter("term", stringfilter(term))
 register.simple_tag(language.language, name="spoken_language")
 
 

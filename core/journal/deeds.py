@@ -5,6 +5,8 @@ A verb that is added to `core/faults/verbs.py` gets its row here.
 
 from typing import NamedTuple
 
+from core.language import marked
+
 BREAKS, HEALS, CHANGES = "breaks", "heals", "changes"
 
 
@@ -22,23 +24,23 @@ class Deed(NamedTuple):
 
 
 DEEDS = {
-    "kill": Deed(BREAKS, "killed", "killed"),
-    "restart": Deed(HEALS, "back", "restarted"),
-    "pause": Deed(CHANGES, "paused", "paused"),
-    "resume": Deed(HEALS, "resumed", "resumed"),
-    "wipe": Deed(BREAKS, "wiped", "wiped"),
-    "terminate": Deed(BREAKS, "terminated", "terminated at the cloud"),
-    "partition": Deed(BREAKS, "cut off", "cut off from"),
-    "heal": Deed(HEALS, "joined again", "connected again with"),
-    "add": Deed(CHANGES, "added", "added"),
-    "promote": Deed(HEALS, "votes", "promoted"),
-    "remove": Deed(BREAKS, "removed", "removed"),
-    "switch": Deed(CHANGES, "switched", "switched to"),
-    "replicate": Deed(HEALS, "given a standby", "given a standby"),
-    "drop": Deed(BREAKS, "misses an event", "made to miss the next event"),
-    "relist": Deed(HEALS, "lists anew", "made to list anew"),
-    "load": Deed(BREAKS, "under load"),
-    "unload": Deed(HEALS, "without load"),
-    "exhaust": Deed(BREAKS, "runs short"),
-    "relieve": Deed(HEALS, "has enough again"),
+    "kill": Deed(BREAKS, marked("killed"), "killed"),
+    "restart": Deed(HEALS, marked("back"), "restarted"),
+    "pause": Deed(CHANGES, marked("paused"), "paused"),
+    "resume": Deed(HEALS, marked("resumed"), "resumed"),
+    "wipe": Deed(BREAKS, marked("wiped"), "wiped"),
+    "terminate": Deed(BREAKS, marked("terminated"), "terminated at the cloud"),
+    "partition": Deed(BREAKS, marked("cut off"), "cut off from"),
+    "heal": Deed(HEALS, marked("joined again"), "connected again with"),
+    "add": Deed(CHANGES, marked("added"), "added"),
+    "promote": Deed(HEALS, marked("votes"), "promoted"),
+    "remove": Deed(BREAKS, marked("removed"), "removed"),
+    "switch": Deed(CHANGES, marked("switched"), "switched to"),
+    "replicate": Deed(HEALS, marked("given a standby"), "given a standby"),
+    "drop": Deed(BREAKS, marked("misses an event"), "made to miss the next event"),
+    "relist": Deed(HEALS, marked("lists anew"), "made to list anew"),
+    "load": Deed(BREAKS, marked("under load")),
+    "unload": Deed(HEALS, marked("without load")),
+    "exhaust": Deed(BREAKS, marked("runs short")),
+    "relieve": Deed(HEALS, marked("has enough again")),
 }
