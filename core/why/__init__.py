@@ -7,6 +7,6 @@ on there. All are pure: nothing is written, no clock is read. Every number is th
 
 `docs/why.md` tells how to add a question.
 
-May import: `apiserver`, `client`, `cloud`, `controllers`, `journal`, `kube`, `kubelet`, `models`, `network`, `runtime`,
-`scheduler`. Start with: `asking.py`.
+May import: `apiserver`, `client`, `cloud`, `controllers`, `journal`, `kube`, `kubelet`, `language`, `models`, `network`,
+`runtime`, `scheduler`. Start with: `asking.py`.
 """

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from core.kube.quantities import write_size
+from core.language import decimal, tr, trn
 
 MIB = 1 << 20
 NAMED_MAX = 3
@@ -22,7 +23,7 @@ def span(seconds: float) -> str:
 
 def ago(seconds: float | None) -> str:
     """How long something is past; None: it never was."""
-    return "never" if seconds is None else f"{span(seconds)} ago"
+    return tr("never") if seconds is None else tr("{span} ago", span=span(seconds))
 
 
 def counted(number: int, noun: str) -> str:
@@ -42,20 +43,25 @@ def sentence(text: str) -> str:
 
 def some(names: Sequence[str], most: int = NAMED_MAX) -> str:
     """The first few: `a, b, c and 4 more`."""
-    more = len(names) - most
-    return ", ".join(names[:most]) + (f" and {more} more" if more > 0 else "")
+    named, more = ", ".join(names[:most]), len(names) - most
+    return trn("{names} and {count} more", "{names} and {count} more", more, names=named) if more > 0 else named
 
 
 def amount(resource: str, number: int) -> str:
     """`64 CPU`, `512Mi of memory`, `2 example.com/gpu`; `number` as nodes count: thousandths of a core, bytes, pieces."""
-    if resource == "cpu":
-        return f"{number / 1000:g} CPU"
-    return f"{write_size(number // MIB * MIB)} of {resource}" if is_size(resource) else f"{number} {resource}"
+    much = bare(resource, number)
+    if resource == "memory":
+        return tr("{size} of memory", size=much)
+    if is_size(resource):
+        return tr("{size} of {resource}", size=much, resource=resource)
+    return f"{much} {'CPU' if resource == 'cpu' else resource}"
 
 
 def bare(resource: str, number: int) -> str:
     """The same where the resource was named already: `3.8`, `512Mi`."""
-    return amount(resource, number).partition(" ")[0]
+    if resource == "cpu":
+        return decimal(f"{number / 1000:g}")
+    return write_size(number // MIB * MIB) if is_size(resource) else str(number)
 
 
 def is_size(resource: str) -> bool:

@@ -8,6 +8,7 @@ from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.text import Truncator
 
+from core.language import decimal, tr, trc
 from core.why import spoken
 
 register = template.Library()
@@ -26,7 +27,7 @@ def lasting(seconds: float) -> str:
         return ""
     if seconds < 0.1:
         return f"{seconds * 1000:.0f} ms"
-    return f"{seconds:.1f} s" if seconds < 59.95 else span(seconds)
+    return decimal(f"{seconds:.1f} s") if seconds < 59.95 else span(seconds)
 
 
 @register.filter
@@ -46,5 +47,9 @@ def breakable(name: str) -> SafeString:
 def held(value: Any) -> str:
     """What a field of an object holds, in one line; of a whole object only that it is there."""
     if value is None:
-        return "nothing"
-    return "there" if isinstance(value, dict) and "metadata" in value else Truncator(str(value)).chars(VALUE_MAX)
+        return tr("nothing")
+    return (
+        trc("of an object: it exists", "there")
+        if isinstance(value, dict) and "metadata" in value
+        else Truncator(str(value)).chars(VALUE_MAX)
+    )
