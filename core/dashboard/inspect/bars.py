@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from core.kube.quantities import write, write_size
 from core.kubelet.stats import MIB
+from core.language import marked, tr, trc
 
 
 class Bar(NamedTuple):
@@ -18,12 +19,24 @@ class Bar(NamedTuple):
     asked: float
     used: float
 
+    @property
+    def label(self) -> str:
+        """Its name, for the reader."""
+        labels = {
+            "cpu": trc("a resource", "cpu"),
+            "memory": trc("a resource", "memory"),
+            "disk": trc("a resource", "disk"),
+            "pods": trc("a resource", "pods"),
+        }
+        return labels.get(self.name, self.name)
+
 
 def bar(name: str, room: int, *, asked: int | None = None, used: float | None = None) -> Bar:
     """`room` is all there is, or may be used; amounts in millicores, bytes or pieces."""
-    amounts = {"requested": asked, "used": used}
-    told = [f"{written(name, amount)} {what}" for what, amount in amounts.items() if amount is not None]
-    return Bar(name, f"{', '.join(told)}, of {written(name, room)}", share(asked, room), share(used, room))
+    amounts = {marked("{amount} requested"): asked, marked("{amount} used"): used}
+    told = [tr(what, amount=written(name, amount)) for what, amount in amounts.items() if amount is not None]
+    words = tr("{amounts}, of {room}", amounts=", ".join(told), room=written(name, room))
+    return Bar(name, words, share(asked, room), share(used, room))
 
 
 def written(name: str, amount: float) -> str:

@@ -3,6 +3,7 @@
 from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from core.language import tr
 from core.network.chains import Way, ways
 from core.network.rules import Table
 
@@ -55,8 +56,8 @@ def _told(found: Iterable[Way], taken: Container[str], depth: int) -> Iterator[S
 
 def _says(way: Way) -> str:
     if way.share is None:
-        return "who was here lately"
-    share = f"{100 * way.share:.0f} % of all"
+        return tr("who was here lately")
+    share = tr("{percent:.0f} % of all", percent=100 * way.share)
     if way.chance is not None:
-        return f"{share}: a die below {way.chance:.3g}"
-    return f"{share}: whoever is left" if way.before else share
+        return tr("{share}: a die below {chance:.3g}", share=share, chance=way.chance)
+    return tr("{share}: whoever is left", share=share) if way.before else share

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Why, wrong
 from core.dashboard.inspect.spoken import span
+from core.language import tr, trn
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,20 +51,39 @@ def why_failed(failures: tuple[Failure, ...]) -> Why | None:
     if not failures:
         return None
     failure, more = failures[0], len(failures) - 1
-    again = f"in {span(failure.next_try)}" if failure.next_try > 0 else "now"
-    besides = f" {more} more loop{'s fail' if more > 1 else ' fails'} besides." if more else ""
-    return wrong(
-        f"Why does it fail? {subject(failure)}: {failure.error}. This is a fault of the simulator itself, not of the "
-        f"cluster. It was tried {failure.tries}×, and is tried again {again}.{besides}"
-    )
+    said = [
+        tr(
+            "Why does it fail? {what}: {error}. This is a fault of the simulator itself, not of the cluster.",
+            what=subject(failure),
+            error=failure.error,
+        ),
+        tried(failure),
+    ]
+    if more:
+        said.append(trn("{count} more loop fails besides.", "{count} more loops fail besides.", more))
+    return wrong(" ".join(said))
+
+
+def tried(failure: Failure) -> str:
+    """How often, and when again."""
+    if failure.next_try <= 0:
+        return tr("It was tried {tries}×, and is tried again now.", tries=failure.tries)
+    return tr("It was tried {tries}×, and is tried again in {span}.", tries=failure.tries, span=span(failure.next_try))
 
 
 def subject(failure: Failure) -> str:
     """What does not work, and for how long."""
     since = span(failure.age)
     if not failure.loop:
-        return f"Nothing of the {failure.component} has been driven for {since}"
+        return tr("Nothing of the {role} has been driven for {span}", role=failure.component, span=since)
     if failure.key:
-        others = f" and {failure.keys - 1} more" if failure.keys > 1 else ""
-        return f"The loop {failure.loop} has failed on {failure.key}{others} for {since}; it works on the others"
-    return f"The loop {failure.loop} has not run for {since}; the loops beside it do"
+        keys = failure.key
+        if failure.keys > 1:
+            keys = trn("{key} and {count} more", "{key} and {count} more", failure.keys - 1, key=failure.key)
+        return tr(
+            "The loop {loop} has failed on {keys} for {span}; it works on the others",
+            loop=failure.loop,
+            keys=keys,
+            span=since,
+        )
+    return tr("The loop {loop} has not run for {span}; the loops beside it do", loop=failure.loop, span=since)

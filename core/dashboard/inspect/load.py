@@ -3,6 +3,7 @@
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Act
 from core.kube.objects import Key
+from core.language import tr
 from core.models import LOAD
 
 FIRST = 20  # requests a second that the first click makes
@@ -18,8 +19,8 @@ def load_of(moment: Moment, service: Key) -> int:
 def load_acts(service: Key, requests: int) -> tuple[Act, ...]:
     """`requests`: how many come now."""
     more = requests * FACTOR or FIRST
-    up = Act("load", _target(service), str(more), f"Simulate {more} requests/s")
-    return (up, Act("unload", _target(service), "", "End the requests")) if requests else (up,)
+    up = Act("load", _target(service), str(more), tr("Simulate {count} requests/s", count=more))
+    return (up, Act("unload", _target(service), "", tr("End the requests"))) if requests else (up,)
 
 
 def _target(service: Key) -> str:

@@ -27,8 +27,10 @@ from core.engine.servers import server_of
 from core.engine.status import Status, cluster_status
 from core.journal.happening import Happening
 from core.journal.reading import newest
+from core.journal.terms import term
 from core.kube.objects import Key, Obj
 from core.kube.times import parse_timestamp
+from core.language import marked, tr
 from core.models import PARTITION, Cluster, ProxyMode, Revision, RoleState, State
 from core.runtime import Disk
 from core.runtime.volumes import Volumes, volumes_of
@@ -71,7 +73,7 @@ class Journal(Protocol):
         """The newest happenings of these kinds that have these values in their fields, newest first."""
 
 
-UNDER_FOG = "under fog"
+UNDER_FOG = marked("under fog")
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,8 +94,8 @@ class Part:
 
     @property
     def word(self) -> str:
-        """How it is, as far as one may know."""
-        return UNDER_FOG if self.fog else self.state
+        """How it is, as far as one may know, for the reader."""
+        return tr(UNDER_FOG) if self.fog else term(self.state)
 
     @property
     def runs(self) -> bool:
@@ -219,7 +221,7 @@ class Moment:
     def part(self, target: str) -> Part:
         """Raises NothingThere."""
         if target not in self.parts:
-            raise NothingThere(f"there is no component {target}")
+            raise NothingThere(tr("there is no component {target}", target=target))
         return self.parts[target]
 
     def find(self, resource: str, namespace: str, name: str) -> Obj:
@@ -227,7 +229,11 @@ class Moment:
         found = self.objects.get(resource, namespace, name)
         if found is None:
             raise NothingThere(
-                f"{resource} {Key(namespace, name)} is not there (any more); what became of it is in the story"
+                tr(
+                    "{resource} {key} is not there (any more); what became of it is in the story",
+                    resource=resource,
+                    key=Key(namespace, name),
+                )
             )
         return found
 
@@ -249,7 +255,12 @@ def _watching(cluster: Cluster, server: ApiServer) -> Watching:
 
 
 def _no_disk(node: str) -> Disk:
-    raise NotKept(f"what was on the disk of {node} then is not kept: containers, logs and rules can only be seen live")
+    raise NotKept(
+        tr(
+            "what was on the disk of {node} then is not kept: containers, logs and rules can only be seen live",
+            node=node,
+        )
+    )
 
 
 def _journal_of(cluster: Cluster, now: float, hidden: Collection[str], until: int | None = None) -> Journal:

@@ -8,7 +8,35 @@ from typing import Any, NamedTuple
 
 from core.dashboard.inspect.hands import Hands
 from core.journal.deeds import CHANGES, DEEDS, HEALS
+from core.language import marked, tr
 from core.models import State
+
+LABELS = {
+    # verb → what its button says
+    "kill": marked("Kill"),
+    "restart": marked("Restart"),
+    "pause": marked("Pause"),
+    "resume": marked("Resume"),
+    "promote": marked("Promote"),
+    "wipe": marked("Wipe"),
+    "heal": marked("Heal"),
+}
+ORDERS = {
+    # verb → the same where it has to name its target
+    "kill": marked("Kill {target}"),
+    "restart": marked("Restart {target}"),
+    "pause": marked("Pause {target}"),
+    "resume": marked("Resume {target}"),
+    "wipe": marked("Wipe {target}"),
+    "terminate": marked("Terminate {target}"),
+    "partition": marked("Cut {target} from {peer}"),
+    "add": marked("Add {target}"),
+    "remove": marked("Remove {target}"),
+    "switch": marked("Switch {target} {peer}"),
+    "drop": marked("Drop {target}"),
+    "load": marked("Load {target} {peer}"),
+    "exhaust": marked("Exhaust {target} {peer}"),
+}
 
 
 class Why(NamedTuple):
@@ -81,7 +109,14 @@ class Act:
     @property
     def text(self) -> str:
         """What it says."""
-        return self.label or self.verb.capitalize()
+        return self.label or (tr(LABELS[self.verb]) if self.verb in LABELS else self.verb.capitalize())
+
+    @property
+    def order(self) -> str:
+        """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
+        if self.verb not in ORDERS:
+            return f"{self.text} {self.target} {self.peer}".strip()
+        return tr(ORDERS[self.verb], target=self.target, peer=self.peer).strip()
 
 
 @dataclass(frozen=True, slots=True)

@@ -32,15 +32,16 @@ from core.dashboard.inspect.versions.panel import versions
 from core.dashboard.inspect.volume.panel import attachment, claim, storageclass, volume, volumes
 from core.dashboard.inspect.workers.panel import workers
 from core.dashboard.inspect.workload.panel import workloads
+from core.language import marked
 
 COMMANDS = ("apply", "edit", "delete", "terminal", "moments", "chaos", "predict", "sharing")
 """Panels in which something is done."""
 
 ONLY_NOW: Mapping[str, str] = {
-    "workers": "who drives the cluster is not written down: the workers can only be seen live",
-    "packet": "a packet can only be sent live: the rules that nodes had then are not kept",
-    **dict.fromkeys(COMMANDS, "the past cannot be changed: Live brings the commands back"),
-    "everything": "this list can only be seen live; every object that is in the picture can be opened",
+    "workers": marked("who drives the cluster is not written down: the workers can only be seen live"),
+    "packet": marked("a packet can only be sent live: the rules that nodes had then are not kept"),
+    **dict.fromkeys(COMMANDS, marked("the past cannot be changed: Live brings the commands back")),
+    "everything": marked("this list can only be seen live; every object that is in the picture can be opened"),
 }
 """Panels about what has no past, and why."""
 

@@ -8,6 +8,7 @@ from core.dashboard.inspect.panel import Act, lifecycle
 from core.dashboard.inspect.spoken import ago
 from core.faults import ELECTING
 from core.kube.resources import LEASES
+from core.language import tr, trc
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,17 +24,22 @@ class Replicas:
         """Who leads, if that is a question."""
         if len(self.processes) < 2:
             return ()
-        return ("leader", self.leader or "none"), ("Lease renewed", ago(self.renewed))
+        return (tr("leader"), self.leader or trc("no leader", "none")), (tr("Lease renewed"), ago(self.renewed))
 
     @property
     def notes(self) -> tuple[str, ...]:
         """What to expect of two."""
         if len(self.processes) < 2:
             return ()
-        names = " and ".join(process.target for process in self.processes)
+        *others, last = (process.target for process in self.processes)
         return (
-            f"There are {names}, and only the leader works. When it has not renewed its Lease for {LEASE_SECONDS} s, the "
-            "other takes it.",
+            tr(
+                "There are {one} and {other}, and only the leader works. When it has not renewed its Lease for "
+                "{seconds} s, the other takes it.",
+                one=", ".join(others),
+                other=last,
+                seconds=LEASE_SECONDS,
+            ),
         )
 
     @property
@@ -41,10 +47,10 @@ class Replicas:
         """A lone one can get a standby; of two, each button names its own."""
         if len(self.processes) == 1:
             (only,) = self.processes
-            standby = (Act("replicate", only.target, label="Start a standby"),) if only.kind in ELECTING else ()
+            standby = (Act("replicate", only.target, label=tr("Start a standby")),) if only.kind in ELECTING else ()
             return *lifecycle(only.target, only.state), *standby
         return tuple(
-            Act(act.verb, act.target, label=f"{act.text} {act.target}")
+            Act(act.verb, act.target, label=act.order)
             for process in self.processes
             for act in lifecycle(process.target, process.state)
         )

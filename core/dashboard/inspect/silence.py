@@ -2,6 +2,7 @@
 
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Why, wrong
+from core.language import tr
 from core.why.silence import APISERVER, OUTSIDE, Barrier, Silence, acting, outage, silence_of, unheard_nodes
 
 __all__ = [
@@ -13,7 +14,7 @@ __all__ = [
 def stale(moment: Moment) -> tuple[str, ...]:
     """A note for panels of objects: what they show may be old."""
     found = outage(moment)
-    return (f"This is what was stored last: {found}.",) if found else ()
+    return (tr("This is what was stored last: {silence}.", silence=found),) if found else ()
 
 
 def why_deaf(silence: Silence | None) -> Why | None:
@@ -21,6 +22,9 @@ def why_deaf(silence: Silence | None) -> Why | None:
     if silence is None or silence.barrier not in OUTSIDE:
         return None
     return wrong(
-        f"Why does nothing come of it? It runs, but {silence}: it hears of nothing new, and what it reports is not "
-        "kept."
+        tr(
+            "Why does nothing come of it? It runs, but {silence}: it hears of nothing new, and what it reports is not "
+            "kept.",
+            silence=silence,
+        )
     )

@@ -7,10 +7,11 @@ from typing import Any
 from core.dashboard.inspect.moment import Objects
 from core.kube.objects import Obj
 from core.kube.wellknown import LAST_APPLIED
+from core.language import marked, tr
 
 KIND, SECRETS = "Secret", "secrets"
-HIDDEN = "hidden: {size} bytes"
-REPEATED = "hidden: it repeats the values"
+HIDDEN = marked("hidden: {size} bytes")
+REPEATED = marked("hidden: it repeats the values")
 STAR = b"*"
 
 
@@ -18,7 +19,7 @@ def veiled(obj: Obj) -> Obj:
     """The object without its secrets; any other kind as it is."""
     if obj.get("kind") != KIND:
         return obj
-    return with_data(obj, {name: HIDDEN.format(size=size) for name, size in sizes(obj).items()})
+    return with_data(obj, {name: tr(HIDDEN, size=size) for name, size in sizes(obj).items()})
 
 
 def starred(obj: Obj) -> Obj:
@@ -35,7 +36,7 @@ def with_data(secret: Obj, data: dict[str, Any]) -> Obj:
     """The Secret with these values, and nowhere else its own."""
     meta = secret.get("metadata") or {}
     if LAST_APPLIED in (meta.get("annotations") or {}):
-        meta = {**meta, "annotations": {**meta["annotations"], LAST_APPLIED: REPEATED}}
+        meta = {**meta, "annotations": {**meta["annotations"], LAST_APPLIED: tr(REPEATED)}}
     return {**secret, "metadata": meta, **({"data": data} if data else {})}
 
 

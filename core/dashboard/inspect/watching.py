@@ -17,11 +17,12 @@ from core.dashboard.inspect.moment import Moment, Part
 from core.dashboard.inspect.panel import Act, Why, wrong
 from core.dashboard.inspect.replicas import ALONE, replicas
 from core.dashboard.inspect.silence import Silence, silence_of
-from core.dashboard.inspect.spoken import counted, span
+from core.dashboard.inspect.spoken import span
 from core.engine.host import RELIST_EVERY
 from core.engine.roles import LOOPS
 from core.engine.watches import watches_of
 from core.journal.events import Relisted, WatchDelivered
+from core.language import tr, trn
 from core.models import State
 
 SHOWN = 16  # watchers in the list of all
@@ -78,7 +79,9 @@ class Watcher:
     @property
     def what(self) -> str:
         """All it watches, if that can be said in a line."""
-        return "; ".join(self.watches) if len(self.watches) <= NAMED else counted(len(self.watches), "resource")
+        if len(self.watches) <= NAMED:
+            return "; ".join(self.watches)
+        return trn("{count} resource", "{count} resources", len(self.watches))
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,7 +166,9 @@ def of_client(watch: Watch, moment: Moment) -> Watcher:
     """A watch that somebody holds open at the API server's door."""
     request = watch.request
     chosen = (request.options.get(name) for name in ("labelSelector", "fieldSelector"))
-    where = f"{request.resource} in {request.namespace}" if request.namespace else request.resource
+    where = request.resource
+    if request.namespace:
+        where = tr("{resource} in {namespace}", resource=request.resource, namespace=request.namespace)
     return Watcher(
         name=request.user.name,
         program=request.user_agent.partition("/")[0],
@@ -194,8 +199,12 @@ def why_drifting(watcher: Watcher | None) -> Why | None:
     if watcher is None or watcher.drift is None or not watcher.drift.is_lost:
         return None
     return wrong(
-        f"Why does it act on the past? Its watch lost an event: {watcher.drift.subject} is not as it believes. It finds out "
-        f"when that changes again, or when it lists everything anew, in {span(watcher.lists_in)}."
+        tr(
+            "Why does it act on the past? Its watch lost an event: {subject} is not as it believes. It finds out when "
+            "that changes again, or when it lists everything anew, in {span}.",
+            subject=watcher.drift.subject,
+            span=span(watcher.lists_in),
+        )
     )
 
 
@@ -204,7 +213,7 @@ def acts(watcher: Watcher | None) -> tuple[Act, ...]:
     if watcher is None:
         return ()
     return (
-        Act("relist", watcher.name, label="List anew")
+        Act("relist", watcher.name, label=tr("List anew"))
         if watcher.drift
-        else Act("drop", watcher.name, label="Lose its next event"),
+        else Act("drop", watcher.name, label=tr("Lose its next event")),
     )
