@@ -8,6 +8,7 @@ from core.etcd.raft import Role, Type
 from core.journal import describing
 from core.journal.deeds import DEEDS
 from core.journal.events import DERIVED, JOURNALED
+from core.journal.terms import TERMS
 from core.models import State
 from core.scheduler.queue import Where
 
@@ -18,7 +19,8 @@ WORDS: dict[str, Iterable[str]] = {
     "STAGES": Stage,
     "QUEUES": Where,
     "SIGNS": SIGNS,
-    "DEEDS": {verb: deed.now for verb, deed in DEEDS.items()},
+    "DEEDS": describing.Said({verb: deed.now for verb, deed in DEEDS.items()}),
+    "TERMS": describing.Said({word: word for word in sorted(TERMS)}),
     "EFFECTS": {verb: deed.effect for verb, deed in DEEDS.items()},
     "BY_REVISION": [event.kind for event in DERIVED],
 }

@@ -26,6 +26,8 @@ write of a person names that revision as its `root`.
 ROW = "| `{kind}` | {fine} | {text} | {fields} |"
 
 MODULE = """// The words of the journal: written by `make docs` from core/journal/events.py, not by hand.
+import {{ tr }} from './language.js';
+
 {constants}
 
 {lists}
@@ -49,6 +51,10 @@ def _rows(kinds: Iterable[type[Happening]]) -> str:
     )
 
 
+class Said(dict[str, str]):
+    """A table whose values are messages: the page has them in its reader's language."""
+
+
 def module(kinds: Iterable[type[Happening]], words: Mapping[str, Iterable[str]]) -> str:
     """static/js/events.gen.js: a constant for each kind; for each name of `words` a frozen list, and of an
     Enum or a mapping a frozen object."""
@@ -61,6 +67,8 @@ def _frozen(words: Iterable[str]) -> str:
     if isinstance(words, EnumType):
         named: Iterable[Enum] = words
         return f"{{ {', '.join(f'{one.name}: {str(one)!r}' for one in named)} }}"
+    if isinstance(words, Said):
+        return f"{{ {', '.join(f'{name!r}: tr({word!r})' for name, word in words.items())} }}"
     if isinstance(words, Mapping):
         return f"{{ {', '.join(f'{name!r}: {word!r}' for name, word in words.items())} }}"
     return f"[{', '.join(map(repr, map(str, words)))}]"

@@ -1,5 +1,6 @@
 // Commands go by htmx, which puts what changed into the page; here is what all of them share: the token, what a button says
 // of itself, that it is busy, and the line that tells what came of it. The server says that as an event of its answer.
+import { tr } from './language.js';
 
 export const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
 const WORDS = ['verb', 'target', 'peer', 'speed', 'plugin', 'on', 'to', 'at', 'question', 'answer']; // of a button's data: the words of its command
@@ -38,11 +39,11 @@ document.addEventListener('htmx:finally:request', (event) => {
 document.addEventListener('htmx:response:error', (event) => {
   const { ctx } = event.detail;
   if (!commands(event) || ctx.hx?.trigger) return; // it says itself why not
-  say(ctx.response.status === 403 ? 'nothing was done: this page is too old; open it again' : 'the server failed at this; its log says why', 'bad');
+  say(ctx.response.status === 403 ? tr('nothing was done: this page is too old; open it again') : tr('the server failed at this; its log says why'), 'bad');
 });
 
 document.addEventListener('htmx:error', (event) => {
-  if (commands(event)) say('the server does not answer; nothing is known of the command', 'bad');
+  if (commands(event)) say(tr('the server does not answer; nothing is known of the command'), 'bad');
 });
 
 document.addEventListener('said', (event) => say(event.detail.message, event.detail.tone));

@@ -1,4 +1,6 @@
 // Every button with data-copy puts that text on the clipboard by one click, and says so.
+import { tr } from './language.js';
+
 const SAID = 1800; // milliseconds
 
 const voice = document.body.appendChild(document.createElement('span'));
@@ -10,11 +12,11 @@ document.addEventListener('click', async (event) => {
   if (!button) return;
   const text = button.dataset.copy ?? (await textAt(button.dataset.copyFrom));
   if (!(await write(text)) && !select(text)) {
-    window.prompt('Copy this line:', text);
+    window.prompt(tr('Copy this line:'), text);
     return;
   }
-  voice.textContent = `copied: ${button.dataset.copy ?? button.textContent}`;
-  button.dataset.copied = 'true';
+  voice.textContent = tr('copied: {text}', { text: button.dataset.copy ?? button.textContent });
+  button.dataset.copied = tr('copied'); // the stylesheet shows it
   setTimeout(() => { delete button.dataset.copied; voice.textContent = ''; }, SAID);
 });
 

@@ -1,4 +1,6 @@
 // The words of the journal: written by `make docs` from core/journal/events.py, not by hand.
+import { tr } from './language.js';
+
 export const RAFT_MESSAGE = 'raft.message';
 export const RAFT_ROLE = 'raft.role';
 export const RAFT_VOTE = 'raft.vote';
@@ -35,6 +37,7 @@ export const MESSAGES = Object.freeze({ PRE_VOTE: 'MsgPreVote', PRE_VOTE_RESP: '
 export const STAGES = Object.freeze({ AUTHENTICATION: 'authentication', AUTHORIZATION: 'authorization', DECODE: 'decode', MUTATING: 'mutating admission', DEFAULTING: 'defaulting', VALIDATION: 'validation', VALIDATING: 'validating admission', REGISTRY: 'registry', ETCD: 'etcd' });
 export const QUEUES = Object.freeze({ ACTIVE: 'active', BACKOFF: 'backoff', UNSCHEDULABLE: 'unschedulable', GATED: 'gated', IN_FLIGHT: 'in flight' });
 export const SIGNS = Object.freeze({ 'leader': 'L', 'follower': 'F', 'candidate': 'C', 'pre-candidate': 'P', 'learner': '∅', 'stopped': '✕', 'paused': 'Ⅱ' });
-export const DEEDS = Object.freeze({ 'kill': 'killed', 'restart': 'back', 'pause': 'paused', 'resume': 'resumed', 'wipe': 'wiped', 'terminate': 'terminated', 'partition': 'cut off', 'heal': 'joined again', 'add': 'added', 'promote': 'votes', 'remove': 'removed', 'switch': 'switched', 'replicate': 'given a standby', 'drop': 'misses an event', 'relist': 'lists anew', 'load': 'under load', 'unload': 'without load', 'exhaust': 'runs short', 'relieve': 'has enough again' });
+export const DEEDS = Object.freeze({ 'kill': tr('killed'), 'restart': tr('back'), 'pause': tr('paused'), 'resume': tr('resumed'), 'wipe': tr('wiped'), 'terminate': tr('terminated'), 'partition': tr('cut off'), 'heal': tr('joined again'), 'add': tr('added'), 'promote': tr('votes'), 'remove': tr('removed'), 'switch': tr('switched'), 'replicate': tr('given a standby'), 'drop': tr('misses an event'), 'relist': tr('lists anew'), 'load': tr('under load'), 'unload': tr('without load'), 'exhaust': tr('runs short'), 'relieve': tr('has enough again') });
+export const TERMS = Object.freeze({ 'candidate': tr('candidate'), 'created': tr('created'), 'exited': tr('exited'), 'follower': tr('follower'), 'leader': tr('leader'), 'learner': tr('learner'), 'paused': tr('paused'), 'pre-candidate': tr('pre-candidate'), 'running': tr('running'), 'stopped': tr('stopped') });
 export const EFFECTS = Object.freeze({ 'kill': 'breaks', 'restart': 'heals', 'pause': 'changes', 'resume': 'heals', 'wipe': 'breaks', 'terminate': 'breaks', 'partition': 'breaks', 'heal': 'heals', 'add': 'changes', 'promote': 'heals', 'remove': 'breaks', 'switch': 'changes', 'replicate': 'heals', 'drop': 'breaks', 'relist': 'heals', 'load': 'breaks', 'unload': 'heals', 'exhaust': 'breaks', 'relieve': 'heals' });
 export const BY_REVISION = Object.freeze(['bound', 'write', 'event']);

@@ -1,6 +1,7 @@
 // Fog: parts that a lab does not let one look into yet. They are veiled, with a word why. What is below the veil is kept by the server:
 // the browser does not know it either.
 import { fit } from './draw/letters.js';
+import { tr } from './language.js';
 import { subjectOf } from './model/relations.js';
 import { elementsOf, spots } from './spotlight.js';
 
@@ -10,7 +11,7 @@ const SIDE = 10; // pixels beside the word
 /** What lies under fog: [subject, words that say so, the longest first]. Pure. */
 export const foggy = (state) => [...state.components.values()].filter(({ fog }) => fog).map(({ name, fog }) => [subjectOf(state, name), worded(name.split('/')[0], fog)]);
 
-const worded = (name, why) => [`${name}: ${why}`, `${name}: under fog`, `${name}: fog`, name, '?'];
+const worded = (name, why) => [`${name}: ${why}`, tr('{name}: under fog', { name }), tr('{name}: fog', { name }), name, '?'];
 
 /** Draw the veils where the things are now. */
 export function veil(state) {

@@ -1,4 +1,5 @@
 // The gallery on the home page: each card plays the recording of its start. They can be stopped, and rest for those who want no motion.
+import { tr } from './language.js';
 import { draw, frameAt, position, told } from './miniature.js';
 
 const still = matchMedia('(prefers-reduced-motion: reduce)');
@@ -24,7 +25,7 @@ class Player {
   rest() {
     const frames = this.recording.frames;
     this.show(frames[Math.floor(frames.length / 2)]);
-    this.svg.setAttribute('aria-label', `Recorded run, for example: ${told(this.shown)}`);
+    this.svg.setAttribute('aria-label', tr('Recorded run, for example: {frame}', { frame: told(this.shown) }));
   }
 }
 
@@ -46,7 +47,7 @@ export async function play(section) {
   const turn = (on) => {
     playing = on;
     last = 0;
-    button.textContent = on ? 'Stop the pictures' : 'Play the pictures';
+    button.textContent = on ? tr('Stop the pictures') : tr('Play the pictures');
     if (on) requestAnimationFrame(frame);
   };
   for (const player of players) player.rest();

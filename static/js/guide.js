@@ -1,5 +1,6 @@
 // The guide: leads through what can be played, one thing at a time: the diagram shows it, the words stand large below it, and the
 // panel marks its row. Arrow keys go on and back. It has the pace of the cluster's clock (see director.js).
+import { tr } from './language.js';
 import { subjectsOfStep } from './lines.js';
 import { keep, kept } from './memory.js';
 import { dim, light } from './spotlight.js';
@@ -7,7 +8,7 @@ import { parse, seen, still } from './tour.js';
 
 const WHO = 'guide';
 const KNOWN = 'cluster-viz.steps'; // whoever has stepped once, or did not want to, is not offered it again
-const OFFER = ['The clock stands.', 'Press . and one component does one thing, as often as you like.'];
+const OFFER = [tr('The clock stands.'), tr('Press . and one component does one thing, as often as you like.')];
 
 export class Guide {
   /** `redraw` asks for frames. */

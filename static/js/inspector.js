@@ -1,6 +1,7 @@
 // The right side: the story, or what was clicked. Fragments come from the server; a change that concerns the open
 // one asks for it again, at most once a second.
 
+import { tr } from './language.js';
 import { reveal } from './proof.js';
 
 const EVERY = 1000;
@@ -98,7 +99,7 @@ export class Inspector {
     try {
       await window.htmx.ajax('GET', `${this.base}${path}${this.at === null ? '' : `?at=${this.at}`}`, { source: this.panel, target: this.panel, swap });
     } catch {
-      if (subject === this.subject && !this.panel.children.length) this.panel.textContent = 'no answer from the server; trying again';
+      if (subject === this.subject && !this.panel.children.length) this.panel.textContent = tr('no answer from the server; trying again');
     }
   }
 

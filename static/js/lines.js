@@ -2,6 +2,7 @@
 //
 // A line is made as its entries come, and keeps count of all of them: what was kept is never taken for what happened.
 import { BOUND, CLOCK, COMPONENT, EVENT, FAULT, RAFT_ELECTION, RAFT_ROLE, RAFT_VOTE, ROLES, SCHEDULE, WRITE } from './events.gen.js';
+import { tr, trc, trn } from './language.js';
 import { podName } from './words.js';
 
 const KEPT = 120; // lines
@@ -36,14 +37,14 @@ function merged(like, line) {
 /** How many a line is about, or how often it happened to the one: ["×3", ""], ["x2k4p", " (3 times)"]. */
 export function counted(line) {
   if (line.things.length > 1) return [`×${line.things.length}`, ''];
-  return [line.names.join(''), line.many > 1 ? ` (${line.many} times)` : ''];
+  return [line.names.join(''), line.many > 1 ? ` (${trn('{count} time', '{count} times', line.many)})` : ''];
 }
 
 /** What two names have in common, for a line about both: worker-1, worker-12 → worker. Pure. */
 export function shared(a, b) {
   let end = 0;
   while (end < a.length && a[end] === b[end]) end += 1;
-  return a.slice(0, end).replace(/[-.\d]+$/, '') || 'several';
+  return a.slice(0, end).replace(/[-.\d]+$/, '') || tr('several');
 }
 
 /** What an entry is as a line; null where it is none. */
@@ -63,9 +64,9 @@ const WORDS = {
   [RAFT_ELECTION]: ({ say, term }) => ({ text: say, term }),
   [RAFT_ROLE]: ({ say, role, term }) => ({ text: say, term: role === ROLES.PRE_CANDIDATE ? term + 1 : term }), // the one it would open
   [RAFT_VOTE]: ({ say, term }) => ({ text: say, term }),
-  [BOUND]: ({ pod, node }) => ofPod(pod, 'bound to', [node]),
+  [BOUND]: ({ pod, node }) => ofPod(pod, trc('before nodes', 'bound to'), [node]),
   // A choice is none yet: that it is so is told once it is stored.
-  [SCHEDULE]: ({ pod, winner, message }) => (winner ? null : ofPod(pod, shorten(message || 'no node fits'))),
+  [SCHEDULE]: ({ pod, winner, message }) => (winner ? null : ofPod(pod, shorten(message || tr('no node fits')))),
   [EVENT](entry) {
     const { kind, namespace = '', name, reason, gist = entry.say } = entry;
     if (gist === '') return null; // another entry tells it

@@ -2,22 +2,23 @@
 //
 // Words say only what the message itself holds. Why a member refuses its vote, for one, is in none of them.
 import { MESSAGES } from './events.gen.js';
+import { tr, trc } from './language.js';
 
-const range = (first, last) => (last > first ? [`entries ${first}–${last}`, `${first}–${last}`] : [`entry ${last}`]);
-const answer = ({ reject }) => [reject ? '✕ no' : 'yes'];
-const inTerm = (words) => ({ term }) => [`${words} · term ${term}`, words];
+const range = (first, last) => (last > first ? [tr('entries {first}–{last}', { first, last }), `${first}–${last}`] : [tr('entry {index}', { index: last })]);
+const answer = ({ reject }) => [reject ? tr('✕ no') : tr('yes')];
+const inTerm = (words) => ({ term }) => [`${words} · ${tr('term {term}', { term })}`, words];
 
 const WORDS = {
-  [MESSAGES.PRE_VOTE]: inTerm('may I stand?'),
+  [MESSAGES.PRE_VOTE]: inTerm(tr('may I stand?')),
   [MESSAGES.PRE_VOTE_RESP]: answer,
-  [MESSAGES.VOTE]: inTerm('vote for me'),
+  [MESSAGES.VOTE]: inTerm(tr('vote for me')),
   [MESSAGES.VOTE_RESP]: answer,
-  [MESSAGES.APP]: ({ index, entries, commit }) => (entries ? range(index + 1, index + entries) : [`committed to ${commit}`, `commit ${commit}`]),
-  [MESSAGES.APP_RESP]: ({ reject, index, term }) => (reject ? [index ? `✕ no: entry ${index} differs` : `✕ no: it is term ${term}`, '✕ no'] : []),
-  [MESSAGES.HEARTBEAT]: inTerm('I lead'),
+  [MESSAGES.APP]: ({ index, entries, commit }) => (entries ? range(index + 1, index + entries) : [tr('committed to {index}', { index: commit }), tr('commit {index}', { index: commit })]),
+  [MESSAGES.APP_RESP]: ({ reject, index, term }) => (reject ? [index ? tr('✕ no: entry {index} differs', { index }) : tr('✕ no: it is term {term}', { term }), tr('✕ no')] : []),
+  [MESSAGES.HEARTBEAT]: inTerm(tr('I lead')),
   [MESSAGES.HEARTBEAT_RESP]: () => [],
-  [MESSAGES.SNAP]: ({ index }) => [`snapshot up to ${index}`, 'snapshot'],
-  [MESSAGES.TIMEOUT_NOW]: () => ['take over'],
+  [MESSAGES.SNAP]: ({ index }) => [tr('snapshot up to {index}', { index }), tr('snapshot')],
+  [MESSAGES.TIMEOUT_NOW]: () => [trc('a message of raft', 'take over')],
 };
 
 /** The words beside the dot of a Raft message; none for what only confirms. */

@@ -1,4 +1,5 @@
 // The miniature of a starting point: a recorded run, played on its card. What a frame is, tests/scenarios/recording.py says.
+import { tr, trn } from './language.js';
 
 const RING = { x: 56, y: 56, radius: 30, disc: 11 };
 const NODES = { x: 112, y: 8, width: 224, gap: 6, height: 28, row: 33 };
@@ -47,11 +48,13 @@ function row(tones, node) {
 
 /** One sentence about a frame, for those who do not see it. Pure. */
 export function told(frame) {
-  const leads = frame.m.includes('L') ? 'one leads' : 'no leader';
+  const leads = frame.m.includes('L') ? tr('one leads') : tr('no leader');
   const down = [...frame.m].filter((letter) => letter === 'X').length;
   const pods = frame.p.join(' ').split(' ').filter(Boolean);
   const running = pods.filter((tone) => tone === 'ok').length;
-  return `${frame.m.length} members, ${down ? `${down} down, ` : ''}${leads}; ${frame.n.length} nodes; ${running} of ${pods.length} pods running`;
+  const members = [trn('{count} member', '{count} members', frame.m.length), down && tr('{down} down', { down }), leads].filter(Boolean).join(', ');
+  const nodes = trn('{count} node', '{count} nodes', frame.n.length);
+  return `${members}; ${nodes}; ${tr('{running} of {total} pods running', { running, total: pods.length })}`;
 }
 
 const SVG = 'http://www.w3.org/2000/svg';

@@ -1,4 +1,5 @@
 // What is large comes when it is opened: the editor, when a panel has a place for one, and the terminal.
+import { tr } from './language.js';
 
 /** Bring what a panel that was just put into the page asks for. */
 async function bring() {
@@ -25,7 +26,7 @@ async function open() {
   drawer.hidden = false;
   if (!shell) {
     const early = room.appendChild(document.createElement('textarea')); // takes what is typed until the terminal is there
-    early.setAttribute('aria-label', 'Terminal');
+    early.setAttribute('aria-label', tr('Terminal'));
     early.addEventListener('keydown', (event) => event.key === 'Tab' && event.preventDefault());
     early.focus();
     document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: drawer.dataset.style }));

@@ -1,6 +1,7 @@
 // Everything that is drawn, in one place. Given a state and the time, it draws what looks different; it keeps nothing of the cluster.
 import { Stage } from './draw/stage.js';
 import { rove } from './keys.js';
+import { decimal } from './language.js';
 import { growth, isColumn, scale, typeFor } from './layout/scale.js';
 import { WHOLE } from './layout.js';
 import { changed } from './model/regions.js';
@@ -72,7 +73,7 @@ export class Picture {
     const isTold = this.view.layers.messages;
     this.overlay.paint(isTold ? dots : [], isTold ? flows : [], this.stage.plan);
     const seconds = this.late.firstElementChild;
-    const said = (behind / 1000).toFixed(1);
+    const said = decimal(behind / 1000, 1);
     this.late.hidden = !behind;
     if (behind && seconds.textContent !== said) seconds.textContent = said;
   }

@@ -2,6 +2,7 @@
 //
 // A place is `client`, `apiserver`, `controllers`, `scheduler`, a node (`node/worker-1`), all of very many `nodes`, or a member of
 // etcd by its name.
+import { tr } from './language.js';
 
 const PROCESSES = { 'controller-manager': 'controllers', 'cloud-controller-manager': 'controllers', scheduler: 'scheduler', apiserver: 'apiserver' };
 const STANDBY = /-2$/; // beside the first of its kind
@@ -18,7 +19,7 @@ export const placeOfAuthor = ({ actor, client }) => (client === undefined ? plac
 /** Where a watch told of a change, each place once, with what is said of it: [[place, words]]. */
 export function placesTold({ watchers, on_nodes: nodes = 0, clients = [] }) {
   const places = [...new Set(watchers.map(placeOf)), ...(clients.length ? ['client'] : [])];
-  return [...places.map((place) => [place, []]), ...(nodes ? [['nodes', [`${nodes} on nodes`]]] : [])];
+  return [...places.map((place) => [place, []]), ...(nodes ? [['nodes', [tr('{watchers} on nodes', { watchers: nodes })]]] : [])];
 }
 
 /** Where the component that signs with this username stands. */

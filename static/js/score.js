@@ -8,6 +8,7 @@
 // What caused what is read: a request names the revision its author was handling, a watch the newest it told, an object its
 // own. Writes that have nothing to do with one another overlap; only the order in which etcd stored them is kept.
 import { BY_REVISION, CLOCK, DROPPED, RAFT_COMMIT, RECONCILE, REQUEST, RUNTIME, SCHEDULE, STAGES, WATCH, WATCH_LOST } from './events.gen.js';
+import { trc } from './language.js';
 import { Moments } from './moments.js';
 import { placeOf, placeOfAuthor, placesTold } from './places.js';
 import { Section, isSaid } from './section.js';
@@ -156,7 +157,7 @@ const MOMENTS = {
   [CLOCK]: (score) => score.now,
   [DROPPED]: (score) => score.latest,
   [WATCH]: (score, entry) => score.spread(entry),
-  [WATCH_LOST]: (score, { s, revision, target }) => score.fly(score.when(revision), { kind: 'watch', from: 'apiserver', to: placeOf(target), words: ['lost'], lost: true, of: [s] }),
+  [WATCH_LOST]: (score, { s, revision, target }) => score.fly(score.when(revision), { kind: 'watch', from: 'apiserver', to: placeOf(target), words: [trc('of a message', 'lost')], lost: true, of: [s] }),
   [RECONCILE](score, { target, cause }) {
     const place = placeOf(target);
     return Math.max(score.knows(place, cause), score.answered.get(`${place} ${cause}`) ?? 0);

@@ -1,6 +1,7 @@
 // A stage script on the live stage: one key, or a presenter's remote, goes on and back. The server does what an act says and knows how
 // far it is; here its caption is shown, what it speaks of is lit, and while an act waits for something it is asked again.
 import { say, token } from './commands.js';
+import { tr } from './language.js';
 import { dim, light } from './spotlight.js';
 
 const EVERY = 400; // milliseconds between two looks at an act that waits
@@ -25,9 +26,9 @@ async function ask(deed) {
   try {
     const answer = await fetch(new URL(deed, new URL(box.dataset.do, location)), { method: 'POST', body, headers: { 'X-CSRFToken': token() } });
     if (answer.ok) await show(await answer.text());
-    else say('nothing was done: open this page again', 'bad');
+    else say(tr('nothing was done: open this page again'), 'bad');
   } catch {
-    say('the server does not answer', 'bad');
+    say(tr('the server does not answer'), 'bad');
   }
   box.removeAttribute('aria-busy');
   isAsking = false;

@@ -1,12 +1,13 @@
 // The story: what happened, newest first.
 import { RAFT_ELECTION, WRITE } from './events.gen.js';
+import { tr, trn } from './language.js';
 import { chapters, counted } from './lines.js';
 import { clock } from './words.js';
 
 const SHOWN = 60; // lines
 
 /** Kind of a chapter → what is folded under it. */
-const FOLDED = { [WRITE]: 'what came of it', [RAFT_ELECTION]: 'how it went' };
+const FOLDED = { [WRITE]: tr('what came of it'), [RAFT_ELECTION]: tr('how it went') };
 
 export class Story {
   constructor(list) {
@@ -65,7 +66,7 @@ export class Story {
     if (!fold) return;
     const count = item.querySelector('ul').childElementCount;
     fold.setAttribute('aria-expanded', String(open));
-    fold.textContent = open ? item.dataset.folded : `${item.dataset.folded}: ${count} line${count === 1 ? '' : 's'}`;
+    fold.textContent = open ? item.dataset.folded : `${item.dataset.folded}: ${trn('{count} line', '{count} lines', count)}`;
     item.querySelector('ul').hidden = !open;
   }
 
@@ -88,7 +89,7 @@ export class Story {
       times.textContent = ` ${which} `;
       words.append(about, times);
     }
-    const tails = line.tails.length > 3 ? `${line.tails.length} nodes` : line.tails.join(', ');
+    const tails = line.tails.length > 3 ? trn('{count} node', '{count} nodes', line.tails.length) : line.tails.join(', ');
     words.append([line.text, tails].filter(Boolean).join(' ') + often);
     item.append(time, words);
     return item;
@@ -101,7 +102,7 @@ function followLink(line) {
   follow.type = 'button';
   follow.className = 'follow';
   follow.dataset.inspect = `follow/${line.root}`;
-  follow.textContent = 'follow it';
+  follow.textContent = tr('follow it');
   return follow;
 }
 

@@ -1,12 +1,13 @@
 // What is kept of a cluster's life, for the time bar: how much changed when, what is marked, and what was broken from when to when.
 // It follows the live feed whichever moment the picture shows. Pure: each function gives a new timeline.
 import { COMPONENT, DEEDS, EFFECTS, ETCD_QUORUM, FAULT, RAFT_ROLE, ROLES, STATES } from './events.gen.js';
+import { tr } from './language.js';
 
 const SIGNED = { breaks: { sign: '✕', tone: 'bad' }, heals: { sign: '+', tone: 'ok' }, changes: { sign: '●', tone: '' } };
 
 const MARKED = {
-  [RAFT_ROLE]: ({ role, term }) => (role === ROLES.LEADER ? { sign: '▲', tone: 'etcd', say: `election · term ${term}` } : null),
-  [ETCD_QUORUM]: ({ has }) => (has ? { sign: '●', tone: 'ok', say: 'quorum again' } : { sign: '○', tone: 'bad', say: 'quorum lost' }),
+  [RAFT_ROLE]: ({ role, term }) => (role === ROLES.LEADER ? { sign: '▲', tone: 'etcd', say: tr('election · term {term}', { term }) } : null),
+  [ETCD_QUORUM]: ({ has }) => (has ? { sign: '●', tone: 'ok', say: tr('quorum again') } : { sign: '○', tone: 'bad', say: tr('quorum lost') }),
   [FAULT]: ({ verb, target }) => ({ ...SIGNED[EFFECTS[verb]], say: `${target.replace(/^node\//, '')} ${DEEDS[verb]}` }),
 };
 

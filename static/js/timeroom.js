@@ -1,4 +1,5 @@
 // All that tells which moment is shown: the time bar, the frame round a picture of the past with its words, and the replay's buttons.
+import { tr } from './language.js';
 import { linkTo, named } from './past.js';
 import { TimeBar } from './timebar.js';
 import { begin, extend, presentOf } from './timeline.js';
@@ -60,7 +61,7 @@ export class TimeRoom {
       this.frame = null;
       if (!this.timeline) return;
       const { at, isOn } = this.past;
-      const word = isOn || !this.isLive() ? ['AS IT WAS', isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? 'ASLEEP' : 'PAUSED', 'wait'] : ['LIVE', 'ok'];
+      const word = isOn || !this.isLive() ? [tr('AS IT WAS'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('ASLEEP') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
       this.bar.draw(this.timeline, this.now(), isOn ? this.timeline.started + at : null, word);
     });
   }
@@ -77,7 +78,7 @@ export class TimeRoom {
     }
     const [toggle] = this.pace.children;
     toggle.setAttribute('aria-pressed', String(replay.isOn));
-    toggle.setAttribute('aria-label', replay.isOn ? 'Hold the replay' : 'Replay from here');
+    toggle.setAttribute('aria-label', replay.isOn ? tr('Hold the replay') : tr('Replay from here'));
     const icon = toggle.querySelector('use');
     icon.setAttribute('href', icon.getAttribute('href').replace(/#.*/, replay.isOn ? '#pause' : '#play'));
     if (replay.isOn && replay.isWaiting !== this.isWaiting) this.turn();
@@ -124,6 +125,6 @@ export class TimeRoom {
   refuse(event) {
     if (!this.past.isOn || event.detail.ctx?.sourceElement === this.part || event.detail.ctx?.request?.method !== 'POST') return;
     event.preventDefault();
-    this.say('this is the past, which nobody can change; Live brings the commands back', 'bad');
+    this.say(tr('this is the past, which nobody can change; Live brings the commands back'), 'bad');
   }
 }

@@ -1,14 +1,21 @@
 // The top bar: quorum, clock and its buttons, what is broken, and the counters that stand for dots that did not fly.
 import { EVENT, RAFT_COMMIT, RAFT_MESSAGE, RECONCILE, REQUEST, RUNTIME, STATES, WATCH } from './events.gen.js';
+import { decimal, tr, trc, trn } from './language.js';
 import { cuts } from './model/components.js';
 import { quorum } from './model/etcd.js';
 import { nextAct } from './model/programme.js';
 import { untold } from './model/untold.js';
-import { clock } from './words.js';
+import { clock, worded } from './words.js';
 
 // what may come in such numbers that not all of it is told
 const MANY = {
-  [RAFT_MESSAGE]: 'raft messages', [RAFT_COMMIT]: 'commits', [REQUEST]: 'requests', [WATCH]: 'watches', [RECONCILE]: 'reconciles', [RUNTIME]: 'calls of runtimes', [EVENT]: 'Events',
+  [RAFT_MESSAGE]: (count) => trn('+{count} raft message', '+{count} raft messages', count),
+  [RAFT_COMMIT]: (count) => trn('+{count} commit', '+{count} commits', count),
+  [REQUEST]: (count) => trn('+{count} request', '+{count} requests', count),
+  [WATCH]: (count) => trn('+{count} watch', '+{count} watches', count),
+  [RECONCILE]: (count) => trn('+{count} reconcile', '+{count} reconciles', count),
+  [RUNTIME]: (count) => trn('+{count} call of a runtime', '+{count} calls of runtimes', count),
+  [EVENT]: (count) => trn('+{count} Event', '+{count} Events', count),
 };
 
 export class TopBar {
@@ -31,12 +38,12 @@ export class TopBar {
     this.clock.textContent = clock(now.time - state.started);
     this.programme.firstElementChild.textContent = nextAct(state, now.time);
     this.programme.hidden = !state.programme;
-    const left = untold(state, now.hops).map(([kind, count]) => `+${count} ${MANY[kind]}`);
+    const left = untold(state, now.hops).map(([kind, count]) => MANY[kind]?.(count) ?? `+${count} ${kind}`);
     if (left.join() === this.left) return;
     this.left = left.join();
     this.counter.title = left.join(' · ');
     const all = untold(state, now.hops).reduce((sum, [, count]) => sum + count, 0);
-    sayWhole(this.counter, [left.join(' · '), `+${all} untold`, '']);
+    sayWhole(this.counter, [left.join(' · '), tr('+{all} untold', { all }), '']);
   }
 
   draw(state) {
@@ -46,7 +53,7 @@ export class TopBar {
     this.drawn = signature;
     const gauge = quorum(state);
     this.quorum.dataset.tone = gauge.tone;
-    sayWhole(this.quorum.lastElementChild, [`etcd ${gauge.say}`, `etcd ${gauge.say.split(':')[0]}`, `etcd ${gauge.together} of ${gauge.total}`]);
+    sayWhole(this.quorum.lastElementChild, [`etcd ${gauge.say}`, `etcd ${gauge.say.split(':')[0]}`, tr('etcd {together} of {total}', { together: gauge.together, total: gauge.total })]);
     this.quorum.title = gauge.say; // where there is no room for all of it
     for (const button of this.pace.querySelectorAll('button')) {
       const { clock: action, speed } = button.dataset;
@@ -56,12 +63,12 @@ export class TopBar {
     }
     const other = this.pace.querySelector('[data-other]'); // a speed set from elsewhere
     other.hidden = this.pace.querySelector(`[data-speed="${state.speed}"]`) !== null;
-    other.textContent = `${state.speed}×`;
-    this.faults.firstElementChild.textContent = broken.length ? `Broken · ${broken.length}` : 'All well';
+    other.textContent = `${decimal(state.speed)}×`;
+    this.faults.firstElementChild.textContent = broken.length ? tr('Broken · {count}', { count: broken.length }) : tr('All well');
     this.faults.dataset.tone = broken.length ? 'bad' : 'ok';
     this.list.replaceChildren(...broken.map((thing) => faultItem(thing, this.fault)));
     window.htmx?.process(this.list);
-    if (!broken.length) this.list.textContent = this.works ? 'Nothing is broken. Click a member, a node or a component to break it.' : 'Nothing is broken.';
+    if (!broken.length) this.list.textContent = this.works ? tr('Nothing is broken. Click a member, a node or a component to break it.') : tr('Nothing is broken.');
   }
 }
 
@@ -74,14 +81,20 @@ function sayWhole(element, texts) {
 }
 
 // kind of fault → what is wrong with a component's watch
-const LAPSES = { drop: 'will miss an event', drift: 'missed an event, and acts on the past' };
+const LAPSES = { drop: tr('will miss an event'), drift: tr('missed an event, and acts on the past') };
+const SHORTAGES = { memory: tr('short of memory'), disk: tr('short of disk'), pids: tr('short of pids') };
+// verb → its button
+const CURES = {
+  resume: trc('a button', 'resume'), restart: trc('a button', 'restart'), heal: trc('a button', 'heal'),
+  relieve: trc('a button', 'relieve'), relist: trc('a button', 'relist'),
+};
 
 /** Everything that is not as it should be: stopped or paused parts, cut wires, nodes that lack something, each with what heals it. Pure. */
 export function brokenThings(state) {
   const parts = [...state.members.map((member) => [member.name, member.state]), ...[...state.components].map(([name, row]) => [name, row.state])];
-  const list = parts.filter(([, how]) => how !== STATES.RUNNING).map(([target, how]) => ({ target, how, verb: how === STATES.PAUSED ? 'resume' : 'restart', peer: '' }));
-  const wires = cuts(state).map(({ target, peer }) => ({ target, how: `cut off from ${peer}`, verb: 'heal', peer }));
-  const short = state.faults.filter(({ kind }) => kind === 'exhaust').map(({ target, peer }) => ({ target, how: `short of ${peer}`, verb: 'relieve', peer }));
+  const list = parts.filter(([, how]) => how !== STATES.RUNNING).map(([target, how]) => ({ target, how: worded(how), verb: how === STATES.PAUSED ? 'resume' : 'restart', peer: '' }));
+  const wires = cuts(state).map(({ target, peer }) => ({ target, how: tr('cut off from {peer}', { peer }), verb: 'heal', peer }));
+  const short = state.faults.filter(({ kind }) => kind === 'exhaust').map(({ target, peer }) => ({ target, how: SHORTAGES[peer], verb: 'relieve', peer }));
   const lapses = state.faults.filter(({ kind }) => LAPSES[kind]).map(({ target, kind }) => ({ target, how: LAPSES[kind], verb: 'relist', peer: '' }));
   return [...list, ...wires, ...short, ...lapses, ...state.failures.map(failedThing)];
 }
@@ -89,7 +102,7 @@ export function brokenThings(state) {
 /** A control loop of ours that fails: nothing heals it but itself, so it has no button. */
 function failedThing({ component, node, loop, key, error }) {
   const target = [component, node, loop].filter(Boolean).join('/');
-  return { target, how: `failed${key ? ` on ${key}` : ''}: ${error}`, verb: '', peer: '' };
+  return { target, how: key ? tr('failed on {key}: {error}', { key, error }) : tr('failed: {error}', { error }), verb: '', peer: '' };
 }
 
 function faultItem({ target, how, verb, peer }, fault) {
@@ -97,7 +110,7 @@ function faultItem({ target, how, verb, peer }, fault) {
   item.dataset.hit = target; // what it hit lights up (relations.js)
   const words = document.createElement(verb ? 'button' : 'span'); // what failed of our own machine was no fault of anybody
   words.textContent = `${target} · ${how}`;
-  if (verb) Object.assign(words, { type: 'button', className: 'link', title: 'What it costs' }).dataset.inspect = `fault/${target}`;
+  if (verb) Object.assign(words, { type: 'button', className: 'link', title: tr('What it costs') }).dataset.inspect = `fault/${target}`;
   item.append(words);
   if (!verb) return item;
   const button = document.createElement('button');
@@ -106,7 +119,7 @@ function faultItem({ target, how, verb, peer }, fault) {
   button.setAttribute('hx-post', fault);
   button.setAttribute('hx-swap', 'none');
   button.className = 'button small';
-  button.textContent = verb;
+  button.textContent = CURES[verb];
   item.append(button);
   return item;
 }

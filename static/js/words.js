@@ -1,13 +1,16 @@
 // Numbers and times as people read them. Pure.
-import { SIGNS } from './events.gen.js';
+import { SIGNS, TERMS } from './events.gen.js';
+import { decimal, tr, trc } from './language.js';
 
 export const clamp = (value, low, high) => Math.max(low, Math.min(high, value));
 
 /** 1284 → "1 284", with a thin space that does not break. */
 export const grouped = (number) => String(number ?? 0).replace(/\B(?=(\d{3})+(?!\d))/g, '\u202f');
 
-/** "1 pod", "3 pods". */
-export const counted = (count, thing) => `${count} ${thing}${count === 1 ? '' : 's'}`;
+const STATE_WORDS = { ...TERMS, absent: trc('of a process', 'absent'), failed: trc('of a process', 'failed'), starting: trc('of a process', 'starting') };
+
+/** A state or a role, for the reader: in the model and in classes it is English. */
+export const worded = (state) => STATE_WORDS[state] ?? state;
 
 /** Seconds as a span, as panels say it: "3 s", "4 min 48 s", "25 min", "2 h 5 min". */
 export function span(seconds) {
@@ -25,7 +28,7 @@ export function clock(seconds, digits = 1) {
   const whole = Math.floor(value);
   const parts = [Math.floor(whole / 3600), Math.floor(whole / 60) % 60, whole % 60].map((part) => String(part).padStart(2, '0'));
   const tail = digits ? `.${Math.floor((value - whole) * 10 ** digits).toString().padStart(digits, '0')}` : '';
-  return parts.join(':') + tail;
+  return decimal(parts.join(':') + tail);
 }
 
 // The letters that names are drawn from (k8s.io/apimachinery/pkg/util/rand): no vowels, so that no words come out.
@@ -47,12 +50,10 @@ export function podName(name, owner) {
 
 /** Who a username is, as a short word: "system:node:worker-1" → "worker-1". */
 export function who(actor) {
-  if (!actor) return 'someone';
+  if (!actor) return tr('someone');
   const last = actor.split(':').at(-1);
   return last.replace(/^kube-/, '') || actor;
 }
-
-export const memory = (bytes) => (bytes >= 2 ** 30 ? `${(bytes / 2 ** 30).toFixed(1)} GiB` : `${Math.round(bytes / 2 ** 20)} MiB`);
 
 /** The sign of a member: what it is, or that it is not there. */
 export const letter = (member) => SIGNS[member.state] ?? SIGNS[member.role] ?? '?';

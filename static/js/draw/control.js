@@ -1,13 +1,16 @@
 // The control plane below etcd: API server with its stages, controllers, scheduler.
 import { QUEUES, STAGES, STATES } from '../events.gen.js';
+import { decimal, tr, trc, trn } from '../language.js';
 import { actingState, componentState, failureOf, leaderOf, processes } from '../model/components.js';
 import { unplaced } from '../model/objects.js';
 import { isWaiting, requestRate } from '../model/requests.js';
 import { CLOUD, queues } from '../model/work.js';
 import { CORNER, MARGIN } from '../layout/rhythm.js';
-import { clamp, counted, podName, span, who } from '../words.js';
+import { clamp, podName, span, who, worded } from '../words.js';
 import { fit, width } from './letters.js';
 
+const LABELS = { apiserver: tr('API SERVER'), controllers: tr('CONTROLLERS'), scheduler: tr('SCHEDULER') };
+const TURNS = { leads: tr('leads'), waits: tr('waits') }; // of processes that stand in for one another
 const LIT = 2; // hops a stage or a loop stays lit after it worked
 const ROW = [16, 26]; // pixels between two families of control loops, least and most
 const LAMP = 13; // and between two of one family
@@ -20,21 +23,21 @@ export function drawApiserver(pen, state, plan, now) {
   const room = plan.apiserver;
   const up = componentState(state, 'apiserver');
   pen.rect('room', room.x, room.y, room.w, room.h, CORNER.room, up === STATES.RUNNING ? 'room' : 'room broken');
-  pen.button('open', 'apiserver/', up, 'head', (inside) => {
-    inside.rect('area', room.x + 10, room.y + 8, width('API SERVER', 'label') + 16, 26, CORNER.chip, 'area');
-    inside.text('label', room.x + MARGIN, room.y + 26, 'API SERVER', 'label api');
+  pen.button('open', 'apiserver/', worded(up), 'head', (inside) => {
+    inside.rect('area', room.x + 10, room.y + 8, width(LABELS.apiserver, 'label') + 16, 26, CORNER.chip, 'area');
+    inside.text('label', room.x + MARGIN, room.y + 26, LABELS.apiserver, 'label api');
   });
   const rate = requestRate(state, now.time, state.speed > 1 ? 30 : 10);
   const stuck = up === STATES.RUNNING && (!state.quorum || !state.leader);
-  const line = up !== STATES.RUNNING ? [`${up}: nobody is answered`, up]
-    : !state.quorum ? ['no quorum: writes hang until they time out', 'no quorum: writes hang']
-      : !state.leader ? ['no leader: writes wait for the election', 'no leader: writes wait']
-        : state.paused ? ['the clock stands: it still answers', 'the clock stands']
-          : rate ? `${rate >= 10 ? Math.round(rate) : rate.toFixed(1)} requests/s` : ''; // none may also mean: none was heard of yet
+  const line = up !== STATES.RUNNING ? [tr('{state}: nobody is answered', { state: worded(up) }), worded(up)]
+    : !state.quorum ? [tr('no quorum: writes hang until they time out'), tr('no quorum: writes hang')]
+      : !state.leader ? [tr('no leader: writes wait for the election'), tr('no leader: writes wait')]
+        : state.paused ? [tr('the clock stands: it still answers'), tr('the clock stands')]
+          : rate ? tr('{rate} requests/s', { rate: decimal(rate, rate >= 10 ? 0 : 1) }) : ''; // none may also mean: none was heard of yet
   const chip = room.x + room.w - MARGIN - CHIP;
-  pen.text('rate', chip - 9, room.y + 26, fit(line, chip - 9 - room.x - 30 - width('API SERVER', 'label'), 'small'), up === STATES.RUNNING && !stuck ? 'small mute end' : 'small end tone-bad');
+  pen.text('rate', chip - 9, room.y + 26, fit(line, chip - 9 - room.x - 30 - width(LABELS.apiserver, 'label'), 'small'), up === STATES.RUNNING && !stuck ? 'small mute end' : 'small end tone-bad');
   pen.rect('client', chip, room.y + 13, CHIP, 19, 9.5, 'chip');
-  pen.text('client-word', chip + CHIP / 2, room.y + 26.5, 'clients', 'small middle');
+  pen.text('client-word', chip + CHIP / 2, room.y + 26.5, tr('clients'), 'small middle');
   plan.stages.forEach((stage, i) => {
     if (i) pen.path(`link-${i}`, `M${stage.x - 6} ${stage.y + 16}h6`, 'wire');
     const lit = stage.names.map((name) => state.stages.get(name)).filter((what) => what && now.hops - what.lit < LIT);
@@ -46,7 +49,7 @@ export function drawApiserver(pen, state, plan, now) {
   const lines = Math.max(0, Math.floor((room.h - 84) / 18));
   const recent = toldRequests(state, now.time, lines);
   recent.forEach((entry, i) => drawRequest(pen, state, entry, room, i, now.time));
-  if (lines && !recent.length) pen.text('quiet', room.x + MARGIN, room.y + 92, 'no request was noted yet', 'mute');
+  if (lines && !recent.length) pen.text('quiet', room.x + MARGIN, room.y + 92, tr('no request was noted yet'), 'mute');
 }
 
 /** The requests there is room for: what waits, people's first and then the longest, then the newest. Pure. */
@@ -63,12 +66,14 @@ export function requestLine(entry) {
   return { verb: entry.verb, subject: `${subject}${name}`, author: who(entry.actor), code: entry.waits ? '…' : entry.code, failed: entry.code >= 400 };
 }
 
+const awaited = (what, time) => (what === 'etcd' ? tr('waits for etcd, {time}', { time }) : tr('waits for a controller, {time}', { time }));
+
 function drawRequest(pen, state, entry, room, i, now) {
   const { verb, subject, author, code, failed } = requestLine(entry);
   const y = room.y + 92 + i * 18;
   const waits = isWaiting(state, entry, now);
   const tone = failed ? ' tone-bad' : waits ? ' tone-wait' : '';
-  const note = waits ? `waits for ${entry.waits}, ${span(now - entry.at)}` : entry.waited >= 0.1 ? `after ${span(entry.waited)} · ${author}` : author;
+  const note = waits ? awaited(entry.waits, span(now - entry.at)) : entry.waited >= 0.1 ? tr('after {time} · {author}', { time: span(entry.waited), author }) : author;
   const [left, right] = [room.x + 74, room.x + room.w - 50];
   const whose = fit(note, (right - left) * 0.48, 'small');
   pen.text(`req-verb-${i}`, room.x + MARGIN, y, fit(verb, 50, 'mono small'), `mono small${tone}`);
@@ -81,13 +86,13 @@ export function drawControllers(pen, state, plan, now) {
   const room = plan.controllers;
   const up = actingState(state, 'controller-manager');
   pen.rect('room', room.x, room.y, room.w, room.h, CORNER.room, up === STATES.RUNNING ? 'room' : 'room broken');
-  pen.button('open', 'controllers/', `controller manager, ${up}`, 'head', (inside) => {
+  pen.button('open', 'controllers/', tr('controller manager, {state}', { state: worded(up) }), 'head', (inside) => {
     inside.rect('area', room.x + 10, room.y + 8, room.w - 78, 26, CORNER.chip, 'area');
-    inside.text('label', room.x + MARGIN, room.y + 26, 'CONTROLLERS', 'label ctl');
-    if (up !== STATES.RUNNING) inside.text('state', room.x + room.w - MARGIN, room.y + 26, up, 'mute end tone-bad');
+    inside.text('label', room.x + MARGIN, room.y + 26, LABELS.controllers, 'label ctl');
+    if (up !== STATES.RUNNING) inside.text('state', room.x + room.w - MARGIN, room.y + 26, worded(up), 'mute end tone-bad');
   });
   drawCloud(pen, state, room, up, now);
-  drawReplicas(pen, state, 'controller-manager', 'controllers/', room.x + MARGIN + width('CONTROLLERS', 'label') + 10, room.y + 13);
+  drawReplicas(pen, state, 'controller-manager', 'controllers/', room.x + MARGIN + width(LABELS.controllers, 'label') + 10, room.y + 13);
   const rows = byFamily(state.loops);
   const step = (room.h - FOOT - FIRST - 8) / Math.max(1, rows.length - 1);
   const lit = (pen, loop, x, y, h, w) => drawLoop(pen, loop, x, y, h, w, now, up, failureOf(state, 'controller-manager', '', loop[0]));
@@ -96,14 +101,21 @@ export function drawControllers(pen, state, plan, now) {
   drawLastDeed(pen, [...state.loops], room);
 }
 
+const FAMILIES = {
+  cluster: trc('of controllers', 'cluster'), workloads: trc('of controllers', 'workloads'), batch: trc('of controllers', 'batch'),
+  network: trc('of controllers', 'network'), nodes: trc('of controllers', 'nodes'), pods: trc('of controllers', 'pods'),
+  volumes: trc('of controllers', 'volumes'), certificates: trc('of controllers', 'certificates'), bootstrap: trc('of controllers', 'bootstrap'),
+};
+const familyName = (family) => FAMILIES[family] ?? family;
+
 /** A line for each family: its name, a lamp for each loop, and who of them worked last. */
 function drawFamilies(pen, state, room, rows, step, lit) {
-  const lamps = room.x + MARGIN + 12 + Math.max(0, ...rows.map(([family]) => width(family, 'small')));
+  const lamps = room.x + MARGIN + 12 + Math.max(0, ...rows.map(([family]) => width(familyName(family), 'small')));
   const most = Math.max(1, ...rows.map(([, loops]) => loops.length));
   const apart = lamps + most * WIDE_LAMP + 60 < room.x + room.w && step >= WIDE_LAMP ? WIDE_LAMP : LAMP;
   rows.forEach(([family, loops], i) => {
     const y = room.y + FIRST + i * step;
-    pen.text(`family-${family}`, room.x + MARGIN, y, family, actingState(state, 'controller-manager') === STATES.RUNNING ? 'small' : 'small mute');
+    pen.text(`family-${family}`, room.x + MARGIN, y, familyName(family), actingState(state, 'controller-manager') === STATES.RUNNING ? 'small' : 'small mute');
     loops.forEach((loop, j) => lit(pen, loop, lamps + j * apart, y, Math.min(step, WIDE_LAMP), apart));
     drawSpeaker(pen, state, family, loops, lamps + loops.length * apart, y, room.x + room.w - MARGIN);
   });
@@ -140,7 +152,7 @@ function drawReplicas(pen, state, kind, subject, x, y) {
   const leader = leaderOf(state, kind);
   all.forEach((row, i) => {
     const how = row.state !== STATES.RUNNING ? row.state : row.name === leader ? 'leads' : 'waits';
-    pen.button(`replica-${row.name}`, subject, `${row.name}, ${how}`, `replica ${how}`, (inside) => {
+    pen.button(`replica-${row.name}`, subject, `${row.name}, ${TURNS[how] ?? worded(how)}`, `replica ${how}`, (inside) => {
       inside.rect('chip', x + i * 24, y, 21, 19, 9.5, 'chip');
       inside.text('number', x + i * 24 + 10.5, y + 13.5, row.state === STATES.RUNNING ? String(i + 1) : '✕', `small middle${row.state === STATES.RUNNING ? '' : ' tone-bad'}`);
     });
@@ -153,16 +165,17 @@ function drawCloud(pen, state, room, up, now) {
   const { cloud } = state;
   const deed = cloud ? `, ${deedOf(cloud)} · ${cloud.key}` : '';
   const right = room.x + room.w - MARGIN - (up === STATES.RUNNING ? 0 : width(up) + 10);
-  pen.button('cloud', `controllers/${CLOUD}`, `controller manager, ${how}${deed}`, `cloud ${how}${cloud && now.hops - cloud.lit < LIT ? ' lit' : ''}`, (inside) => {
+  pen.button('cloud', `controllers/${CLOUD}`, tr('controller manager, {state}', { state: worded(how) }) + deed, `cloud ${how}${cloud && now.hops - cloud.lit < LIT ? ' lit' : ''}`, (inside) => {
     inside.rect('chip', right - CHIP, room.y + 13, CHIP, 19, 9.5, 'chip');
-    inside.text('word', right - CHIP / 2, room.y + 26.5, how === STATES.RUNNING ? 'cloud' : 'cloud ✕', `small middle${how === STATES.RUNNING ? '' : ' tone-bad'}`);
+    inside.text('word', right - CHIP / 2, room.y + 26.5, how === STATES.RUNNING ? tr('cloud') : `${tr('cloud')} ✕`, `small middle${how === STATES.RUNNING ? '' : ' tone-bad'}`);
   });
 }
 
 /** A lamp: lit while the loop works, red when it fails. */
 function drawLoop(pen, [name, loop], x, y, h, w, now, up, failure) {
   const fresh = now.hops - loop.lit < LIT;
-  pen.button(`loop-${name}`, `controller/${name}`, `${name} controller, ${failure ? `failed: ${failure.error}` : loop.note || 'idle'}`, `loop${fresh ? ' lit' : ''}${failure ? ' failed' : ''}${up === STATES.RUNNING ? '' : ' down'}`, (inside) => {
+  const deed = failure ? tr('failed: {error}', { error: failure.error }) : loop.note || tr('idle');
+  pen.button(`loop-${name}`, `controller/${name}`, tr('{name} controller, {deed}', { name, deed }), `loop${fresh ? ' lit' : ''}${failure ? ' failed' : ''}${up === STATES.RUNNING ? '' : ' down'}`, (inside) => {
     inside.rect('area', x - w / 2, y - 4 - h / 2, w, h, CORNER.chip, 'area');
     inside.circle('dot', x, y - 4, 3.6, 'dot');
   });
@@ -172,19 +185,19 @@ function drawLoop(pen, [name, loop], x, y, h, w, now, up, failure) {
 function drawSpeaker(pen, state, family, loops, left, y, right) {
   const failed = loops.find(([name]) => failureOf(state, 'controller-manager', '', name));
   const [last] = loops.filter(([, loop]) => loop.key).sort((a, b) => b[1].at - a[1].at);
-  const said = fit(failed ? [`${failed[0]} failed`, 'failed', ''] : [last?.[0] ?? '', ''], right - left, 'small'); // all of it, or the lamp speaks for itself
+  const said = fit(failed ? [tr('{loop} failed', { loop: failed[0] }), worded('failed'), ''] : [last?.[0] ?? '', ''], right - left, 'small'); // all of it, or the lamp speaks for itself
   if (said) pen.text(`speaker-${family}`, right, y, said, `small end ${failed ? 'tone-bad' : 'mute'}`);
 }
 
 /** What a control loop did: it says so, or else it wrote something. */
-const deedOf = (loop) => loop.note || (loop.writes ? `wrote ${counted(loop.writes, 'change')}` : 'looked, nothing to change');
+const deedOf = (loop) => loop.note || (loop.writes ? trn('wrote {count} change', 'wrote {count} changes', loop.writes) : tr('looked, nothing to change'));
 
 /** What the loop that worked last did. */
 function drawLastDeed(pen, loops, room) {
   const last = loops.filter(([, loop]) => loop.key).sort((a, b) => b[1].at - a[1].at)[0];
   const y = room.y + room.h - FOOT + 17;
   pen.path('rule', `M${room.x + MARGIN} ${y - 17}h${room.w - 2 * MARGIN}`, 'rule');
-  pen.text('last-key', room.x + MARGIN, y, last ? fit(`${last[0]} · ${last[1].key}`, room.w - 2 * MARGIN, 'small') : 'nothing was noted yet', 'small');
+  pen.text('last-key', room.x + MARGIN, y, last ? fit(`${last[0]} · ${last[1].key}`, room.w - 2 * MARGIN, 'small') : tr('nothing was noted yet'), 'small');
   pen.text('last-note', room.x + MARGIN, y + 15, last ? fit(deedOf(last[1]), room.w - 2 * MARGIN, 'small') : '', `small mute${last?.[1].retry ? ' tone-wait' : ''}`);
 }
 
@@ -194,18 +207,18 @@ export function drawScheduler(pen, state, plan, now) {
   const up = running === STATES.RUNNING && failureOf(state, 'scheduler') ? 'failed' : running;
   const waiting = unplaced(state);
   pen.rect('room', room.x, room.y, room.w, room.h, CORNER.room, up === STATES.RUNNING ? 'room' : 'room broken');
-  pen.button('open', 'scheduler/', `${up}, ${waiting.length} without a node`, 'head', (inside) => {
+  pen.button('open', 'scheduler/', tr('{state}, {count} without a node', { state: worded(up), count: waiting.length }), 'head', (inside) => {
     inside.rect('area', room.x + 10, room.y + 8, room.w - 20, 26, CORNER.chip, 'area');
-    inside.text('label', room.x + MARGIN, room.y + 26, 'SCHEDULER', 'label sch');
+    inside.text('label', room.x + MARGIN, room.y + 26, LABELS.scheduler, 'label sch');
   });
-  drawReplicas(pen, state, 'scheduler', 'scheduler/', room.x + MARGIN + width('SCHEDULER', 'label') + 10, room.y + 13);
+  drawReplicas(pen, state, 'scheduler', 'scheduler/', room.x + MARGIN + width(LABELS.scheduler, 'label') + 10, room.y + 13);
   // What is stopped has no queues: they were in its memory.
   const isUp = up === STATES.RUNNING;
-  const down = waiting.length ? [`${up}, none placed`, up] : up;
-  const idle = isUp ? 'no pod waits' : down;
+  const down = waiting.length ? [tr('{state}, none placed', { state: worded(up) }), worded(up)] : worded(up);
+  const idle = isUp ? tr('no pod waits') : down;
   const lines = isUp && waiting.length ? queues(state, now.time).map(([queue, pods]) => [QUEUE_WORDS[queue] ?? queue, pods]) : [[idle, waiting]];
   const fits = Math.max(1, Math.floor((room.h - 48) / LINE));
-  const told = lines.length <= fits ? lines : [[`${lines.length} queues`, lines.flatMap(([, pods]) => pods)]];
+  const told = lines.length <= fits ? lines : [[trn('{count} queue', '{count} queues', lines.length), lines.flatMap(([, pods]) => pods)]];
   told.forEach(([words, pods], i) => drawQueue(pen, room, i, words, pods, isUp));
   const top = room.y + 44 + told.length * LINE;
   const space = room.y + room.h - top;
@@ -218,13 +231,16 @@ const DECISION = 70; // pixels of a decision with a node
 /** Where there is no room for its scores: what was decided last. */
 function drawOutcome(pen, { decision }, room, y) {
   const name = podName((decision?.pod ?? '').split('/').at(-1))[0];
-  const say = !decision ? 'no decision yet' : decision.winner ? [`${name} → ${decision.winner}`, `→ ${decision.winner}`] : [`${name}: no node`, 'no node'];
+  const say = !decision ? tr('no decision yet') : decision.winner ? [`${name} → ${decision.winner}`, `→ ${decision.winner}`] : [tr('{pod}: no node', { pod: name }), tr('no node')];
   pen.text('outcome', room.x + MARGIN, y, fit(say, room.w - 2 * MARGIN, 'small'), 'small mute');
 }
 
 const LINE = 18; // pixels of a queue
 const SQUARE = 15; // and of a pod in it
-const QUEUE_WORDS = { [QUEUES.BACKOFF]: 'back-off', '': 'another scheduler' };
+const QUEUE_WORDS = {
+  [QUEUES.ACTIVE]: trc('a queue', 'active'), [QUEUES.BACKOFF]: trc('a queue', 'back-off'), [QUEUES.UNSCHEDULABLE]: trc('a queue', 'unschedulable'),
+  [QUEUES.GATED]: trc('a queue', 'gated'), [QUEUES.IN_FLIGHT]: trc('a queue', 'in flight'), '': tr('another scheduler'),
+};
 
 /** The `i`th of the scheduler's queues in a line: its name, its first pods, how many they are. */
 function drawQueue(pen, room, i, words, pods, isUp) {
@@ -237,7 +253,7 @@ function drawQueue(pen, room, i, words, pods, isUp) {
   pen.text(`queue-${i}`, room.x + MARGIN, y, said, isUp ? 'small mute' : 'small tone-bad');
   if (count) pen.text(`count-${i}`, right, y, count, 'strong end tone-wait');
   pods.slice(0, Math.max(0, Math.floor((end - left) / SQUARE))).forEach((key, k) => {
-    pen.button(`pod-${key}`, `pod/${key}`, `pod ${key}, waits for a node: ${said}`, 'pod wait queued', (inside) => inside.rect('card', left + k * SQUARE, y - 10, 12, 12, 3, 'card'));
+    pen.button(`pod-${key}`, `pod/${key}`, tr('pod {pod}, waits for a node: {queue}', { pod: key, queue: said }), 'pod wait queued', (inside) => inside.rect('card', left + k * SQUARE, y - 10, 12, 12, 3, 'card'));
   });
 }
 
@@ -245,22 +261,25 @@ const SCORE = 44; // pixels of a score, with the winner's sign
 
 // filter plugin → why it says no, in the little room there is
 const REFUSALS = {
-  TaintToleration: 'tainted', NodeUnschedulable: 'cordoned', NodeResourcesFit: 'too full', NodeAffinity: 'affinity', NodeName: 'not named',
-  NodePorts: 'port taken', PodTopologySpread: 'spread', InterPodAffinity: 'pod affinity', VolumeBinding: 'volume',
-  VolumeRestrictions: 'volume in use', NodeVolumeLimits: 'volumes', VolumeZone: 'volume',
+  TaintToleration: trc('against a node', 'tainted'), NodeUnschedulable: tr('cordoned'), NodeResourcesFit: trc('against a node', 'too full'),
+  NodeAffinity: trc('against a node', 'affinity'), NodeName: trc('against a node', 'not named'), NodePorts: trc('against a node', 'port taken'),
+  PodTopologySpread: trc('against a node', 'spread'), InterPodAffinity: trc('against a node', 'pod affinity'),
+  VolumeBinding: trc('against a node', 'volume'), VolumeRestrictions: trc('against a node', 'volume in use'),
+  NodeVolumeLimits: trc('against a node', 'volumes'), VolumeZone: trc('against a node', 'volume'),
 };
-const refusal = (why) => REFUSALS[(why ?? '').split(':')[0]] ?? 'does not fit';
+const refusal = (why) => REFUSALS[(why ?? '').split(':')[0]] ?? tr('does not fit');
 
 /** What is to be said of a decision beside its scores, in fewer and fewer words. */
 function outcome({ equals = 0, victims = [], promised }) {
-  if (victims.length) return [`evicts ${victims.map((key) => key.split('/').at(-1)).join(', ')} from ${promised}`, `evicts ${victims.length} from ${promised}`, `evicts ${victims.length}`];
-  return equals ? [`its turn among ${equals} equals`, 'its turn'] : 'last decision';
+  const evicts = (pods) => tr('evicts {pods} from {node}', { pods, node: promised });
+  if (victims.length) return [evicts(victims.map((key) => key.split('/').at(-1)).join(', ')), evicts(victims.length), tr('evicts {count}', { count: victims.length })];
+  return equals ? [tr('its turn among {equals} equals', { equals }), tr('its turn')] : tr('last decision');
 }
 
 function drawDecision(pen, state, room, top) {
   const decision = state.decision;
   if (!decision) {
-    pen.text('none', room.x + MARGIN, top + 16, 'no decision yet', 'small mute');
+    pen.text('none', room.x + MARGIN, top + 16, tr('no decision yet'), 'small mute');
     return;
   }
   const [base, which] = podName((decision.pod ?? '').split('/').at(-1));
@@ -274,7 +293,7 @@ function drawDecision(pen, state, room, top) {
   rows.forEach(([node, score, why], i) => {
     const y = top + 57 + i * 19;
     const won = node === decision.winner;
-    const said = score === null ? (why ? refusal(why) : 'only one ◂') : `${Math.round(score)}${won ? ' ◂' : ''}`;
+    const said = score === null ? (why ? refusal(why) : tr('only one ◂')) : `${Math.round(score)}${won ? ' ◂' : ''}`;
     const end = room.x + room.w - MARGIN - width(said, 'mono small') - 8;
     pen.text(`node-${i}`, room.x + MARGIN, y, fit(node, Math.min(names, end - room.x - MARGIN), 'small strong'), `small${won ? ' tone-sch strong' : score === null ? ' mute' : ''}`);
     pen.text(`score-${i}`, room.x + room.w - MARGIN, y, said, `mono small end${won ? ' tone-sch strong' : ' mute'}`);
@@ -284,6 +303,6 @@ function drawDecision(pen, state, room, top) {
     pen.rect(`bar-${i}`, x, y - 8, w, 6, 3, 'track');
     pen.rect(`fill-${i}`, x, y - 8, Math.max(2, (w * score) / best), 6, 3, won ? 'fill sch' : 'fill pale');
   });
-  if (!rows.length) pen.text('message', room.x + MARGIN, top + 56, fit(decision.message || (decision.winner ? `bound to ${decision.winner}` : ''), room.w - 2 * MARGIN, 'small'), 'small mute');
+  if (!rows.length) pen.text('message', room.x + MARGIN, top + 56, fit(decision.message || (decision.winner ? tr('bound to {node}', { node: decision.winner }) : ''), room.w - 2 * MARGIN, 'small'), 'small mute');
 }
 

@@ -1,5 +1,6 @@
 // The room of etcd: the ring of its members, the quorum gauge, and what there is to say of the last election.
 import { ROLES, STATES } from '../events.gen.js';
+import { decimal, tr } from '../language.js';
 import { cutFrom } from '../model/components.js';
 import { candidateOf, quorum, waitedUntil } from '../model/etcd.js';
 import { route } from '../ways.js';
@@ -14,7 +15,7 @@ export function drawEtcd(pen, state, plan, now = { time: state.now }) {
   const gauge = quorum(state);
   const moment = waitedUntil(state, now.time);
   pen.rect('room', room.x, room.y, room.w, room.h, 16, gauge.tone === 'bad' ? 'room broken' : 'room');
-  pen.button('open', 'etcd/', 'what the group bears', 'head', (inside) => {
+  pen.button('open', 'etcd/', tr('what the group bears'), 'head', (inside) => {
     inside.rect('area', room.x + 10, room.y + 8, room.w - 20, 26, 8, 'area');
     inside.text('label', room.x + 18, room.y + 26, 'ETCD', 'label etcd');
     drawGauge(inside, room, gauge);
@@ -42,7 +43,7 @@ function drawGauge(pen, room, gauge) {
 
 /** The term, and what an election comes to: who asks and how many votes are in, or why it was this one who won. */
 function drawNote(pen, state, { x, y, w }) {
-  const term = `term ${Math.max(0, ...state.members.map((member) => member.term))}`;
+  const term = tr('term {term}', { term: Math.max(0, ...state.members.map((member) => member.term)) });
   const left = x + width(term, 'small strong') + 10;
   pen.text('term', x, y, term, 'small strong');
   pen.text('note', left, y, fit(noteOf(state), x + w - left, 'small'), 'small mute');
@@ -52,21 +53,24 @@ function drawNote(pen, state, { x, y, w }) {
 export function noteOf(state) {
   const { needed, total } = quorum(state);
   const standing = candidateOf(state);
-  if (!state.quorum) return ['nobody can win without a majority: time-outs rest', 'no majority: time-outs rest'];
+  if (!state.quorum) return [tr('nobody can win without a majority: time-outs rest'), tr('no majority: time-outs rest')];
   if (standing) {
     const yes = Object.values(standing.tally).filter(Boolean).length;
-    const asks = standing.role === ROLES.CANDIDATE ? 'asks for votes' : 'asks who would vote for it';
-    return [`${standing.name} ${asks}: ${yes} of ${needed} needed`, `${standing.name}: ${yes} of ${needed} votes`];
+    const tally = { member: standing.name, yes, needed };
+    const asks = standing.role === ROLES.CANDIDATE
+      ? tr('{member} asks for votes: {yes} of {needed} needed', tally)
+      : tr('{member} asks who would vote for it: {yes} of {needed} needed', tally);
+    return [asks, tr('{member}: {yes} of {needed} votes', tally)];
   }
-  if (!state.leader) return ['no heartbeats: whose time-out ends first stands for election', 'no heartbeats: who stands first?'];
-  if (state.election?.member !== state.leader) return [`${state.leader} leads`];
+  if (!state.leader) return [tr('no heartbeats: whose time-out ends first stands for election'), tr('no heartbeats: who stands first?')];
+  if (state.election?.member !== state.leader) return [tr('{member} leads', { member: state.leader })];
   const { member, voters } = state.election;
-  return [state.election.why, ...waitedLeast(state.election), `${member} leads by ${voters.length} of ${total} votes`, `${member} leads`];
+  return [state.election.why, ...waitedLeast(state.election), tr('{member} leads by {votes} of {total} votes', { member, votes: voters.length, total }), tr('{member} leads', { member })];
 }
 
 /** Why it was this one, where there is no room for what each would have waited. */
 function waitedLeast({ waits: [winner, next] }) {
-  return next ? [`${winner[0]} waited ${winner[1].toFixed(1)} s, others would have waited ${next[1].toFixed(1)} s or more`] : [];
+  return next ? [tr('{member} waited {least} s, others would have waited {next} s or more', { member: winner[0], least: decimal(winner[1], 1), next: decimal(next[1], 1) })] : [];
 }
 
 /** Quiet lines from the leader to its followers; a cut wire is broken and says so. */

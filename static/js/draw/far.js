@@ -1,4 +1,5 @@
 // The far view: what the canvas shows of very many nodes, each a tile with its name, its number of pods, and a square for each. Pure.
+import { trn } from '../language.js';
 import { SIGNS, beliefOf, toneOf } from './nodes.js';
 import { width } from './letters.js';
 
@@ -21,7 +22,7 @@ export function tileWords(name, pods, w) {
   const fits = (text) => width(text, 'small') <= room;
   const names = [name, name.split('-').at(-1)].filter(fits);
   for (const one of names) {
-    const count = [typeof pods === 'number' ? `${pods} pods` : pods, String(pods)].find((text) => fits(`${one} ${text}`));
+    const count = [typeof pods === 'number' ? trn('{count} pod', '{count} pods', pods) : pods, String(pods)].find((text) => fits(`${one} ${text}`));
     if (count) return { name: one, count };
   }
   return { name: names[0] ?? '', count: '' };

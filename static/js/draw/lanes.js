@@ -1,8 +1,9 @@
 // The logs of etcd's members as lanes, the same index in the same column: who holds what, and who differs, is seen at a glance.
 import { ROLES, STATES } from '../events.gen.js';
+import { decimal, tr, trc } from '../language.js';
 import { leftOf } from '../model/etcd.js';
 import { lanes } from '../model/logs.js';
-import { grouped, letter } from '../words.js';
+import { grouped, letter, worded } from '../words.js';
 import { fit, width } from './letters.js';
 import { roleOf } from './member.js';
 
@@ -13,7 +14,7 @@ const UNDER_WAY = 5; // entries that may be on their way to whom nothing is wron
 export function drawLanes(pen, state, { lanes: place }, moment) {
   const { first, newest, rows } = lanes(state, place.columns);
   drawAxis(pen, place, first, newest);
-  if (!place.role) pen.text('leads', place.x, place.y - place.axis - 6, state.leader ? `${state.leader} leads` : 'no leader', `small${state.leader ? '' : ' tone-bad'}`);
+  if (!place.role) pen.text('leads', place.x, place.y - place.axis - 6, state.leader ? tr('{member} leads', { member: state.leader }) : tr('no leader'), `small${state.leader ? '' : ' tone-bad'}`);
   rows.forEach((row, i) => {
     const member = state.members[i];
     const y = place.y + i * place.pitch;
@@ -44,12 +45,12 @@ function drawHead(pen, state, member, { x, names, role }, y, moment) {
 /** What it is, and what it waits for; in fewer and fewer words. */
 function wordsOf(state, member, moment) {
   const role = roleOf(member);
-  if (member.state !== STATES.RUNNING) return [role];
-  if (role === 'learner') return member.blank ? ['empty, no vote', 'no vote'] : ['learner, no vote', 'learner'];
-  if (role === ROLES.LEADER && member.name !== state.leader) return ['leads nobody']; // it does not know yet that others moved on
-  if (member.timer?.ends) return [`stands in ${leftOf(member.timer, moment).toFixed(1)} s`];
+  if (member.state !== STATES.RUNNING) return [worded(role)];
+  if (role === 'learner') return member.blank ? [tr('empty, no vote'), trc('of a learner', 'no vote')] : [tr('learner, no vote'), worded(role)];
+  if (role === ROLES.LEADER && member.name !== state.leader) return [tr('leads nobody')]; // it does not know yet that others moved on
+  if (member.timer?.ends) return [tr('stands in {seconds} s', { seconds: decimal(leftOf(member.timer, moment), 1) })];
   const newest = Math.max(...state.members.map(({ term }) => term));
-  return member.term < newest ? [`${role} · term ${member.term}`, `of term ${member.term}`] : [role];
+  return member.term < newest ? [`${worded(role)} · ${tr('term {term}', { term: member.term })}`, tr('of term {term}', { term: member.term })] : [worded(role)];
 }
 
 function drawCells(pen, { cells, behind }, place, y, h) {
@@ -62,6 +63,6 @@ function drawCells(pen, { cells, behind }, place, y, h) {
     if (isNew && width(String(term), 'small') < w - 2) pen.text(`term-${i}`, x + w / 2, y + h / 2 + 4.5, String(term), 'small middle term');
   });
   const held = cells.findLastIndex(({ kind }) => kind !== 'empty') + 1;
-  const said = `${grouped(behind)} behind`;
+  const said = tr('{entries} behind', { entries: grouped(behind) });
   if (behind > UNDER_WAY && width(said, 'small') < (cells.length - held) * place.step - 8) pen.text('behind', place.cells + cells.length * place.step - GAP - 4, y + h / 2 + 4.5, said, 'small end tone-wait');
 }

@@ -12,7 +12,7 @@ const INTER = [
   323, 562, 612, 571, 612, 583, 333, 613, 591, 242, 242, 549, 242, 876, 591, 600, // `a–o
   612, 612, 391, 528, 327, 591, 562, 818, 546, 562, 552, 426, 333, 426, 662, // p–z{|}~
 ];
-const SIGNS = { '·': 288, '…': 864, '–': 500 };
+const SIGNS = { '·': 288, '…': 864, '–': 500, ä: 562, ö: 600, ü: 591, Ä: 704, Ö: 765, Ü: 744, ß: 616, '„': 421, '“': 440 };
 const SIGN = 840; // any other: arrows, crosses, letters of other scripts
 
 export const SMALLEST = 12; // nothing is written smaller

@@ -1,8 +1,9 @@
 // A member of etcd on the ring: its disc, and round it how long it still waits for a leader, or the votes it has when it stands.
 import { ROLES, STATES } from '../events.gen.js';
+import { tr } from '../language.js';
 import { ballots } from '../layout/ring.js';
 import { leftOf } from '../model/etcd.js';
-import { letter } from '../words.js';
+import { letter, worded } from '../words.js';
 import { width } from './letters.js';
 
 const LONGEST = 2; // seconds that a time-out can be: the whole rim
@@ -16,8 +17,10 @@ export function drawMember(pen, state, member, ring, moment) {
   const role = roleOf(member);
   const up = member.state === STATES.RUNNING;
   const stands = up && (role === ROLES.CANDIDATE || role === ROLES.PRE_CANDIDATE);
-  const votes = stands ? `, votes of ${Object.keys(member.tally).filter((voter) => member.tally[voter]).join(', ')}` : '';
-  pen.button(member.name, `member/${member.name}`, `etcd member, ${role}${votes}`, `member ${up ? role : 'down'} ${member.state} born`, (inside) => {
+  const says = stands
+    ? tr('etcd member, {role}, votes of {voters}', { role: worded(role), voters: Object.keys(member.tally).filter((voter) => member.tally[voter]).join(', ') })
+    : tr('etcd member, {role}', { role: worded(role) });
+  pen.button(member.name, `member/${member.name}`, says, `member ${up ? role : 'down'} ${member.state} born`, (inside) => {
     if (role === ROLES.LEADER) inside.circle('halo', x, y, ring.rim - 2, 'halo');
     if (up && member.timer && !stands) drawTimeout(inside, member.timer, x, y, ring.rim - 2, moment);
     if (stands) drawTally(inside, state, member, ring);

@@ -1,13 +1,24 @@
 // The worker nodes: what runs on each, and its pods by phase, as richly as there is room for.
 import { STATES } from '../events.gen.js';
+import { tr, trc, trn } from '../language.js';
 import { componentState, cutFrom, failureOf } from '../model/components.js';
 import { CORNER, HEAD } from '../layout/rhythm.js';
-import { counted, podName, span } from '../words.js';
+import { podName, span, worded } from '../words.js';
 import { fit, width } from './letters.js';
 
 const PARTS = [['kubelet', 'kubelet'], ['runtime', 'containerd'], ['kube-proxy', 'kube-proxy', 'proxy']]; // kind, name, and what is left of it where room is scarce
 const LATELY = 20; // virtual seconds a deed is the news of a component
-const CALLS = { PullImage: 'pulling', RunPodSandbox: 'sandbox for', CreateContainer: 'creating', StartContainer: 'started', StopContainer: 'stopping', RemoveContainer: 'removed', StopPodSandbox: 'ending', RemovePodSandbox: 'removed' };
+const CALLS = {
+  PullImage: (image) => tr('pulling {image}', { image }),
+  RunPodSandbox: (pod) => tr('sandbox for {pod}', { pod }),
+  CreateContainer: (pod) => tr('creating {pod}', { pod }),
+  StartContainer: (pod) => tr('started {pod}', { pod }),
+  StopContainer: (pod) => tr('stopping {pod}', { pod }),
+  RemoveContainer: (pod) => tr('removed {pod}', { pod }),
+  StopPodSandbox: (pod) => tr('ending {pod}', { pod }),
+  RemovePodSandbox: (pod) => tr('removed {pod}', { pod }),
+};
+const podCount = (pods) => trn('{count} pod', '{count} pods', pods.length);
 // what does not fit on a small card, as people say it
 const BRIEF = { ContainerCreating: 'Creating', PodInitializing: 'Initializing', CrashLoopBackOff: 'CrashLoop', ImagePullBackOff: 'ImagePull', ErrImagePull: 'PullError', CreateContainerError: 'CreateError' };
 const briefly = (word) => BRIEF[word] ?? word;
@@ -25,8 +36,10 @@ export function beliefOf(state, name, now) {
   const machine = componentState(state, `node/${name}`);
   const renewed = state.tables['leases.coordination.k8s.io']?.get(`kube-node-lease/${name}`)?.renewed;
   const beat = renewed ? Math.max(0, now - renewed) : null;
-  const [words, tone] = condition(node, machine, now, beat, cutFrom(state, `node/${name}`));
-  return { node, machine, words, tone, now };
+  const cut = cutFrom(state, `node/${name}`);
+  const isWell = node && machine === STATES.RUNNING && !cut.length && !node.cordoned && !node.pressed.length;
+  const tone = node && node.word !== 'Ready' ? 'bad' : isWell ? 'ok' : 'wait';
+  return { node, machine, beat, cut, tone, now };
 }
 
 /** The same with its pods, and how full it is: what is requested and used; null: nobody knows. */
@@ -43,16 +56,27 @@ export function factsOf(state, name, now) {
   return { ...belief, pods, cpu: [node?.cpu ? cpu / node.cpu : 0, used[0]], mem: [node?.mem ? mem / node.mem : 0, used[1]] };
 }
 
-function condition(node, machine, now, beat, cut) {
-  if (!node) return [machine === STATES.RUNNING ? 'not registered yet' : machine, 'wait'];
-  const off = machine === 'absent' ? ' · no machine' : machine !== STATES.RUNNING ? ` · machine ${machine}` : cut.length ? ` · cut off from ${cut.map((one) => one.replace('node/', '')).join(', ')}` : '';
-  if (node.word === 'Ready') {
-    const extra = node.cordoned ? ' · cordoned' : node.pressed.length ? ` · ${node.pressed.join(', ')}` : '';
-    const said = beat === null || off || extra ? '' : ` · heartbeat ${span(beat)} ago`;
-    return [`${node.word}${said}${extra}${off}`, off || extra ? 'wait' : 'ok'];
+/** What is believed of a node, in fewer and fewer words. Pure. */
+export function condition({ node, machine, beat, cut, tone, now }) {
+  if (!node) return [machine === STATES.RUNNING ? tr('not registered yet') : worded(machine)];
+  const { word, since, cordoned, pressed } = node;
+  if (tone === 'ok') return beat === null ? [word] : [...beats({ time: span(beat) }).map((said) => `${word} · ${said}`), word];
+  const [off, brief = off] = outOfBand(machine, cut);
+  if (word === 'Ready') {
+    const ready = [word, cordoned ? tr('cordoned') : pressed.join(', ')].filter(Boolean).join(' · ');
+    return [ready + off, ready + brief];
   }
-  const since = node.since ? ` for ${span(now - node.since)}` : '';
-  return [`${node.word}${since}${off}`, 'bad'];
+  const lasting = since ? tr('{condition} for {time}', { condition: word, time: span(now - since) }) : word;
+  return [lasting + off, lasting + brief, word + brief];
+}
+
+const beats = (age) => [tr('heartbeat {time} ago', age), tr('beat {time} ago', age), tr('beat {time}', age)];
+
+/** What follows a condition when its machine is not well; and the same more briefly, where that can be. */
+function outOfBand(machine, cut) {
+  if (machine === 'absent') return [` · ${tr('no machine')}`];
+  if (machine !== STATES.RUNNING) return [` · ${tr('machine {state}', { state: worded(machine) })}`, `, ${worded(machine)}`];
+  return [cut.length ? ` · ${tr('cut off from {peer}', { peer: cut.map((one) => one.replace('node/', '')).join(', ') })}` : ''];
 }
 
 const roomOf = (facts) => (facts.tone === 'bad' || facts.machine !== STATES.RUNNING ? 'room broken' : 'room');
@@ -63,7 +87,8 @@ function drawRoom(pen, state, plan, spot, facts) {
   const { x, y, w, h, side } = spot;
   const isSpoken = w >= SPOKEN;
   pen.rect('room', x, y, w, h, isSpoken ? CORNER.room : CORNER.card, roomOf(facts));
-  pen.button('open', `node/${spot.name}`, `node ${spot.name}, ${facts.words}, ${counted(facts.pods.length, 'pod')}`, 'head', (inside) => {
+  const believed = condition(facts);
+  pen.button('open', `node/${spot.name}`, `${tr('node {node}', { node: spot.name })}, ${believed[0]}, ${podCount(facts.pods)}`, 'head', (inside) => {
     inside.rect('area', x + 6, y + 6, w - 12 - (BESIDE[plan.parts] ?? 0), 28, CORNER.chip, 'area');
     const sign = isSpoken ? '' : facts.tone === 'ok' ? String(facts.pods.length) : SIGNS[facts.tone] ?? '';
     const beside = BESIDE[plan.parts] ?? 0;
@@ -74,23 +99,20 @@ function drawRoom(pen, state, plan, spot, facts) {
     if (sign) inside.text('sign', x + w - side, y + 25, sign, `small end tone-${facts.tone}`);
     if (!isSpoken) return;
     const after = x + side + 10 + width(name, 'label');
-    const words = fit([...shorter(facts.words), ''], Math.max(0, right - after), 'small');
+    const words = fit([...believed, ''], Math.max(0, right - after), 'small');
     inside.text('words', after, y + 25, words, `small ${facts.tone === 'ok' ? 'mute' : `tone-${facts.tone}`}`);
   });
   if (facts.machine !== 'absent') PARTS_DRAWN[plan.parts]?.(pen, state, spot, facts);
   for (const place of spot.pods) drawPod(pen, state, place, facts);
-  if (!facts.pods.length && plan.parts === 'boxes' && h > 130) pen.text('empty', x + 18, y + 112, 'no pods', 'small mute');
+  if (!facts.pods.length && plan.parts === 'boxes' && h > 130) pen.text('empty', x + 18, y + 112, tr('no pods'), 'small mute');
 }
 
 const WIDE = 500; // pixels from which a node has room for its shares as numbers too
 const TRACK = 34;
 const FULL = 0.95; // of what there is; then it is red
-const BRIEFER = [['heartbeat', 'beat'], [' · machine ', ', '], [/ for [^·,]+/, ''], [' ago', ''], [/ · beat.*/, '']];
-
-/** A node's condition in fewer and fewer words. Pure. */
-export const shorter = (words) => BRIEFER.reduce((list, [what, by]) => [...list, list.at(-1).replace(what, by)], [words]);
 
 const SHARES = [['cpu', 26], ['mem', 30]]; // and what the word takes
+const SHARE_WORDS = { cpu: trc('three letters', 'cpu'), mem: trc('three letters', 'mem') };
 
 /** At the right end of the head: what is requested (above) and used (below), of what there is. Answers how wide it is. */
 function drawBars(pen, right, y, facts, isWide) {
@@ -101,9 +123,9 @@ function drawBars(pen, right, y, facts, isWide) {
 
 /** A word, its two bars, and of what is used the number: in a line `wide` pixels long. */
 function drawShare(pen, x, y, wide, name, [asked, used], isNumbered) {
-  const left = x + width(name, 'small') + 6;
+  const left = x + width(SHARE_WORDS[name], 'small') + 6;
   const track = wide - (left - x) - (isNumbered ? 36 : 0);
-  pen.text(`${name}-word`, x, y, name, 'small mute');
+  pen.text(`${name}-word`, x, y, SHARE_WORDS[name], 'small mute');
   [['asked', asked], ['used', used]].forEach(([what, share], line) => {
     const top = y - 8.5 + 5 * line;
     pen.rect(`${name}-${what}-track`, left, top, track, 4, 2, 'track');
@@ -111,6 +133,9 @@ function drawShare(pen, x, y, wide, name, [asked, used], isNumbered) {
   });
   if (isNumbered) pen.text(`${name}-share`, x + wide, y, used === null ? '–' : `${Math.round(100 * used)}%`, `small end ${used > FULL ? 'tone-bad' : 'mute'}`);
 }
+
+/** What is heard after the name of a part. */
+const partOn = (node, up) => tr('on {node}, {state}', { node, state: worded(up) });
 
 function drawParts(pen, state, spot, facts) {
   const gap = 10;
@@ -121,7 +146,7 @@ function drawParts(pen, state, spot, facts) {
     const x = spot.x + spot.side + i * (wide + gap);
     const y = spot.y + HEAD + 1;
     const note = up === STATES.RUNNING ? partNote(state, kind, spot.name, facts) : PART_WORDS[up];
-    pen.button(kind, `component/${target}`, `on ${spot.name}, ${up}${up === STATES.RUNNING ? `, ${note}` : ''}`, `part ${kind} ${up}`, (inside) => {
+    pen.button(kind, `component/${target}`, partOn(spot.name, up) + (up === STATES.RUNNING ? `, ${note}` : ''), `part ${kind} ${up}`, (inside) => {
       inside.rect('card', x, y, wide, 42, CORNER.card, 'card');
       inside.rect('mark', x, y + 9, 3, 24, 1.5, 'mark');
       inside.text('name', x + 13, y + 18, word, 'small strong');
@@ -149,7 +174,7 @@ function drawPartMarks(pen, state, spot, facts) {
   PARTS.forEach(([kind, name], i) => {
     const up = facts.machine === STATES.RUNNING ? partState(state, kind, spot.name) : facts.machine;
     const x = spot.x + spot.w - spot.side - (3 - i) * MARK;
-    pen.button(kind, `component/${kind}/${spot.name}`, `${name} on ${spot.name}, ${up}`, `part ${kind} ${up}`, (inside) => {
+    pen.button(kind, `component/${kind}/${spot.name}`, `${name} ${partOn(spot.name, up)}`, `part ${kind} ${up}`, (inside) => {
       inside.rect('area', x, spot.y + 8, MARK, 24, CORNER.chip, 'area');
       drawState(inside, x + MARK / 2, spot.y + 21, up);
     });
@@ -175,8 +200,8 @@ function drawPartDots(pen, state, spot, facts) {
     const x = left;
     const wide = DOT + width(word, 'small') + spare;
     left += wide;
-    const said = fit(up === STATES.RUNNING ? word : [`${word} ${up}`, word], wide - DOT, 'small');
-    pen.button(kind, `component/${kind}/${spot.name}`, `on ${spot.name}, ${up}`, `part ${kind} ${up}`, (inside) => {
+    const said = fit(up === STATES.RUNNING ? word : [`${word} ${worded(up)}`, word], wide - DOT, 'small');
+    pen.button(kind, `component/${kind}/${spot.name}`, partOn(spot.name, up), `part ${kind} ${up}`, (inside) => {
       inside.rect('area', x - 4, spot.y + HEAD - 3, wide, LINE, CORNER.chip, 'area');
       drawState(inside, x + 3, spot.y + HEAD + 9, up);
       inside.text('name', x + DOT, spot.y + HEAD + 13, said, `small ${up === STATES.RUNNING ? 'mute' : 'tone-bad'}`);
@@ -194,7 +219,7 @@ function drawPartsAndBars(pen, state, spot, facts) {
 /** What these parts take of the head, which is a button of its own. */
 const BESIDE = { head: IN_HEAD + 8, marks: 3 * MARK + 6 };
 const PARTS_DRAWN = { boxes: drawParts, bars: drawPartsAndBars, dots: drawPartDots, head: drawPartsInHead, marks: drawPartMarks };
-const PART_WORDS = { paused: ['paused: no answer', 'paused'], stopped: 'stopped', failed: 'failed' };
+const PART_WORDS = { paused: [tr('paused: no answer'), worded(STATES.PAUSED)], stopped: worded(STATES.STOPPED), failed: worded('failed') };
 
 /** A part that runs may have a control loop that does not. */
 function partState(state, kind, node) {
@@ -204,12 +229,12 @@ function partState(state, kind, node) {
 
 /** What a component did just now, or else what it holds. */
 function partNote(state, kind, node, facts) {
-  if (kind === 'kubelet') return counted(facts.pods.length, 'pod');
+  if (kind === 'kubelet') return podCount(facts.pods);
   if (kind === 'runtime') {
     const last = state.runtime.get(node);
     if (last && facts.now - last.at < LATELY) return called(last);
     const up = facts.pods.reduce((sum, key) => sum + [...(state.tables.pods.get(key)?.dots ?? '')].filter((dot) => dot === 'r' || dot === 'u').length, 0);
-    return `${counted(up, 'container')} up`;
+    return trn('{count} container up', '{count} containers up', up);
   }
   return proxied(state, node);
 }
@@ -218,15 +243,15 @@ function partNote(state, kind, node, facts) {
 export function proxied(state, node) {
   const said = / for (\d+) services/.exec(state.proxies.get(node) ?? '');
   const services = said ? Number(said[1]) : [...(state.tables.services?.values() ?? [])].filter((service) => service.ip && service.ip !== 'None').length;
-  const does = state.components.get(`kube-proxy/${node}`)?.mode === 'userspace' ? 'relays ' : ''; // its first mode
-  return `${does}${counted(services, 'service')}`;
+  const relays = state.components.get(`kube-proxy/${node}`)?.mode === 'userspace'; // its first mode
+  return relays ? trn('relays {count} service', 'relays {count} services', services) : trn('{count} service', '{count} services', services);
 }
 
 /** A call of the runtime as people tell it: "creating web x2k4p" of `default/web-7c9f8d-x2k4p/nginx`, "pulling nginx:1.28". Pure. */
 export function called({ call, subject = '' }) {
   const parts = subject.split('/');
   const whom = call === 'PullImage' ? parts.at(-1) : podName(parts[1] ?? subject).filter(Boolean).join(' ');
-  return `${CALLS[call] ?? call} ${whom}`;
+  return CALLS[call]?.(whom) ?? `${call} ${whom}`;
 }
 
 /** A pod's phase; one that is said to run on a machine that does not is gone, whatever the cluster believes. */
@@ -237,10 +262,10 @@ function drawPod(pen, state, place, facts) {
   if (!pod) return;
   const off = facts.machine === STATES.STOPPED; // nobody can tell how its containers are: there are none
   const tone = toneOf(pod, facts);
-  const word = tone === pod.tone ? pod.word : 'no answer';
+  const word = tone === pod.tone ? pod.word : tr('no answer');
   const { x, y, w, h } = place;
   const shape = SHAPES.find((one) => w >= one.w && h >= one.h);
-  pen.button(`pod-${place.key}`, `pod/${place.key}`, `pod ${place.key}${shape.tells && width(briefly(word), 'small') <= w - 17 ? '' : `, ${word}`}`, `pod ${tone} born${shape.isSpeck ? ' speck' : ''}`, (inside) => {
+  pen.button(`pod-${place.key}`, `pod/${place.key}`, `${tr('pod {pod}', { pod: place.key })}${shape.tells && width(briefly(word), 'small') <= w - 17 ? '' : `, ${word}`}`, `pod ${tone} born${shape.isSpeck ? ' speck' : ''}`, (inside) => {
     inside.rect('card', x, y, w, h, h < 20 ? CORNER.mark : h < 34 ? CORNER.chip : CORNER.card, 'card');
     shape.draw(inside, place, { pod, tone, word, off, ...(shape.isNamed && namesOf(place.key, pod.owner)) });
   });
@@ -277,7 +302,7 @@ function drawFullPod(pen, place, about) {
   const { x, y, w } = place;
   const { ip, restarts } = about.pod;
   drawRichPod(pen, place, about);
-  const again = restarts ? `restarted ${restarts}×` : '';
+  const again = restarts ? trn('restarted {count}×', 'restarted {count}×', restarts) : '';
   pen.text('address', x + 11, y + 49, fit([[ip, again].filter(Boolean).join(' · '), again || ip, ''], w - 17, 'small'), `small ${restarts ? 'tone-wait' : 'mute'}`);
 }
 
@@ -327,7 +352,7 @@ const SHAPES = [
 /** What is clicked and focused of a tile. */
 function drawTile(pen, state, { name, room: { x, y, w, h }, keys }, belief) {
   const ill = keys.filter((key) => !WELL.has(toneOf(state.tables.pods.get(key), belief))).length;
-  const says = `node ${name}, ${shorter(belief.words).at(-1)}, ${counted(keys.length, 'pod')}${ill ? `, ${ill} not well` : ''}`;
+  const says = [tr('node {node}', { node: name }), condition(belief).at(-1), podCount(keys), ill && tr('{count} not well', { count: ill })].filter(Boolean).join(', ');
   pen.button('open', `node/${name}`, says, `tile ${belief.tone}`, (inside) => inside.rect('area', x, y, w, h, Math.min(CORNER.chip, h / 4), 'area'));
 }
 

@@ -1,11 +1,13 @@
 // The two rooms below the nodes: workloads (wanted against there) and services (addresses and who is behind them).
+import { tr, trc } from '../language.js';
 import { workloads } from '../model/objects.js';
 import { CORNER } from '../layout/rhythm.js';
 import { fit, width } from './letters.js';
 
 const KINDS = {
-  'deployments.apps': 'deployment', 'statefulsets.apps': 'stateful set', 'daemonsets.apps': 'daemon set', 'replicasets.apps': 'replica set',
-  replicationcontrollers: 'replication controller', 'cronjobs.batch': 'cron job', 'jobs.batch': 'job',
+  'deployments.apps': trc('a kind', 'deployment'), 'statefulsets.apps': trc('a kind', 'stateful set'),
+  'daemonsets.apps': trc('a kind', 'daemon set'), 'replicasets.apps': trc('a kind', 'replica set'),
+  replicationcontrollers: trc('a kind', 'replication controller'), 'cronjobs.batch': trc('a kind', 'cron job'), 'jobs.batch': trc('a kind', 'job'),
 };
 const BLOCKS_MAX = 8;
 export const ROW = 25;
@@ -21,14 +23,14 @@ const widest = (texts, classes) => Math.max(0, ...texts.map((text) => width(text
 export function drawWorkloads(pen, state, plan) {
   const rows = workloads(state);
   const short = (row) => row.ready < row.want;
-  const room = shelfRoom(pen, plan.workloads, 'WORKLOADS', 'workloads/', 'ctl', rows.length, 'nothing is deployed yet');
+  const room = shelfRoom(pen, plan.workloads, tr('WORKLOADS'), 'workloads/', 'ctl', rows.length, tr('nothing is deployed yet'));
   const shown = chosen(rows, room.fits, short).map((row) => ({
-    ...row, count: row.schedule ? (row.have ? `${row.have} active` : row.schedule) : `${row.ready} / ${row.want}`,
+    ...row, count: row.schedule ? (row.have ? tr('{jobs} active', { jobs: row.have }) : row.schedule) : `${row.ready} / ${row.want}`,
   }));
   const column = widest(shown.filter((row) => !row.schedule).map((row) => row.count), 'small');
   shown.forEach((row, i) => {
     const y = room.top + i * ROW;
-    pen.button(`row-${row.resource}-${row.key}`, `object/${row.resource}/${row.key}`, `${KINDS[row.resource]} ${row.key}${row.schedule ? '' : ', ready of wanted'}`, 'row', (inside) => {
+    pen.button(`row-${row.resource}-${row.key}`, `object/${row.resource}/${row.key}`, `${KINDS[row.resource]} ${row.key}${row.schedule ? '' : `, ${tr('ready of wanted')}`}`, 'row', (inside) => {
       inside.rect('area', room.x - 8, y - 16, room.w + 16, 24, CORNER.chip, 'area');
       const taken = GAP + Math.max(column, width(row.count, 'small'));
       const name = fit(called(row.key), room.w - taken, 'strong');
@@ -53,10 +55,10 @@ export function drawServices(pen, state, plan) {
     behind.set(name, { ready: sum.ready + slice.ready, total: sum.total + slice.total });
   }
   const rows = [...(state.tables.services ?? [])];
-  const room = shelfRoom(pen, plan.services, 'SERVICES', 'services/', 'net', rows.length, 'no service yet');
+  const room = shelfRoom(pen, plan.services, tr('SERVICES'), 'services/', 'net', rows.length, tr('no service yet'));
   const shown = chosen(rows, room.fits, ([key]) => !behind.get(key)?.ready).map(([key, { ip, ports }]) => {
     const { ready, total } = behind.get(key) ?? { ready: 0, total: 0 };
-    return { key, ready, total, count: total ? `${ready} / ${total}` : 'none', address: `${ip}${ports.length ? `:${ports.join(',')}` : ''}` };
+    return { key, ready, total, count: total ? `${ready} / ${total}` : trc('of endpoints', 'none'), address: `${ip}${ports.length ? `:${ports.join(',')}` : ''}` };
   });
   const taken = GAP + widest(shown.map((row) => row.count), 'small');
   const names = widest(shown.map((row) => called(row.key)), 'strong') + 2 * GAP;
@@ -64,7 +66,7 @@ export function drawServices(pen, state, plan) {
   const isWide = names + widest(shown.map((row) => row.address), 'mono small') + 2 * GAP + blocks + taken <= room.w;
   shown.forEach(({ key, ready, total, count, address }, i) => {
     const y = room.top + i * ROW;
-    pen.button(`row-${key}`, `service/${key}`, `service ${key}, ${address}, endpoints ready`, 'row', (inside) => {
+    pen.button(`row-${key}`, `service/${key}`, tr('service {service}, {address}, endpoints ready', { service: key, address }), 'row', (inside) => {
       inside.rect('area', room.x - 8, y - 16, room.w + 16, 24, CORNER.chip, 'area');
       const name = fit(called(key), room.w - taken, 'strong');
       inside.text('name', room.x, y, name, 'strong');
@@ -79,10 +81,12 @@ export function drawServices(pen, state, plan) {
 export function shelfRoom(pen, box, label, subject, tone, count, empty, abreast = 1) {
   const fits = Math.max(1, Math.floor((box.h - 44) / ROW)) * abreast;
   pen.rect('room', box.x, box.y, box.w, box.h, CORNER.room, 'room');
-  pen.button('open', subject, `all ${count}`, 'head', (inside) => {
+  pen.button('open', subject, tr('all {total}', { total: count }), 'head', (inside) => {
     inside.rect('area', box.x + 10, box.y + 8, box.w - 20, 26, CORNER.chip, 'area');
     inside.text('label', box.x + 18, box.y + 26, label, `label ${tone}`);
-    if (count > fits) inside.text('more', box.x + box.w - 18, box.y + 26, `${fits} of ${count}`, 'small mute end');
+    if (count <= fits) return;
+    const shown = fit([tr('{some} of {total}', { some: fits, total: count }), `${fits}/${count}`], box.w - 36 - width(label, 'label'), 'small');
+    inside.text('more', box.x + box.w - 18, box.y + 26, shown, 'small mute end');
   });
   if (!count) pen.text('empty', box.x + 18, box.y + 54, fit(empty, box.w - 36, 'small'), 'small mute');
   return { x: box.x + 18, w: box.w - 36, top: box.y + 54, fits };

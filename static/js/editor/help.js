@@ -55,7 +55,7 @@ function explained(name, { type, prose }) {
   const kind = document.createElement('span');
   kind.className = 'mute';
   kind.textContent = type;
-  const text = document.createElement('p');
+  const text = Object.assign(document.createElement('p'), { lang: 'en' }); // Kubernetes' own words
   text.textContent = prose;
   dom.append(head, kind, text);
   return dom;

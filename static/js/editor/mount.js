@@ -7,6 +7,7 @@ import {
 import { Draft } from './drafts.js';
 import { helpFrom } from './help.js';
 import { look } from './look.js';
+import { phrases } from './phrases.js';
 
 const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
 
@@ -35,7 +36,7 @@ export function mount(form) {
     return [
       lineNumbers(), highlightActiveLineGutter(), lintGutter(), history(), drawSelection(), indentUnit.of('  '), yaml(), bracketMatching(), closeBrackets(),
       autocompletion({ override: [help.complete] }), help.explain, highlightActiveLine(), highlightSelectionMatches(), search({ top: true }),
-      linter(check, { delay: 500 }), look,
+      linter(check, { delay: 500 }), look, phrases,
       keymap.of([
         { key: 'Mod-Enter', run: () => { form.querySelector('[data-main]').click(); return true; } },
         ...closeBracketsKeymap, ...completionKeymap, ...lintKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab,

@@ -1,4 +1,5 @@
 // What the API server's schema says of a place in a manifest. Pure. A schema is `{root, types}`; see core/dashboard/kubectl/schema.py.
+import { tr } from '../language.js';
 
 /** The fields that may stand below `path`; null when the schema does not tell. */
 export function fieldsAt({ root, types }, path) {
@@ -20,7 +21,7 @@ export function completions(schema, { path, siblings }) {
     .filter(([name]) => !there.has(name) && !(path.length === 0 && name === 'status'))
     .map(([name, field]) => ({
       label: name,
-      detail: field.q ? `${field.t}, required` : field.t,
+      detail: field.q ? tr('{type}, required', { type: field.t }) : field.t,
       info: field.d,
       boost: field.q ? 2 : 0,
       tail: LISTS[field.t] ?? ' ',
@@ -38,5 +39,5 @@ export function values(schema, { path, key }) {
 /** What is said of the field `key`: its type, and prose. */
 export function told(schema, { path, key }) {
   const field = fieldsAt(schema, path)?.[key];
-  return field ? { type: field.q ? `${field.t}, required` : field.t, prose: field.d } : null;
+  return field ? { type: field.q ? tr('{type}, required', { type: field.t }) : field.t, prose: field.d } : null;
 }

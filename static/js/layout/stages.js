@@ -1,14 +1,19 @@
 // The boxes of the API server, through which each request goes. Pure.
 import { width } from '../draw/letters.js';
 import { STAGES } from '../events.gen.js';
+import { trc } from '../language.js';
 import { HEAD } from './rhythm.js';
 
 /** A word (and a shorter one), and the stages of a request's way that each stands for; the rest is storing. */
 const BEFORE = [
-  ['authenticate', [STAGES.AUTHENTICATION], 'authn'], ['authorize', [STAGES.AUTHORIZATION], 'authz'], ['decode', [STAGES.DECODE]],
-  ['mutate', [STAGES.MUTATING, STAGES.DEFAULTING]], ['validate', [STAGES.VALIDATION]], ['admit', [STAGES.VALIDATING]],
+  [trc('a box of the API server', 'authenticate'), [STAGES.AUTHENTICATION], 'authn'],
+  [trc('a box of the API server', 'authorize'), [STAGES.AUTHORIZATION], 'authz'],
+  [trc('a box of the API server', 'decode'), [STAGES.DECODE]],
+  [trc('a box of the API server', 'mutate'), [STAGES.MUTATING, STAGES.DEFAULTING]],
+  [trc('a box of the API server', 'validate'), [STAGES.VALIDATION]],
+  [trc('a box of the API server', 'admit'), [STAGES.VALIDATING]],
 ];
-const BOXES = [...BEFORE, ['store', Object.values(STAGES).filter((stage) => !BEFORE.some(([, stages]) => stages.includes(stage)))]];
+const BOXES = [...BEFORE, [trc('a box of the API server', 'store'), Object.values(STAGES).filter((stage) => !BEFORE.some(([, stages]) => stages.includes(stage)))]];
 const AIRY = 8; // pixels around a word, at least, or it is said shorter
 const LINK = 6; // from box to box
 

@@ -1,6 +1,7 @@
 // The terminal: xterm.js on the page's side, one socket to the server, one command at a time.
 import { FitAddon, Terminal } from '../../vendor/xterm.js';
 import { Draft } from '../editor/drafts.js';
+import { tr } from '../language.js';
 import { keep, kept } from '../memory.js';
 import { commands, completed, EMPTY, press, spread } from './line.js';
 import { theme } from './look.js';
@@ -9,6 +10,10 @@ import { names } from './names.js';
 const PAST = 'cluster-viz.typed';
 const PAST_MAX = 200;
 const PROMPT = 2; // characters: `$ `, and `> ` in a text that goes on
+
+// what xterm says to a screen reader
+Terminal.strings.promptLabel = tr('Terminal input');
+Terminal.strings.tooMuchOutput = tr('Too much output to announce, navigate to rows manually to read');
 
 export class Shell {
   /** `room` is where it is shown; `open` opens a panel, `leave` closes the terminal, `typed` was typed before it was there. */
@@ -44,7 +49,7 @@ export class Shell {
     this.socket.onmessage = (event) => this.hear(JSON.parse(event.data));
     this.socket.onclose = () => {
       this.socket = null;
-      if (this.isBusy) this.write('\n[the server hung up]\n');
+      if (this.isBusy) this.write(`\n[${tr('the server hung up')}]\n`);
       this.isBusy = false;
     };
   }
@@ -64,7 +69,7 @@ export class Shell {
   greet(user) {
     if (!this.user) {
       this.user = user;
-      this.write(`kubectl, as ${user}. Tab completes, ↑ brings back, \`kubectl\` alone says what it does.\n`);
+      this.write(`${tr('kubectl, as {user}. Tab completes, ↑ brings back, `kubectl` alone says what it does.', { user })}\n`);
       this.draw();
     }
     for (const line of this.waiting.splice(0)) this.type(line);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toldRequests } from '../../../static/js/draw/control.js';
-import { called, drawNode, shorter } from '../../../static/js/draw/nodes.js';
+import { called, condition, drawNode } from '../../../static/js/draw/nodes.js';
 import { whereabouts } from '../../../static/js/draw/volumes.js';
 import { layout } from '../../../static/js/layout.js';
 import { fromSnapshot } from '../../../static/js/model/state.js';
@@ -90,8 +90,10 @@ test('a call of the runtime names what people call it by', () => {
 });
 
 test('a condition in few words never says what is not so', () => {
-  assert.deepEqual(shorter('Ready · heartbeat 9 s ago').slice(1), ['Ready · beat 9 s ago', 'Ready · beat 9 s ago', 'Ready · beat 9 s ago', 'Ready · beat 9 s', 'Ready']);
-  assert.ok(shorter('NotReady for 2 min 9 s · machine stopped').includes('NotReady, stopped'));
+  const well = { node: node(), machine: 'running', beat: 9, cut: [], tone: 'ok', now: 130 };
+  assert.deepEqual(condition(well), ['Ready · heartbeat 9 s ago', 'Ready · beat 9 s ago', 'Ready · beat 9 s', 'Ready']);
+  const dead = { ...well, node: node({ word: 'NotReady', since: 1 }), machine: 'stopped', tone: 'bad' };
+  assert.deepEqual(condition(dead), ['NotReady for 2 min 9 s · machine stopped', 'NotReady for 2 min 9 s, stopped', 'NotReady, stopped']);
 });
 
 test('a volume says where it is, or why it is nowhere', () => {
