@@ -1,10 +1,15 @@
-"""A bill in words, aspect by aspect, and the question about each that somebody may answer before it happens."""
+"""A bill in words, aspect by aspect, and the question about each that somebody may answer before it happens.
+
+A bill is the same for all readers; it comes into the language of one here. Labels, questions and choices are `marked`.
+"""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from core.cost.missing import ETCD
+from core.cost.noticing import THE, THE_KUBELET_OF
 from core.cost.telling import Bill
+from core.language import decimal, marked, tr, trc, trn
 
 MEMBER = "etcd-"
 
@@ -34,7 +39,7 @@ class Aspect(NamedTuple):
 def lasting(seconds: float) -> str:
     """`0.4 s`, `42.7 s`, `5 min 43 s`: exact while it is short."""
     if seconds < 60:
-        return f"{round(seconds, 1):g} s"
+        return decimal(f"{round(seconds, 1):g} s")
     minutes, rest = divmod(round(seconds), 60)
     return f"{minutes} min {rest} s" if rest else f"{minutes} min"
 
@@ -50,7 +55,14 @@ def percent(part: float) -> str:
 def noticed(bill: Bill) -> str:
     """And by whom."""
     found = bill["noticed"]
-    return f"after {lasting(found['after'])}, by {found['who']}" if found else f"nobody in {lasting(bill['until'])}"
+    if not found:
+        return tr("nobody in {span}", span=lasting(bill["until"]))
+    who, span = found["who"], lasting(found["after"])
+    if who.startswith(THE_KUBELET_OF):
+        return tr("after {span}, by the kubelet of {node}", span=span, node=who.removeprefix(THE_KUBELET_OF))
+    if who.startswith(THE):
+        return tr("after {span}, by the {controller}", span=span, controller=who.removeprefix(THE))
+    return tr("after {span}, by {name}", span=span, name=who)
 
 
 SOON, LATER, LONG, NEVER = "soon", "later", "long", "never"
@@ -72,18 +84,23 @@ def lacks(found: list[dict[str, Any]]) -> str:
 
 def _lack(lack: dict[str, Any]) -> str:
     if lack["of"] == ETCD:
-        return "a leader of etcd"
-    return f"{lack['wanted'] - lack['there']} of {lack['wanted']} pods of {lack['of']}"
+        return trc("without …", "a leader of etcd")
+    return tr(
+        "{missing} of {wanted} pods of {workload}",
+        missing=lack["wanted"] - lack["there"],
+        wanted=lack["wanted"],
+        workload=lack["of"],
+    )
 
 
 def restored(bill: Bill) -> str:
     """When all that is wanted was there again."""
     missing = bill["missing"]
     if not missing:
-        return "nothing was ever missing"
+        return tr("nothing was ever missing")
     if missing["back"] is None:
-        return f"not yet, without {lacks(missing['now'])}"
-    return f"after {lasting(missing['back'])}, without {lacks(missing['worst'])} until then"
+        return tr("not yet, without {what}", what=lacks(missing["now"]))
+    return tr("after {span}, without {what} until then", span=lasting(missing["back"]), what=lacks(missing["worst"]))
 
 
 def writable(bill: Bill) -> str:
@@ -100,18 +117,24 @@ def writable(bill: Bill) -> str:
 def moved(bill: Bill) -> str:
     """How many pods had to."""
     pods = bill["moved"]
-    return f"{len(pods)}, the first after {lasting(pods[0]['left'])}" if pods else "none"
+    return (
+        tr("{pods}, the first after {span}", pods=len(pods), span=lasting(pods[0]["left"]))
+        if pods
+        else trc("of several", "none")
+    )
 
 
 def answered(bill: Bill) -> str:
     """The worst that happened to a Service."""
     worst = max(bill["services"], key=lambda strip: strip["failing"], default=None)
     if worst is None or not worst["failing"]:
-        return "none"
+        return trc("of several", "none")
     pieces = [piece for piece in worst["pieces"] if piece["answering"] < max(1, piece["listed"])]
     share = max(1 - piece["answering"] / piece["listed"] if piece["listed"] else 1.0 for piece in pieces)
     time = sum(piece["end"] - piece["start"] for piece in pieces)
-    return f"{percent(share)} of those to {worst['service']}, for {lasting(time)}"
+    return tr(
+        "{share} of those to {service}, for {span}", share=percent(share), service=worst["service"], span=lasting(time)
+    )
 
 
 def how_answered(bill: Bill) -> str:
@@ -126,60 +149,71 @@ def written(bill: Bill) -> str:
     """What became of requests that were to change something."""
     found = bill["requests"]
     if found["seen"] < 0.5:
-        return "not counted: requests are noted while somebody watches"
-    waited = f"; {found['waited']} waited, at most {lasting(found['longest'])}" if found["waited"] else ""
-    return f"{found['failed']} of {found['answered']}{waited}"
+        return tr("not counted: requests are noted while somebody watches")
+    failed = tr("{failed} of {answered}", failed=found["failed"], answered=found["answered"])
+    if not found["waited"]:
+        return failed
+    longest = lasting(found["longest"])
+    waited = trn("{count} waited, at most {span}", "{count} waited, at most {span}", found["waited"], span=longest)
+    return f"{failed}; {waited}"
 
 
 def lost(bill: Bill) -> str:
     """Checked against the logs of the members."""
     writes = bill["writes"]
-    return f"{len(writes['lost']) or 'none'} of {writes['acknowledged']}, by etcd's logs"
+    if not writes["lost"]:
+        return tr("none of {all}, by etcd's logs", all=writes["acknowledged"])
+    return tr("{lost} of {all}, by etcd's logs", lost=len(writes["lost"]), all=writes["acknowledged"])
 
 
 ASPECTS = (
     Aspect(
         "noticed",
-        "Noticed",
+        marked("Noticed"),
         noticed,
         lambda bill: bill["noticed"] and bill["noticed"]["after"],
-        "When will somebody notice?",
-        {SOON: "within 5 s", LATER: "in 5 to 30 s", LONG: "later", NEVER: "nobody will"},
+        marked("When will somebody notice?"),
+        {
+            SOON: marked("within 5 s"),
+            LATER: marked("in 5 to 30 s"),
+            LONG: marked("later"),
+            NEVER: marked("nobody will"),
+        },
         when_noticed,
         is_known=lambda bill: bool(bill["noticed"]),
     ),
     Aspect(
         "writes",
-        "All there again",
+        marked("All there again"),
         restored,
         lambda bill: bill["missing"] and bill["missing"]["back"],
-        "Can anything be written to the cluster meanwhile?",
-        {"yes": "yes", "pause": "after a pause", "no": "no"},
+        marked("Can anything be written to the cluster meanwhile?"),
+        {"yes": marked("yes"), "pause": marked("after a pause"), "no": marked("no")},
         writable,
         lambda target: target.startswith(MEMBER),
         lambda bill: bool(bill["missing"]) and bill["missing"]["back"] is not None,
     ),
     Aspect(
         "moved",
-        "Pods that moved",
+        marked("Pods that moved"),
         moved,
         lambda bill: bill["moved"][0]["left"] if bill["moved"] else None,
-        "How many pods will move?",
-        {"0": "none", "1": "1", "2": "2", "3": "more"},
+        marked("How many pods will move?"),
+        {"0": marked("none"), "1": "1", "2": "2", "3": marked("more")},
         lambda bill: str(min(3, len(bill["moved"]))),
         lambda target: not target.startswith(MEMBER),
     ),
     Aspect(
         "services",
-        "Connections to Services that failed",
+        marked("Connections to Services that failed"),
         answered,
-        ask="Will connections to Services fail?",
-        choices={"none": "none", "some": "some", "all": "all of one"},
+        ask=marked("Will connections to Services fail?"),
+        choices={"none": marked("none"), "some": marked("some"), "all": marked("all of one")},
         answer=how_answered,
         is_asked=lambda target: not target.startswith(MEMBER),
     ),
-    Aspect("requests", "Writes that failed", written),
-    Aspect("lost", "Acknowledged writes lost", lost),
+    Aspect("requests", marked("Writes that failed"), written),
+    Aspect("lost", marked("Acknowledged writes lost"), lost),
 )
 """In the order in which they are told."""
 

@@ -14,6 +14,7 @@ from core.kube.requests import NODE, SERVICE_ACCOUNT
 from core.kube.resources import LEASES
 
 STANDING = ("pre-candidate", "candidate")
+THE, THE_KUBELET_OF = "the ", "the kubelet of "  # a bill is stored, so it is English whoever asked for it
 AUTOSCALER = "horizontal-pod-autoscaler"
 
 
@@ -88,8 +89,8 @@ SIGNS: tuple[Callable[[Span], Iterator[Sign]], ...] = (elections, nodes, leases,
 def speaker(actor: str) -> str:
     """A user as a person would call it: `node-controller`, `the kubelet of worker-1`."""
     if actor.startswith(NODE):
-        return f"the kubelet of {actor.removeprefix(NODE)}"
-    return f"the {actor.rpartition(':')[2]}" if actor.startswith((SERVICE_ACCOUNT, "system:")) else actor
+        return THE_KUBELET_OF + actor.removeprefix(NODE)
+    return THE + actor.rpartition(":")[2] if actor.startswith((SERVICE_ACCOUNT, "system:")) else actor
 
 
 def _changes(span: Span, resource: str) -> Iterator[tuple[Obj | None, Write]]:

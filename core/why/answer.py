@@ -6,9 +6,9 @@ from enum import StrEnum
 from functools import partial
 from typing import NamedTuple
 
+from core.language import tr
 from core.why.spoken import sentence, span
-
-AUXILIARIES = frozenset({"is", "has", "does", "was", "can", "are"})
+from core.why.symptoms import Symptom
 
 
 class Verdict(StrEnum):
@@ -50,40 +50,30 @@ class Next(NamedTuple):
     @property
     def said(self) -> str:
         """`In 4 min 48 s: the scheduler tries it again.`"""
-        return sentence(self.text) if self.after is None else f"In {span(self.after)}: {self.text}."
+        if self.after is None:
+            return sentence(self.text)
+        return tr("In {span}: {what}.", span=span(self.after), what=self.text)
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
     """What one question says of one thing.
 
-    state     what there is to explain, as said behind the thing's name: `is Pending`
+    symptom   what there is to explain
     clauses   why, the nearest reason first
     next      what happens next
-    because   the address of another thing whose state is the reason of the last clause, or of the state if there is none
-    asked     the question in words, where it does not follow from the state
+    because   the address of another thing whose state is the reason of the last clause, or of the symptom if there is none
     """
 
-    state: str
+    symptom: Symptom
     clauses: tuple[Clause, ...] = ()
     next: tuple[Next, ...] = ()
     because: str = ""
-    asked: str = ""
-
-    @property
-    def question(self) -> str:
-        """`Why is it Pending?`"""
-        first, _, rest = self.state.partition(" ")
-        return self.asked or (
-            f"Why {first} it {rest}?" if first in AUXILIARIES else f"Why is it so that it {self.state}?"
-        )
 
 
-def answer(
-    state: str, *clauses: Clause, then: Next | Iterable[Next] = (), because: str = "", asked: str = ""
-) -> Answer:
+def answer(symptom: Symptom, *clauses: Clause, then: Next | Iterable[Next] = (), because: str = "") -> Answer:
     """An `Answer`, written as it is read: `then` is what happens next."""
-    return Answer(state, clauses, (then,) if isinstance(then, Next) else tuple(then), because, asked)
+    return Answer(symptom, clauses, (then,) if isinstance(then, Next) else tuple(then), because)
 
 
 @dataclass(frozen=True, slots=True)

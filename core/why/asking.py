@@ -28,11 +28,11 @@ def ask(view: View, address: str, walk: Walk | None = None) -> Chain | None:
     for number, (thing, answer) in enumerate(found):
         if number and not _is_introduced(clauses, thing):
             rest = tuple(one for _, later in found[number:] for one in later.clauses)
-            clauses.append(clause(worst(rest), f"{thing.first} {answer.state}", thing.address, "status"))
+            clauses.append(clause(worst(rest), answer.symptom.said_of(thing.first), thing.address, "status"))
         clauses += (one for one in answer.clauses if not _was_said(clauses, one))
         steps += (one for one in answer.next if one not in steps)
     steps.sort(key=lambda step: (step.after is None, step.after or 0.0))
-    return Chain(found[0][1].question, tuple(clauses), tuple(steps))
+    return Chain(found[0][1].symptom.asked(), tuple(clauses), tuple(steps))
 
 
 def _answers(view: View, thing: Thing) -> Iterator[tuple[Thing, Answer]]:
@@ -44,7 +44,7 @@ def _answers(view: View, thing: Thing) -> Iterator[tuple[Thing, Answer]]:
             return
         asked.add(answer.because)
         try:
-            thing = thing_at(view, answer.because, it="")
+            thing = thing_at(view, answer.because, is_named=True)
         except UnknownSubject:
             return
 

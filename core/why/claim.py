@@ -20,15 +20,21 @@ from core.kube.storage import (
     is_bound,
 )
 from core.kube.volumematching import mismatch
+from core.language import marked, tr, trc
 from core.scheduler.plugins.volumebinding import NO_PROVISIONER
 from core.why.answer import Answer, Next, answer, fails, holds, waits
 from core.why.silence import panel_of, silence_of
 from core.why.spoken import span
 from core.why.subjects import Thing, address_of
+from core.why.symptoms import Symptom
 from core.why.view import View
 
+UNBOUND = Symptom(marked("Why has it no volume?"), marked("{subject} has no volume"))
+BEREFT = Symptom(marked("Why is it lost?"), marked("{subject} is lost"))
+NOT_FREE = Symptom(
+    marked("Why is it not free for the pod that needs it?"), marked("{subject} is not free for the pod that needs it")
+)
 CLOUD = "cloud-controller-manager"
-STATE = "has no volume"
 PHASE, CLASS = "status.phase", "spec.storageClassName"
 
 
@@ -38,9 +44,11 @@ def why(view: View, claim: Thing) -> Answer | None:
     if is_deleting(obj):
         return None
     if phase_of(obj) == LOST:
-        text = f"The volume {obj['spec'].get('volumeName', '')} that it had is gone, and what was on it"
-        nothing = Next("nothing by itself: a claim that has lost its volume gets no other", None, claim.address)
-        return answer("is lost", fails(text, claim.address, PHASE), then=nothing)
+        text = tr(
+            "The volume {volume} that it had is gone, and what was on it", volume=obj["spec"].get("volumeName", "")
+        )
+        nothing = Next(tr("nothing by itself: a claim that has lost its volume gets no other"), None, claim.address)
+        return answer(BEREFT, fails(text, claim.address, PHASE), then=nothing)
     if is_bound(obj):
         return held(view, claim)
     return named(view, claim) or unclassed(view, claim) or unclaimed(view, claim) or ordered(view, claim)
@@ -51,14 +59,19 @@ def named(view: View, claim: Thing) -> Answer | None:
     name = claim.obj["spec"].get("volumeName")
     if not name:
         return None
-    volume, wanted = view.objects.get(VOLUMES, "", name), f"{claim.first} wants the volume {name} and no other"
+    volume, names = view.objects.get(VOLUMES, "", name), {"subject": claim.first, "volume": name}
     if volume is None:
-        return answer(STATE, fails(f"{wanted}, and there is none of that name", claim.address, "spec.volumeName"))
-    other = claimed_by(volume)
-    wrong = f"the claim {other} has it" if other not in ("", str(claim.key)) else mismatch(volume, claim.obj)
-    if not wrong:
-        return answer(STATE, waits(f"{wanted}: the two are being bound", address_of(VOLUMES, key_of(volume))))
-    return answer(STATE, fails(f"{wanted}: {wrong}", address_of(VOLUMES, key_of(volume)), "spec"))
+        text = tr("{subject} wants the volume {volume} and no other, and there is none of that name", **names)
+        return answer(UNBOUND, fails(text, claim.address, "spec.volumeName"))
+    other, address = claimed_by(volume), address_of(VOLUMES, key_of(volume))
+    if other not in ("", str(claim.key)):
+        text = tr("{subject} wants the volume {volume} and no other: the claim {claim} has it", claim=other, **names)
+    elif wrong := mismatch(volume, claim.obj):
+        text = tr("{subject} wants the volume {volume} and no other: {message}", message=wrong, **names)
+    else:
+        text = tr("{subject} wants the volume {volume} and no other: the two are being bound", **names)
+        return answer(UNBOUND, waits(text, address))
+    return answer(UNBOUND, fails(text, address, "spec"))
 
 
 def unclassed(view: View, claim: Thing) -> Answer | None:
@@ -66,9 +79,14 @@ def unclassed(view: View, claim: Thing) -> Answer | None:
     name = class_of(claim.obj)
     if name and view.objects.get(CLASSES, "", name) is not None:
         return None
-    text = f"Its storage class {name} does not exist" if name else "It has no storage class that would have one made"
-    later = Next("it is bound as soon as there is a volume or a class that does", None, "controller/persistentvolume")
-    return answer(STATE, fails(f"{text}, and no free volume does for it", claim.address, CLASS), then=later)
+    if name:
+        text = tr("Its storage class {name} does not exist, and no free volume does for it", name=name)
+    else:
+        text = tr("It has no storage class that would have one made, and no free volume does for it")
+    later = Next(
+        tr("it is bound as soon as there is a volume or a class that does"), None, "controller/persistentvolume"
+    )
+    return answer(UNBOUND, fails(text, claim.address, CLASS), then=later)
 
 
 def unclaimed(view: View, claim: Thing) -> Answer | None:
@@ -77,12 +95,16 @@ def unclaimed(view: View, claim: Thing) -> Answer | None:
     if found.get("volumeBindingMode") != WAITS_FOR_CONSUMER or SELECTED_NODE in annotations_of(claim.obj):
         return None
     shown = address_of(CLASSES, key_of(found)), "volumeBindingMode"
-    rule = holds(f"The class {class_of(claim.obj)} makes a volume where the first pod runs that uses it", *shown)
+    rule = holds(
+        tr("The class {name} makes a volume where the first pod runs that uses it", name=class_of(claim.obj)), *shown
+    )
     pod = next((pod for pod in users(view, claim.obj) if not node_of(pod)), None)
     if pod is None:
-        later = Next("its volume is made as soon as a pod uses it", None, panel_of("scheduler"))
-        return answer(STATE, waits("No pod uses it yet", claim.address, "its users"), rule, then=later)
-    return answer(STATE, rule, because=address_of("pods", key_of(pod)))
+        later = Next(tr("its volume is made as soon as a pod uses it"), None, panel_of("scheduler"))
+        return answer(
+            UNBOUND, waits(tr("No pod uses it yet"), claim.address, trc("a proof", "its users")), rule, then=later
+        )
+    return answer(UNBOUND, rule, because=address_of("pods", key_of(pod)))
 
 
 def ordered(view: View, claim: Thing) -> Answer:
@@ -90,17 +112,32 @@ def ordered(view: View, claim: Thing) -> Answer:
     provisioner = class_named(view, claim)["provisioner"]
     shown = address_of(CLASSES, key_of(class_named(view, claim))), "provisioner"
     if provisioner == NO_PROVISIONER:
-        later = Next("it is bound as soon as somebody makes a volume that does", None, "controller/persistentvolume")
-        return answer(STATE, fails("Volumes of its class are made by hand, and no free one does", *shown), then=later)
+        later = Next(
+            tr("it is bound as soon as somebody makes a volume that does"), None, "controller/persistentvolume"
+        )
+        return answer(
+            UNBOUND, fails(tr("Volumes of its class are made by hand, and no free one does"), *shown), then=later
+        )
     if provisioner != DISK_DRIVER:
-        return answer(STATE, fails(f"Its class leaves it to {provisioner}, which does not run here", *shown))
+        return answer(
+            UNBOUND,
+            fails(tr("Its class leaves it to {provisioner}, which does not run here", provisioner=provisioner), *shown),
+        )
     if modes := sorted(MANY_NODES & set(claim.obj["spec"]["accessModes"])):
-        text = f"It asks for {', '.join(modes)}, and a disk can be attached to one machine at a time"
-        return answer(STATE, fails(text, claim.address, "spec.accessModes"))
+        text = tr("It asks for {modes}, and a disk can be attached to one machine at a time", modes=", ".join(modes))
+        return answer(UNBOUND, fails(text, claim.address, "spec.accessModes"))
     if silence := silence_of(view, CLOUD):
-        return answer(STATE, fails(f"Nobody makes its disk: {silence}", silence.subject), because=silence.subject)
-    later = Next("it is bound as soon as the disk is there", None, "controller/csi-provisioner")
-    return answer(STATE, waits("The cloud makes its disk", "controller/csi-provisioner", "what it did"), then=later)
+        return answer(
+            UNBOUND,
+            fails(tr("Nobody makes its disk: {silence}", silence=silence), silence.subject),
+            because=silence.subject,
+        )
+    later = Next(tr("it is bound as soon as the disk is there"), None, "controller/csi-provisioner")
+    return answer(
+        UNBOUND,
+        waits(tr("The cloud makes its disk"), "controller/csi-provisioner", trc("a proof", "what it did")),
+        then=later,
+    )
 
 
 def held(view: View, claim: Thing) -> Answer | None:
@@ -110,16 +147,20 @@ def held(view: View, claim: Thing) -> Answer | None:
         return None
     name = attachment["spec"]["nodeName"]
     node, address = view.objects.get("nodes", "", name), f"node/{name}"
-    text, shown = f"Its volume is still attached to {name}", (f"attachment/{key_of(attachment)}", "spec.nodeName")
-    state = "is not free for the pod that needs it"
+    shown = f"attachment/{key_of(attachment)}", "spec.nodeName"
     if is_deleting(attachment):
-        return answer(state, waits(f"{text}, and is being detached", *shown))
+        text = tr("Its volume is still attached to {node}, and is being detached", node=name)
+        return answer(NOT_FREE, waits(text, *shown))
     if node is not None and is_true(node, "Ready"):
-        return answer(state, waits(f"{text}, whose kubelet has not unmounted it yet", *shown))
-    text = f"{text}, which is silent and may still write to it"
-    taken = f"it is taken from {name} {span(UNMOUNT_WAIT)} after the last pod there was gone"
-    later = Next(f"{taken}, or when a taint says that the machine is off", None, "controller/attachdetach")
-    return answer(state, fails(text, *shown), then=later, because=address)
+        text = tr("Its volume is still attached to {node}, whose kubelet has not unmounted it yet", node=name)
+        return answer(NOT_FREE, waits(text, *shown))
+    text = tr("Its volume is still attached to {node}, which is silent and may still write to it", node=name)
+    taken = tr(
+        "it is taken from {node} {span} after the last pod there was gone, or when a taint says that the machine is off",
+        node=name,
+        span=span(UNMOUNT_WAIT),
+    )
+    return answer(NOT_FREE, fails(text, *shown), then=Next(taken, None, "controller/attachdetach"), because=address)
 
 
 def holder(view: View, claim: Obj) -> Obj | None:

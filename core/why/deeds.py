@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from core.journal.deeds import DEEDS, HEALS
 from core.journal.events import Intervened
 from core.journal.sentences import sentence
+from core.language import trc
 from core.why.answer import Clause, Verdict, clause
 from core.why.silence import panel_of
 from core.why.spoken import ago
@@ -18,4 +19,4 @@ def deed(view: View, target: str, verdict: Verdict = Verdict.FAILS) -> Iterator[
     last = min(found, key=lambda past: past.age, default=None)
     if last is not None and DEEDS[last.event.verb].effect != HEALS:
         done = f"{sentence(last.event)}, {ago(last.age)}"
-        yield clause(verdict, done, panel_of(target), "the journal", view.now - last.age)
+        yield clause(verdict, done, panel_of(target), trc("a proof", "the journal"), view.now - last.age)

@@ -7,13 +7,15 @@ from core.controllers.network.endpointslice import RESOURCE as SLICES
 from core.kube.objects import Obj, key_of, labels_of
 from core.kube.pods import is_finished, is_ready
 from core.kube.wellknown import SERVICE_NAME
+from core.language import marked, tr, trc
 from core.why.answer import Answer, Next, answer, fails, waits
 from core.why.silence import silence_of
 from core.why.spoken import some
 from core.why.subjects import Thing, address_of
+from core.why.symptoms import Symptom
 from core.why.view import View
 
-STATE = "has no ready endpoint"
+NO_ENDPOINT = Symptom(marked("Why has it no ready endpoint?"), marked("{subject} has no ready endpoint"))
 CONTROLLER = "controller/endpoint-slice"
 
 
@@ -29,24 +31,31 @@ def why(view: View, service: Thing) -> Answer | None:
     ready = [pod for pod in pods_behind(service.obj, selected) if is_ready(pod)]
     if not ready:
         first, names = address_of("pods", key_of(selected[0])), some([key_of(pod).name for pod in selected])
-        text = f"No pod with the labels {written(selector)} is ready: {names}"
-        return answer(STATE, waits(text, first, "status.conditions[Ready]"), because=first)
+        text = tr("No pod with the labels {labels} is ready: {pods}", labels=written(selector), pods=names)
+        return answer(NO_ENDPOINT, waits(text, first, "status.conditions[Ready]"), because=first)
     if service.obj["spec"].get("ports") and not any(ports_of(service.obj, pod) for pod in ready):
-        text = f"Its targetPort is a name that no container of {key_of(ready[0]).name} gives to a port"
-        return answer(STATE, fails(text, service.address, "spec.ports"))
+        text = tr("Its targetPort is a name that no container of {pod} gives to a port", pod=key_of(ready[0]).name)
+        return answer(NO_ENDPOINT, fails(text, service.address, "spec.ports"))
     if silence := silence_of(view, "controller-manager"):
-        return answer(STATE, fails(f"Nobody writes its endpoints: {silence}", silence.subject), because=silence.subject)
-    return answer(STATE, waits("Its pods are ready, and its endpoints are being written", CONTROLLER, "what it did"))
+        return answer(
+            NO_ENDPOINT,
+            fails(tr("Nobody writes its endpoints: {silence}", silence=silence), silence.subject),
+            because=silence.subject,
+        )
+    return answer(
+        NO_ENDPOINT,
+        waits(tr("Its pods are ready, and its endpoints are being written"), CONTROLLER, trc("a proof", "what it did")),
+    )
 
 
 def unmatched(service: Thing, selector: dict[str, str], pods: list[Obj]) -> Answer:
     """No pod has its labels; one may come close."""
-    clauses = [fails(f"No pod has the labels {written(selector)}", service.address, "spec.selector")]
+    clauses = [fails(tr("No pod has the labels {labels}", labels=written(selector)), service.address, "spec.selector")]
     if near := nearest(selector, pods):
-        text = f"{key_of(near).name} comes closest, with {written(like(selector, near))}"
+        text = tr("{pod} comes closest, with {labels}", pod=key_of(near).name, labels=written(like(selector, near)))
         clauses.append(fails(text, address_of("pods", key_of(near)), "metadata.labels"))
-    later = Next("it has an endpoint as soon as a pod with these labels is ready", None, CONTROLLER)
-    return answer(STATE, *clauses, then=later)
+    later = Next(tr("it has an endpoint as soon as a pod with these labels is ready"), None, CONTROLLER)
+    return answer(NO_ENDPOINT, *clauses, then=later)
 
 
 def nearest(selector: dict[str, str], pods: list[Obj]) -> Obj | None:

@@ -6,16 +6,20 @@ from core.controllers.batch.job.books import Books
 from core.controllers.batch.job.ends import BACKOFF_EXCEEDED, deadline_in, finished_at, is_finished
 from core.kube.objects import Obj, condition, is_true, key_of
 from core.kube.pods import is_ready
+from core.language import marked, retold, tr, trc, trn
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.kin import made_by
 from core.why.kubelets import look_of, then, waits_of
 from core.why.silence import silence_of
-from core.why.spoken import counted
+from core.why.spoken import quoted
 from core.why.subjects import Thing, address_of
+from core.why.symptoms import Symptom
 from core.why.view import View
 
+UNENDED = Symptom(marked("Why does it not end?"), marked("{subject} does not end"))
+UNBEGUN = Symptom(marked("Why does it not begin?"), marked("{subject} does not begin"))
+FAILED = Symptom(marked("Why has it failed?"), marked("{subject} has failed"))
 CONTROLLER = "controller/job"
-STATE = "does not end"
 
 
 def why(view: View, job: Thing) -> Answer | None:
@@ -26,24 +30,33 @@ def why(view: View, job: Thing) -> Answer | None:
     if is_finished(job.obj):
         return given_up(view, job, books)
     if job.obj["spec"].get("suspend"):
-        resumed = Next("its pods are made as soon as somebody resumes it", None, job.address)
-        return answer("does not begin", waits("It is suspended", job.address, "spec.suspend"), then=resumed)
+        resumed = Next(tr("its pods are made as soon as somebody resumes it"), None, job.address)
+        return answer(UNBEGUN, waits(tr("It is suspended"), job.address, "spec.suspend"), then=resumed)
     if silence := silence_of(view, "controller-manager"):
-        return answer(STATE, fails(f"Nobody acts on it: {silence}", silence.subject), because=silence.subject)
+        return answer(
+            UNENDED,
+            fails(tr("Nobody acts on it: {silence}", silence=silence), silence.subject),
+            because=silence.subject,
+        )
     return at_work(view, job, books)
 
 
 def given_up(view: View, job: Thing, books: Books) -> Answer:
     """It failed for good: by which rule, and the last pod that failed."""
     told = condition(job.obj, "Failed") or {}
-    text = told.get("message", "")
+    text = quoted(told.get("message", ""))
     if told.get("reason") == BACKOFF_EXCEEDED[0]:
         limit = job.obj["spec"].get("backoffLimit", 6)
-        text = f"{books.failed} of its pods failed, and its backoffLimit is {limit}"
+        text = trn(
+            "{count} of its pods failed, and its backoffLimit is {limit}",
+            "{count} of its pods failed, and its backoffLimit is {limit}",
+            books.failed,
+            limit=limit,
+        )
     failed = [pod for pod in books.pods if books.has_failed(pod)]
     because = address_of("pods", key_of(failed[-1])) if failed else ""
     clauses = (fails(text, job.address, "status.conditions[Failed]"),)
-    return answer("has failed", *clauses, then=cleaning(view, job), because=because)
+    return answer(FAILED, *clauses, then=cleaning(view, job), because=because)
 
 
 def cleaning(view: View, job: Thing) -> Iterator[Next]:
@@ -51,7 +64,7 @@ def cleaning(view: View, job: Thing) -> Iterator[Next]:
     ttl = job.obj["spec"].get("ttlSecondsAfterFinished")
     if ttl is not None:
         left = max(0.0, finished_at(job.obj) + float(ttl) - view.now)
-        yield Next("it is deleted, and its pods with it", left, "controller/ttl-after-finished")
+        yield Next(tr("it is deleted, and its pods with it"), left, "controller/ttl-after-finished")
 
 
 def at_work(view: View, job: Thing, books: Books) -> Answer:
@@ -59,24 +72,29 @@ def at_work(view: View, job: Thing, books: Books) -> Answer:
     steps, clauses = list(deadline(view, job)), list(failures(job, books))
     if not books.active:
         left = books.backoff(view.now)
-        steps.append(Next("its next pod is made", max(0.0, left), CONTROLLER))
-        clauses = clauses or [waits("Its next pod is being made", CONTROLLER, "what it did")]
+        steps.append(Next(tr("its next pod is made"), max(0.0, left), CONTROLLER))
+        clauses = clauses or [waits(tr("Its next pod is being made"), CONTROLLER, trc("a proof", "what it did"))]
         failed = [pod for pod in books.pods if books.has_failed(pod)]
-        return answer(STATE, *clauses, then=steps, because=address_of("pods", key_of(failed[-1])) if failed else "")
+        return answer(UNENDED, *clauses, then=steps, because=address_of("pods", key_of(failed[-1])) if failed else "")
     waiting = next((pod for pod in books.active if not is_ready(pod)), None)
     if waiting is not None:
-        return answer(STATE, *clauses, then=steps, because=address_of("pods", key_of(waiting)))
+        return answer(UNENDED, *clauses, then=steps, because=address_of("pods", key_of(waiting)))
     pod = books.active[0]
-    text = f"{counted(len(books.active), 'pod')} of it {'is' if len(books.active) == 1 else 'are'} at work"
+    text = trn("{count} pod of it is at work", "{count} pods of it are at work", len(books.active))
     clauses.append(waits(text, address_of("pods", key_of(pod)), "status.phase"))
-    return answer(STATE, *clauses, then=(*steps, *ends(view, pod)))
+    return answer(UNENDED, *clauses, then=(*steps, *ends(view, pod)))
 
 
 def failures(job: Thing, books: Books) -> Iterator[Clause]:
     """How many of its tries are spent."""
     if books.failed:
         limit = job.obj["spec"].get("backoffLimit", 6)
-        text = f"{books.failed} of its pods failed already; when more than {limit} have, it gives up"
+        text = trn(
+            "{count} of its pods failed already; when more than {limit} have, it gives up",
+            "{count} of its pods failed already; when more than {limit} have, it gives up",
+            books.failed,
+            limit=limit,
+        )
         yield fails(text, job.address, "status.failed")
 
 
@@ -84,11 +102,12 @@ def deadline(view: View, job: Thing) -> Iterator[Next]:
     """When its time is over."""
     left = deadline_in(job.obj, job.obj.get("status") or {}, view.now)
     if left is not None:
-        yield Next("its activeDeadlineSeconds are over, and its pods are stopped", max(0.0, left), CONTROLLER)
+        yield Next(tr("its activeDeadlineSeconds are over, and its pods are stopped"), max(0.0, left), CONTROLLER)
 
 
 def ends(view: View, pod: Obj) -> Iterator[Next]:
     """When its process ends by itself, which here is known: it is simulated."""
     look = look_of(view, pod)
     last = next((wait for wait in waits_of(look) if "ends by itself" in wait.why), None)
-    yield from then(look, last, f"{last.why if last else ''}, as is known of a simulated process")
+    if last is not None:
+        yield from then(look, last, tr("{end}, as is known of a simulated process", end=retold(last.why)))

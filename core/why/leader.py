@@ -4,12 +4,15 @@ from collections.abc import Iterator
 
 from core.journal.events import Elected
 from core.journal.sentences import reason
+from core.language import marked, tr, trc
 from core.why.answer import Answer, Clause, Next, Verdict, answer, holds
 from core.why.deeds import deed
 from core.why.spoken import ago
 from core.why.subjects import MEMBER, Thing
+from core.why.symptoms import Symptom
 from core.why.view import Past, View
 
+LEADS = Symptom(marked("Why is it leader?"), marked("{subject} leads"))
 REMEMBERED = 10  # newest elections that are looked at
 
 
@@ -24,22 +27,34 @@ def why(view: View, member: Thing) -> Answer | None:
     if won is None or before is None:
         return None
     clauses = (*campaign(view, won), *predecessor(view, before))
-    later = Next("it leads until a majority has not heard it for an election's time-out", None, member.address)
-    return answer("leads", *clauses, then=later, asked="Why is it leader?")
+    later = Next(tr("it leads until a majority has not heard it for an election's time-out"), None, member.address)
+    return answer(LEADS, *clauses, then=later)
 
 
 def campaign(view: View, won: Past[Elected]) -> Iterator[Clause]:
     """Who voted for it, and that it was the first to ask."""
     event, when, address = won.event, view.now - won.age, f"{MEMBER}/{won.event.member}"
-    votes = f"got {len(event.voters)} of {event.total}, {ago(won.age)}: {', '.join(event.voters)}"
-    yield holds(f"It asked for votes in term {event.term} and {votes}", address, "the votes", when)
+    votes = tr(
+        "It asked for votes in term {term} and got {votes} of {total}, {ago}: {voters}",
+        term=event.term,
+        votes=len(event.voters),
+        total=event.total,
+        ago=ago(won.age),
+        voters=", ".join(event.voters),
+    )
+    yield holds(votes, address, trc("a proof", "the votes"), when)
     if len(event.waits) > 1:
-        yield holds(f"Of those that could win it asked first: {reason(event)}", address, "its role", when)
+        yield holds(
+            tr("Of those that could win it asked first: {reason}", reason=reason(event)),
+            address,
+            trc("a proof", "its role"),
+            when,
+        )
 
 
 def predecessor(view: View, before: Past[Elected]) -> Iterator[Clause]:
     """The leader of an earlier term, and who ended that."""
     name = before.event.member
-    text = f"{name} led before, from term {before.event.term} on"
-    yield holds(text, f"{MEMBER}/{name}", "its role", view.now - before.age)
+    text = tr("{member} led before, from term {term} on", member=name, term=before.event.term)
+    yield holds(text, f"{MEMBER}/{name}", trc("a proof", "its role"), view.now - before.age)
     yield from deed(view, name, Verdict.HOLDS)

@@ -3,11 +3,12 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from core.journal.terms import term
+from core.language import tr, trc, trn
 from core.models import State
 from core.why.answer import Clause, fails
 from core.why.deeds import deed
 from core.why.silence import panel_of
-from core.why.spoken import counted
 from core.why.view import View
 
 
@@ -15,10 +16,16 @@ def absent(view: View, row: Mapping[str, Any]) -> Iterator[Clause]:
     """What is wrong with one member, as the status has it, and whose doing that is; nothing when it counts."""
     name, address = row["name"], panel_of(row["name"])
     if row["state"] != State.RUNNING:
-        yield fails(f"{name} is {row['state']}", address, "its process")
+        yield fails(
+            tr("{member} is {state}", member=name, state=term(row["state"])), address, trc("a proof", "its process")
+        )
     elif len(row["hears"]) < view.status["etcd"]["needed"]:
         others = len([peer for peer in row["hears"] if peer != name])
-        yield fails(f"{name} hears {counted(others, 'other') if others else 'nobody'}", address, "its peers")
+        if others:
+            text = trn("{member} hears {count} other", "{member} hears {count} others", others, member=name)
+        else:
+            text = tr("{member} hears nobody", member=name)
+        yield fails(text, address, trc("a proof", "its peers"))
     else:
         return
     yield from deed(view, name)

@@ -5,13 +5,14 @@ from collections import Counter
 from core.controllers.cluster.namespace import EVENTS, PODS
 from core.kube.objects import finalizers_of, is_deleting, key_of
 from core.kube.resources import REGISTRY
+from core.language import tr, trc, trn
 from core.why.answer import Answer, Next, answer, fails, waits
 from core.why.silence import silence_of
-from core.why.spoken import counted, some
+from core.why.spoken import some
 from core.why.subjects import Thing, address_of
+from core.why.symptoms import STILL_THERE
 from core.why.view import View
 
-STATE = "is still there"
 CONTROLLER = "controller/namespace"
 
 
@@ -20,8 +21,8 @@ def why(view: View, namespace: Thing) -> Answer | None:
     if not is_deleting(namespace.obj):
         return None
     if silence := silence_of(view, "controller-manager"):
-        nobody = fails(f"Nobody empties it: {silence}", silence.subject)
-        return answer(STATE, nobody, because=silence.subject)
+        nobody = fails(tr("Nobody empties it: {silence}", silence=silence), silence.subject)
+        return answer(STILL_THERE, nobody, because=silence.subject)
     name = namespace.key.name
     left = [
         (row.name, obj)
@@ -29,15 +30,17 @@ def why(view: View, namespace: Thing) -> Answer | None:
         if row.namespaced and row.is_stored and not row.stored_as and row.name != EVENTS
         for obj in view.objects.all(row.name, name)
     ]
-    later = Next("the namespace controller lets it go when it is empty", None, CONTROLLER)
+    later = Next(tr("the namespace controller lets it go when it is empty"), None, CONTROLLER)
     if not left:
-        return answer(STATE, waits("It is empty, and goes now", CONTROLLER, "what it did"), then=later)
+        return answer(
+            STILL_THERE, waits(tr("It is empty, and goes now"), CONTROLLER, trc("a proof", "what it did")), then=later
+        )
     kinds = Counter(REGISTRY[resource].singular for resource, _ in left)
-    what = some([counted(number, kind) for kind, number in kinds.items()])
-    text = f"It goes when it is empty, and still has {what}"
+    what = some([trn("{count} {kind}", "{count} {kind}s", number, kind=kind) for kind, number in kinds.items()])
+    text = tr("It goes when it is empty, and still has {what}", what=what)
     resource, held = next((row for row in left if row[0] == PODS or finalizers_of(row[1])), left[0])
     return answer(
-        STATE,
+        STILL_THERE,
         waits(text, namespace.address, "status.conditions"),
         then=later,
         because=address_of(resource, key_of(held)),

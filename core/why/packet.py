@@ -1,11 +1,15 @@
 """Packet unanswered: somewhere on its way it was lost, or nobody took it."""
 
+from core.language import marked, retold, tr, trc
 from core.network.topology import Verdict, Walk
 from core.why.answer import Answer, Clause, answer, fails, holds
 from core.why.deeds import deed
 from core.why.spoken import span
 from core.why.subjects import PACKET, Thing
+from core.why.symptoms import Symptom
 from core.why.view import View
+
+UNANSWERED = Symptom(marked("Why was it not answered?"), marked("{subject} was not answered"))
 
 
 def why(view: View, packet: Thing) -> Answer | None:
@@ -14,16 +18,27 @@ def why(view: View, packet: Thing) -> Answer | None:
     if walk is None or walk.verdict == Verdict.ANSWERED:
         return None
     clauses = [*place(walk, packet.address), *cut(view, walk)]
-    return answer("was not answered", *clauses, because=receiver(packet, walk))
+    return answer(UNANSWERED, *clauses, because=receiver(packet, walk))
 
 
 def place(walk: Walk, address: str) -> tuple[Clause, ...]:
     """Where it ended, and the rule that it met there."""
     if not walk.hops:
-        return (fails("Nothing was sent: the sender's machine does not run", address, "its way"),)
+        return (fails(tr("Nothing was sent: the sender's machine does not run"), address, trc("a proof", "its way")),)
     last = walk.hops[-1]
-    ended = fails(f"On {last.node or 'the outside'}, at {last.place}: {last.text}", address, "its way")
-    return (ended, *(holds(f"The rule there: {rule}", f"node/{last.node}", "its rules") for rule in last.rules[-1:]))
+    there = {"place": retold(last.place), "what": retold(last.text)}
+    if last.node:
+        text = tr("On {node}, at {place}: {what}", node=last.node, **there)
+    else:
+        text = tr("On the outside, at {place}: {what}", **there)
+    ended = fails(text, address, trc("a proof", "its way"))
+    return (
+        ended,
+        *(
+            holds(tr("The rule there: {rule}", rule=rule), f"node/{last.node}", trc("a proof", "its rules"))
+            for rule in last.rules[-1:]
+        ),
+    )
 
 
 def cut(view: View, walk: Walk) -> tuple[Clause, ...]:
@@ -32,10 +47,13 @@ def cut(view: View, walk: Walk) -> tuple[Clause, ...]:
         ends = frozenset(f"node/{end}" for end in wire)
         if ends in view.cuts:
             one, other = sorted(ends)
-            text = (
-                f"The wire {one.partition('/')[2]} – {other.partition('/')[2]} has been cut for {span(view.cuts[ends])}"
+            text = tr(
+                "The wire {one} – {other} has been cut for {span}",
+                one=one.partition("/")[2],
+                other=other.partition("/")[2],
+                span=span(view.cuts[ends]),
             )
-            return (fails(text, one, "its wires"), *deed(view, one))
+            return (fails(text, one, trc("a proof", "its wires")), *deed(view, one))
     return ()
 
 

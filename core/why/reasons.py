@@ -10,13 +10,14 @@ from core.kube.nodeselectors import is_wanted_node
 from core.kube.objects import Obj, key_of
 from core.kube.pods import host_ports
 from core.kube.taints import first_untolerated, taints_of
+from core.language import marked, tr, trc, trn
 from core.scheduler.plugins import interpodaffinity, nodeaffinity, nodeports, nodeunschedulable, podtopologyspread
 from core.scheduler.plugins.noderesources import INSUFFICIENT, TOO_MANY_PODS
 from core.scheduler.plugins.tainttoleration import UNTOLERATED
 from core.scheduler.plugins.volumebinding import NODE_CONFLICT
 from core.why.answer import Clause, fails
 from core.why.room import lacking
-from core.why.spoken import counted, some
+from core.why.spoken import some
 from core.why.subjects import Thing
 from core.why.view import View
 
@@ -30,7 +31,8 @@ def explained(view: View, pod: Thing, reason: str, count: int) -> Iterator[Claus
         yield from explain(view, pod, reason)
     else:
         told = reason.removeprefix("node(s) ")
-        yield fails(f"{counted(count, 'node')} will not do: {told}", pod.address, "status.conditions[PodScheduled]")
+        text = trn("{count} node will not do: {message}", "{count} nodes will not do: {message}", count, message=told)
+        yield fails(text, pod.address, "status.conditions[PodScheduled]")
 
 
 def tainted(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
@@ -41,8 +43,8 @@ def tainted(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
         if taint is not None:
             found.setdefault(taint["key"], []).append(key_of(node).name)
     for key, nodes in found.items():
-        meaning = TAINTS.get(key, f"tainted with {key}, which {pod.it} does not tolerate")
-        yield fails(f"No new pods on {some(nodes)}: {meaning}", f"node/{nodes[0]}", TAINTED)
+        text = tr(TAINTS.get(key, OTHER_TAINT), nodes=some(nodes), key=key, object=pod.it)
+        yield fails(text, f"node/{nodes[0]}", TAINTED)
 
 
 def unwanted(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
@@ -52,26 +54,42 @@ def unwanted(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     nodes = view.objects.all("nodes")
     fitting = [key_of(node).name for node in nodes if is_wanted_node(spec, node)]
     where = "spec.nodeSelector" if wanted else "spec.affinity.nodeAffinity"
-    have = f"only {some(fitting)} {'has' if len(fitting) == 1 else 'have'}" if fitting else "no node has"
-    yield fails(f"{pod.first} wants a node with {wanted or 'other labels'}, which {have}", pod.address, where)
+    wish = {"subject": pod.first, "labels": wanted or trc("a node with …", "other labels")}
+    if fitting:
+        text = trn(
+            "{subject} wants a node with {labels}, which only {nodes} has",
+            "{subject} wants a node with {labels}, which only {nodes} have",
+            len(fitting),
+            nodes=some(fitting),
+            **wish,
+        )
+    else:
+        text = tr("{subject} wants a node with {labels}, which no node has", **wish)
+    yield fails(text, pod.address, where)
 
 
 def taken(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     """Ports of the node itself, which only one can have."""
     ports = some([str(port) for _, _, port in host_ports(pod.obj["spec"])])
-    yield fails(f"{pod.first} wants port {ports} of its node, where another pod has it", pod.address, "hostPort")
+    yield fails(
+        tr("{subject} wants port {ports} of its node, where another pod has it", subject=pod.first, ports=ports),
+        pod.address,
+        "hostPort",
+    )
 
 
 def full(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     """Nodes that run as many pods as they may, whatever these use."""
     nodes = view.objects.all("nodes")
-    yield fails("Nodes run as many pods as they may", f"node/{key_of(nodes[0]).name}" if nodes else pod.address, "pods")
+    yield fails(
+        tr("Nodes run as many pods as they may"), f"node/{key_of(nodes[0]).name}" if nodes else pod.address, "pods"
+    )
 
 
 def apart(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     """Its rules about other pods, or theirs about it."""
     rule = next(words for part, words in APART.items() if part in reason)
-    yield fails(f"{pod.first} {rule}", pod.address, "spec.affinity")
+    yield fails(tr(rule, subject=pod.first), pod.address, "spec.affinity")
 
 
 def uneven(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
@@ -79,32 +97,39 @@ def uneven(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     rules: list[Obj] = pod.obj["spec"].get("topologySpreadConstraints") or []
     keys = some([rule["topologyKey"] for rule in rules])
     yield fails(
-        f"{pod.first} would make its kind too uneven over {keys}", pod.address, "spec.topologySpreadConstraints"
+        tr("{subject} would make its kind too uneven over {keys}", subject=pod.first, keys=keys),
+        pod.address,
+        "spec.topologySpreadConstraints",
     )
 
 
 def far(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     """Its data is elsewhere."""
-    yield fails(f"{pod.first} has its data on a volume that cannot be reached from there", pod.address, "spec.volumes")
+    yield fails(
+        tr("{subject} has its data on a volume that cannot be reached from there", subject=pod.first),
+        pod.address,
+        "spec.volumes",
+    )
 
 
 TAINTS = {
-    taints.NOT_READY: "not ready",
-    taints.UNREACHABLE: "not heard of",
-    taints.UNSCHEDULABLE: "cordoned",
-    taints.MEMORY_PRESSURE: "short of memory",
-    taints.DISK_PRESSURE: "short of room on the disk",
-    taints.PID_PRESSURE: "short of process numbers",
-    taints.NETWORK_UNAVAILABLE: "its network is not set up",
-    taints.UNINITIALIZED: "the cloud has not introduced it yet",
-    taints.SHUTDOWN: "shut down at the cloud",
+    taints.NOT_READY: marked("No new pods on {nodes}: not ready"),
+    taints.UNREACHABLE: marked("No new pods on {nodes}: not heard of"),
+    taints.UNSCHEDULABLE: marked("No new pods on {nodes}: cordoned"),
+    taints.MEMORY_PRESSURE: marked("No new pods on {nodes}: short of memory"),
+    taints.DISK_PRESSURE: marked("No new pods on {nodes}: short of room on the disk"),
+    taints.PID_PRESSURE: marked("No new pods on {nodes}: short of process numbers"),
+    taints.NETWORK_UNAVAILABLE: marked("No new pods on {nodes}: its network is not set up"),
+    taints.UNINITIALIZED: marked("No new pods on {nodes}: the cloud has not introduced it yet"),
+    taints.SHUTDOWN: marked("No new pods on {nodes}: shut down at the cloud"),
 }
 """What Kubernetes' own taints say."""
+OTHER_TAINT = marked("No new pods on {nodes}: tainted with {key}, which {object} does not tolerate")
 
 APART = {
-    interpodaffinity.ERR_REASON_AFFINITY: "wants to be near pods that no node has",
-    interpodaffinity.ERR_REASON_ANTI_AFFINITY: "keeps away from pods that every node has",
-    interpodaffinity.ERR_REASON_EXISTING_ANTI_AFFINITY: "is kept away by pods that every node has",
+    interpodaffinity.ERR_REASON_AFFINITY: marked("{subject} wants to be near pods that no node has"),
+    interpodaffinity.ERR_REASON_ANTI_AFFINITY: marked("{subject} keeps away from pods that every node has"),
+    interpodaffinity.ERR_REASON_EXISTING_ANTI_AFFINITY: marked("{subject} is kept away by pods that every node has"),
 }
 """What a rule about other pods comes to."""
 

@@ -13,20 +13,23 @@ from core.kubelet.backoff import FORGIVEN_AFTER, MOST
 from core.kubelet.pod.look import Look, policy_of
 from core.kubelet.pod.rules.probes import PROBE_KILLED
 from core.kubelet.pod.rules.restart import restarts
+from core.language import marked, tr, trc
 from core.runtime.logs import logs
 from core.runtime.workloads import OOM_KILLED, START_ERROR
 from core.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails, holds
 from core.why.containers import Reported, reported
 from core.why.kubelets import look_of, then, wait_for
-from core.why.spoken import ago, capitalized, span
+from core.why.spoken import ago, capitalized, quoted, span
 from core.why.subjects import Thing
+from core.why.symptoms import Symptom, in_status
 from core.why.view import View
 
+RESTARTED = Symptom(marked("Why was it restarted?"), marked("{subject} was restarted"))
 CODES = {
     # exit code → what it says besides having failed
-    0: "it had nothing more to do",
-    126: "what it was to run is no program",
-    127: "it did not find what it was to run",
+    0: marked("it had nothing more to do"),
+    126: marked("what it was to run is no program"),
+    127: marked("it did not find what it was to run"),
     137: "SIGKILL",
     143: "SIGTERM",
 }
@@ -39,22 +42,22 @@ def why(view: View, pod: Thing) -> Answer | None:
     if is_finished(pod.obj) and (reason := pod.obj["status"].get("reason")):
         text, later = (
             pod.obj["status"].get("message") or reason,
-            "nothing: it stays so, and whoever wants it makes another",
+            tr("nothing: it stays so, and whoever wants it makes another"),
         )
-        failed = fails(text.rstrip("."), pod.address, "status.reason")
-        return answer(f"is {summary(pod.obj).word}", failed, then=Next(later, None, pod.address))
+        failed = fails(quoted(text.rstrip(".")), pod.address, "status.reason")
+        return answer(in_status(summary(pod.obj).word), failed, then=Next(later, None, pod.address))
     for container in reported(pod.obj):
         end = container.last_end
         if not end or (container.ended and not end.get("exitCode")):
             continue  # it never ended, or did what it was made for
         look, verdict = look_of(view, pod.obj), Verdict.FAILS
-        state = f"is {summary(pod.obj).word}"
+        symptom = in_status(summary(pod.obj).word)
         if not container.ended and not container.waiting:
-            state, verdict = "was restarted", Verdict.HOLDS
+            symptom, verdict = RESTARTED, Verdict.HOLDS
             if (view.age(end.get("finishedAt")) or 0.0) > FORGIVEN_AFTER:
                 continue  # so does its kubelet begin anew
         clauses = (ended(view, pod, container, verdict), *last_words(view, pod, container), *who(view, pod, container))
-        return answer(state, *clauses, then=upcoming(look, pod, container))
+        return answer(symptom, *clauses, then=upcoming(look, pod, container))
     return None
 
 
@@ -62,17 +65,36 @@ def ended(view: View, pod: Thing, container: Reported, verdict: Verdict) -> Clau
     """How its process ended, and when."""
     end, name = container.last_end, container.name
     code, reason = end.get("exitCode", 0), end.get("reason", "")
-    shown = f"container/{pod.key}/{name}", "its process"
+    shown = f"container/{pod.key}/{name}", trc("a proof", "its process")
     when = ago(view.age(end.get("finishedAt")))
     if reason == OOM_KILLED:
-        limit = (container.spec.get("resources") or {}).get("limits", {}).get("memory", "none of its own")
-        return clause(
-            verdict, f"Container {name} was killed {when}: it used more memory than its limit, {limit}", *shown
+        limits = (container.spec.get("resources") or {}).get("limits", {})
+        limit = limits.get("memory", trc("a limit", "none of its own"))
+        text = tr(
+            "Container {name} was killed {ago}: it used more memory than its limit, {limit}",
+            name=name,
+            ago=when,
+            limit=limit,
         )
+        return clause(verdict, text, *shown)
     if reason == START_ERROR:
-        return clause(verdict, f"Container {name} could not be started: {cause(end.get('message', ''))}", *shown)
-    meaning = f" ({CODES[code]})" if code in CODES else ""
-    return clause(verdict, f"Container {name} ended with exit code {code}{meaning}, {when}", *shown)
+        return clause(
+            verdict,
+            tr("Container {name} could not be started: {message}", name=name, message=cause(end.get("message", ""))),
+            *shown,
+        )
+    meaning = f" ({tr(CODES[code])})" if code in CODES else ""
+    return clause(
+        verdict,
+        tr(
+            "Container {name} ended with exit code {code}{meaning}, {ago}",
+            name=name,
+            code=code,
+            meaning=meaning,
+            ago=when,
+        ),
+        *shown,
+    )
 
 
 def cause(message: str) -> str:
@@ -86,7 +108,11 @@ def last_words(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
         return
     disk, id = view.disk(pod.obj["spec"]["nodeName"]), container.last_end.get("containerID", "").rpartition("/")[2]
     if disk.containers.get(id) is not None and (lines := logs(disk, id, view.now, tail=1)):
-        yield holds(f"The last that it printed: “{lines.strip()}”", f"container/{pod.key}/{container.name}", "its log")
+        yield holds(
+            tr("The last that it printed: “{line}”", line=lines.strip()),
+            f"container/{pod.key}/{container.name}",
+            trc("a proof", "its log"),
+        )
 
 
 def who(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
@@ -95,11 +121,17 @@ def who(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
     for event in newest_about(view.objects.all("events", pod.key.namespace), "Pod", pod.key.name):
         found = PROBED.match(event.get("message", ""))
         if found and found[1] == container.name and end - happened_at(event) < FORGIVEN_AFTER:
-            yield holds(f"The kubelet ended it, because its {found[2]} probe failed", pod.address, "the Event Killing")
+            yield holds(
+                tr("The kubelet ended it, because its {kind} probe failed", kind=found[2]),
+                pod.address,
+                tr("the Event {reason}", reason="Killing"),
+            )
             break
     for past in view.journal(Intervened, most=1, target=f"pod/{pod.key}"):
         if abs(view.now - past.age - end) < SAME_TIME:
-            yield holds(capitalized(sentence(past.event)), pod.address, "the journal", view.now - past.age)
+            yield holds(
+                capitalized(sentence(past.event)), pod.address, trc("a proof", "the journal"), view.now - past.age
+            )
 
 
 def upcoming(look: Look | None, pod: Thing, container: Reported) -> Iterator[Next]:
@@ -108,7 +140,11 @@ def upcoming(look: Look | None, pod: Thing, container: Reported) -> Iterator[Nex
         return
     slot = look.slot(container.name)
     if not restarts(look, slot):
-        yield Next(f"nothing: its restart policy is {policy_of(look, slot)}", None, pod.address)
+        yield Next(tr("nothing: its restart policy is {policy}", policy=policy_of(look, slot)), None, pod.address)
         return
-    pause = f"; the pause doubles each time, up to {span(MOST)}"
-    yield from then(look, wait_for(look, container.name), f"the kubelet starts container {container.name} again{pause}")
+    again = tr(
+        "the kubelet starts container {name} again; the pause doubles each time, up to {span}",
+        name=container.name,
+        span=span(MOST),
+    )
+    yield from then(look, wait_for(look, container.name), again)

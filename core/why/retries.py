@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from core.journal.events import Reconciled
+from core.language import tr
 from core.why.answer import Next
 from core.why.view import View
 
@@ -11,4 +12,8 @@ def retry(view: View, loop: str, key: str) -> Iterator[Next]:
     """Its next try at `key`, if its last one failed."""
     for past in view.journal(Reconciled, most=1, loop=loop, key=key):
         if past.event.retry_after and past.event.retry_after > past.age:
-            yield Next(f"the {loop} controller tries it again", past.event.retry_after - past.age, f"controller/{loop}")
+            yield Next(
+                tr("the {loop} controller tries it again", loop=loop),
+                past.event.retry_after - past.age,
+                f"controller/{loop}",
+            )

@@ -8,13 +8,16 @@ from core.controllers.workloads.deployment.revisions import revision_number
 from core.controllers.workloads.replicas import replicas_of
 from core.kube.objects import Obj, condition, is_true, key_of
 from core.kube.pods import is_finished, is_ready
+from core.language import marked, tr, trc
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.kin import made_by
 from core.why.retries import retry
 from core.why.silence import silence_of
 from core.why.subjects import Thing, address_of
+from core.why.symptoms import Symptom
 from core.why.view import View
 
+OLD = Symptom(marked("Why is it not rolled out?"), marked("{subject} is not rolled out"))
 DEPLOYMENTS, SETS = "deployments.apps", "replicasets.apps"
 LOOPS = {
     # resource → the control loop that keeps it up
@@ -40,32 +43,34 @@ def why(view: View, thing: Thing) -> Answer | None:
     is_short, is_old = numbers.ready < numbers.want, numbers.updated < numbers.want
     if not is_short and not is_old:
         return None
-    state, asked = (
-        f"is {numbers.ready} of {numbers.want} ready",
-        f"Why are only {numbers.ready} of {numbers.want} ready?",
-    )
-    if not is_short:
-        state, asked = "is not rolled out", ""
-    elif not numbers.ready:
-        asked = f"Why is none of {numbers.want} ready?"
+    symptom = shortage(numbers) if is_short else OLD
     clauses, because, steps = reason(view, thing)
-    return answer(state, *clauses, then=(*steps, *deadline(view, thing)), because=because, asked=asked)
+    return answer(symptom, *clauses, then=(*steps, *deadline(view, thing)), because=because)
+
+
+def shortage(numbers: Numbers) -> Symptom:
+    """Too few are ready."""
+    few, none = marked("Why are only {ready} of {want} ready?"), marked("Why is none of {want} ready?")
+    return Symptom(few if numbers.ready else none, marked("{subject} is {ready} of {want} ready"), numbers._asdict())
 
 
 def reason(view: View, thing: Thing) -> tuple[tuple[Clause, ...], str, tuple[Next, ...]]:
     """The clauses, whose state is behind them, and what comes next."""
     obj, loop = thing.obj, LOOPS[thing.kind]
     if silence := silence_of(view, "controller-manager"):
-        return (fails(f"Nobody acts on it: {silence}", silence.subject),), silence.subject, ()
+        return (fails(tr("Nobody acts on it: {silence}", silence=silence), silence.subject),), silence.subject, ()
     meta, seen = obj["metadata"], (obj.get("status") or {}).get("observedGeneration", 0)
     if seen < meta.get("generation", 0):
-        unseen = waits("Its controller has not seen yet what is wanted now", thing.address, "status.observedGeneration")
+        unseen = waits(
+            tr("Its controller has not seen yet what is wanted now"), thing.address, "status.observedGeneration"
+        )
         return (unseen,), "", tuple(retry(view, loop, str(thing.key)))
     if obj["spec"].get("paused"):
-        resumed = Next("it goes on as soon as somebody resumes it", None, thing.address)
-        return (waits("Its rollout is paused", thing.address, "spec.paused"),), "", (resumed,)
+        resumed = Next(tr("it goes on as soon as somebody resumes it"), None, thing.address)
+        return (waits(tr("Its rollout is paused"), thing.address, "spec.paused"),), "", (resumed,)
     if is_true(obj, "ReplicaFailure"):
-        refused = f"Its pods are refused: {(condition(obj, 'ReplicaFailure') or {}).get('message', '')}"
+        message = (condition(obj, "ReplicaFailure") or {}).get("message", "")
+        refused = tr("Its pods are refused: {message}", message=message)
         sets = made_by(view, SETS, obj) if thing.kind == DEPLOYMENTS else ()
         steps = tuple(step for each in sets for step in retry(view, "replicaset", str(key_of(each))))
         return (fails(refused, thing.address, "status.conditions[ReplicaFailure]"),), "", steps
@@ -73,8 +78,10 @@ def reason(view: View, thing: Thing) -> tuple[tuple[Clause, ...], str, tuple[Nex
     waiting = next((pod for pod in pods if not is_ready(pod)), None)
     if waiting is not None:
         return (), address_of("pods", key_of(waiting)), ()
-    text = "The pods that there are are ready; the next ones are being made" if pods else "Its pods are being made"
-    return (waits(text, f"controller/{loop}", "what it did"),), "", ()
+    text = (
+        tr("The pods that there are are ready; the next ones are being made") if pods else tr("Its pods are being made")
+    )
+    return (waits(text, f"controller/{loop}", trc("a proof", "what it did")),), "", ()
 
 
 def pods_of(view: View, thing: Thing) -> Iterator[Obj]:
@@ -103,6 +110,6 @@ def deadline(view: View, thing: Thing) -> Iterator[Next]:
     if thing.kind != DEPLOYMENTS or known is None or not has_deadline(thing.obj):
         return
     if known["reason"] == DEADLINE_REASON:
-        yield Next("no progress is reported already; nothing is undone by itself", None, thing.address)
+        yield Next(tr("no progress is reported already; nothing is undone by itself"), None, thing.address)
     elif known.get("lastUpdateTime") and (left := overdue_in(thing.obj, known, view.now)) > 0:
-        yield Next("if nothing moves until then, its condition says that it makes no progress", left, thing.address)
+        yield Next(tr("if nothing moves until then, its condition says that it makes no progress"), left, thing.address)

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from core.kube.objects import key_of
 from core.kube.pods import held_by, node_of, requests_of
 from core.kube.quantities import counts
+from core.language import tr
 from core.scheduler.plugins.noderesources import INSUFFICIENT
 from core.why.answer import Clause, fails, waits
 from core.why.spoken import amount, bare
@@ -39,20 +40,39 @@ def lacking(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
     """What the pod asks for beside what the best node has free, and whether waiting would help."""
     resource = reason.removeprefix(INSUFFICIENT.format(resource=""))
     asked, found = requests_of(pod.obj).get(resource, 0), rooms(view, resource)
-    asks = f"{pod.first} asks for {amount(resource, asked)}"
+    asks = {"subject": pod.first, "amount": amount(resource, asked)}
     if not found:
-        yield fails(f"{asks}, and there is no node", "workers/", "nodes")
+        yield fails(tr("{subject} asks for {amount}, and there is no node", **asks), "workers/", "nodes")
         return
     freest, largest = max(found), max(found, key=lambda room: room.all)
     shown = f"node/{freest.node}", "status.allocatable"
     if freest.free >= asked:
-        yield waits(f"{asks}, and no node had as much free when it was tried; {freest.node} has it now", *shown)
+        yield waits(
+            tr(
+                "{subject} asks for {amount}, and no node had as much free when it was tried; {node} has it now",
+                node=freest.node,
+                **asks,
+            ),
+            *shown,
+        )
         return
-    yield fails(f"{asks}; the largest node has {bare(resource, max(freest.free, 0))} free", *shown)
+    free = bare(resource, max(freest.free, 0))
+    yield fails(tr("{subject} asks for {amount}; the largest node has {free} free", free=free, **asks), *shown)
     where = f"node/{largest.node}", "status.allocatable"
     if largest.all < asked:
-        yield fails(f"Waiting does not help: no node has more than {amount(resource, largest.all)}, even empty", *where)
+        yield fails(
+            tr(
+                "Waiting does not help: no node has more than {amount}, even empty",
+                amount=amount(resource, largest.all),
+            ),
+            *where,
+        )
     else:
         yield waits(
-            f"It would fit if pods left {largest.node}, which has {amount(resource, largest.all)} in all", *where
+            tr(
+                "It would fit if pods left {node}, which has {amount} in all",
+                node=largest.node,
+                amount=amount(resource, largest.all),
+            ),
+            *where,
         )

@@ -8,17 +8,24 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from core.journal.events import QuorumChanged
+from core.journal.terms import term
+from core.language import marked, tr, trc
 from core.models import wire_of
 from core.why.spoken import capitalized, span
 from core.why.view import Part, View
 
 APISERVER = "apiserver"
+CUT, NO_QUORUM = "cut", "without a quorum"  # states of a wire and of etcd, beside those of a process
 NAMES = {
-    # kind of component → what it is called in a sentence, where that is something else
-    "controller-manager": "controller manager",
-    "cloud-controller-manager": "cloud controller manager",
-    "runtime": "container runtime",
-    "apiserver": "API server",
+    # kind of component → what it is called as the subject of a sentence
+    "apiserver": marked("the API server"),
+    "scheduler": marked("the scheduler"),
+    "controller-manager": marked("the controller manager"),
+    "cloud-controller-manager": marked("the cloud controller manager"),
+    "kubelet": marked("the kubelet of {node}"),
+    "kube-proxy": marked("the kube-proxy of {node}"),
+    "runtime": marked("the container runtime of {node}"),
+    "node": marked("the node of {node}"),
 }
 PANELS = {
     # process of the control plane → the address of its panel, where its name is not that
@@ -53,8 +60,12 @@ class Silence:
     target: str = ""
 
     def __str__(self) -> str:
-        """`the machine worker-1 has been stopped for 3 s`"""
-        return f"{self.name} has been {self.state}" + ("" if self.age is None else f" for {span(self.age)}")
+        """`the machine worker-1 has been stopped for 3 s`: a main clause, wherever it is put."""
+        others = {CUT: trc("a wire has been …", "cut"), NO_QUORUM: tr("without a quorum")}
+        state = others.get(self.state) or term(self.state)
+        if self.age is None:
+            return tr("{name} has been {state}", name=self.name, state=state)
+        return tr("{name} has been {state} for {span}", name=self.name, state=state, span=span(self.age))
 
     @property
     def sentence(self) -> str:
@@ -90,28 +101,30 @@ def _nearest(view: View, part: Part) -> Silence | None:
     """What is out of order at the component itself, or between it and the API server."""
     machine = view.parts.get(f"node/{part.node}")
     if machine is not None and not machine.runs:
-        return Silence(Barrier.MACHINE, f"the machine {part.node}", machine.state, machine.age, machine.target)
+        return Silence(
+            Barrier.MACHINE, tr("the machine {node}", node=part.node), machine.state, machine.age, machine.target
+        )
     if not part.runs:
         return Silence(Barrier.PROCESS, name_of(part), part.state, part.age, part.target)
     cut = view.cuts.get(wire_of(part.node))
-    wire = f"the wire of {part.node} to the API server"
-    return None if cut is None else Silence(Barrier.WIRE, wire, "cut", cut, f"node/{part.node}")
+    wire = tr("the wire of {node} to the API server", node=part.node)
+    return None if cut is None else Silence(Barrier.WIRE, wire, CUT, cut, f"node/{part.node}")
 
 
 def outage(view: View) -> Silence | None:
     """Why nothing that is reported can be kept: the API server does not run, or etcd has no quorum."""
     api = view.parts.get(APISERVER)
     if api is not None and not api.runs:
-        return Silence(Barrier.APISERVER, "the API server", api.state, api.age, APISERVER)
+        return Silence(Barrier.APISERVER, name_of(api), api.state, api.age, APISERVER)
     if view.status["etcd"]["quorum"]:
         return None
     lost = view.journal(QuorumChanged, most=1, has=False)
-    return Silence(Barrier.STORE, "the etcd group", "without a quorum", lost[0].age if lost else None)
+    return Silence(Barrier.STORE, tr("the etcd group"), NO_QUORUM, lost[0].age if lost else None)
 
 
 def name_of(part: Part) -> str:
     """`the kubelet of worker-1`"""
-    return f"the {NAMES.get(part.kind, part.kind)}" + (f" of {part.node}" if part.node else "")
+    return tr(NAMES[part.kind], node=part.node) if part.kind in NAMES else part.target
 
 
 def panel_of(target: str) -> str:

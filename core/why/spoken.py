@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from core.kube.quantities import write_size
-from core.language import decimal, tr, trn
+from core.language import decimal, tr, trc, trn
 
 MIB = 1 << 20
 NAMED_MAX = 3
@@ -39,6 +39,11 @@ def capitalized(text: str) -> str:
 def sentence(text: str) -> str:
     """From its large letter to its full stop."""
     return f"{capitalized(text)}."
+
+
+def quoted(message: str) -> str:
+    """What a real cluster says stays English; another language sets it off from its own words."""
+    return trc("words of the cluster itself", "{message}", message=message)
 
 
 def some(names: Sequence[str], most: int = NAMED_MAX) -> str:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from core.kube.objects import Key, Obj, key_of
 from core.kube.resources import REGISTRY, Resource, home_of
 from core.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, VOLUMES
+from core.language import tr, trc
 from core.network.topology import Walk
 from core.why.silence import name_of, panel_of
 from core.why.spoken import capitalized
@@ -40,14 +41,14 @@ class Thing:
 
     address   of its panel
     kind      `pods`, `deployments.apps` …; of what is no object the first word of its address
-    it        what sentences call it: the first thing of a chain is `it`, the others go by their names
+    name      what sentences call it; empty for the first thing of a chain, which is `it`
     obj       the object, if it is one
     walk      of a packet: where it went
     """
 
     address: str
     kind: str
-    it: str = "it"
+    name: str = ""
     obj: Obj = field(default_factory=dict)
     walk: Walk | None = None
 
@@ -58,13 +59,25 @@ class Thing:
 
     @property
     def first(self) -> str:
-        """The same at the beginning of a sentence: a name stays as it is."""
-        return capitalized(self.it) if self.it == "it" or self.it.startswith("the ") else self.it
+        """As the subject with which a sentence begins, `{subject}` in messages. A proper name stays as it is."""
+        if not self.name:
+            return _pronouns(self.kind)[0]
+        return self.name if self.obj or self.kind in (ETCD, MEMBER) else capitalized(self.name)
 
     @property
-    def its(self) -> str:
-        """`its`, `web-0's`."""
-        return "its" if self.it == "it" else f"{self.it}'s"
+    def it(self) -> str:
+        """Within a sentence, `{object}` in messages: a language with cases makes it the direct object."""
+        return self.name or _pronouns(self.kind)[1]
+
+
+def _pronouns(kind: str) -> tuple[str, str]:
+    """As subject and as object. In other languages kinds have genders."""
+    known = {
+        "pods": (trc("a pod, as subject", "It"), trc("a pod, as object", "it")),
+        "nodes": (trc("a node, as subject", "It"), trc("a node, as object", "it")),
+        CLAIMS: (trc("a claim, as subject", "It"), trc("a claim, as object", "it")),
+    }
+    return known.get(kind, (trc("anything, as subject", "It"), trc("anything, as object", "it")))
 
 
 def address_of(resource: str, key: Key) -> str:
@@ -73,7 +86,7 @@ def address_of(resource: str, key: Key) -> str:
     return f"{word}/{key}" if word else f"{OBJECT}/{resource}/{key}"
 
 
-def thing_at(view: View, address: str, it: str = "it", walk: Walk | None = None) -> Thing:
+def thing_at(view: View, address: str, *, is_named: bool = False, walk: Walk | None = None) -> Thing:
     """Raises UnknownSubject."""
     word, _, rest = address.partition("/")
     if word == OBJECT:
@@ -81,20 +94,20 @@ def thing_at(view: View, address: str, it: str = "it", walk: Walk | None = None)
     else:
         resource = RESOURCES.get(word, "")
     if resource:
-        return _object(view, resource, rest, it)
-    name = "the packet" if walk is not None else _name(view, address)
+        return _object(view, resource, rest, is_named)
+    name = tr("the packet") if walk is not None else _name(view, address)
     if not name:
-        raise UnknownSubject(f"there is no {address.rstrip('/')} to ask about")
-    return Thing(address, word, it or name, walk=walk)
+        raise UnknownSubject(tr("there is no {name} to ask about", name=address.rstrip("/")))
+    return Thing(address, word, name if is_named else "", walk=walk)
 
 
-def _object(view: View, resource: str, path: str, it: str) -> Thing:
+def _object(view: View, resource: str, path: str, is_named: bool) -> Thing:
     namespace, _, name = path.rpartition("/")
     key = Key(namespace, name)
     obj = view.objects.get(resource, *key) if resource in REGISTRY else None
     if obj is None:
-        raise UnknownSubject(f"{resource} {key} is not there (any more)")
-    return Thing(address_of(resource, key), resource, it or name, obj)
+        raise UnknownSubject(tr("{resource} {key} is not there (any more)", resource=resource, key=key))
+    return Thing(address_of(resource, key), resource, name if is_named else "", obj)
 
 
 def _name(view: View, address: str) -> str:
@@ -120,14 +133,22 @@ def named(text: str) -> str:
         return text
     if row := _resource(word):
         if not rest:
-            raise UnknownSubject(f"which {row.singular}? Say {row.singular}/{'NAMESPACE/' * row.namespaced}NAME")
+            raise UnknownSubject(
+                tr(
+                    "which {kind}? Say {form}",
+                    kind=row.singular,
+                    form=f"{row.singular}/{'NAMESPACE/' * row.namespaced}NAME",
+                )
+            )
         namespace, _, name = rest.rpartition("/")
         return address_of(row.name, Key(home_of(row.name, namespace or NAMESPACE), name))
     if text.startswith("etcd-"):
         return f"{MEMBER}/{text}"
     if word in (ETCD, APISERVER, "scheduler") and not rest:
         return f"{word}/"
-    raise UnknownSubject(f"there is no kind {word!r}; say pod/NAMESPACE/NAME, deployment/NAME, node/NAME, etcd …")
+    raise UnknownSubject(
+        tr("there is no kind {word!r}; say pod/NAMESPACE/NAME, deployment/NAME, node/NAME, etcd …", word=word)
+    )
 
 
 def _resource(word: str) -> Resource | None:

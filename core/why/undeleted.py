@@ -15,15 +15,16 @@ from core.kube.pods import node_of
 from core.kube.resources import REGISTRY
 from core.kube.storage import CLAIM_PROTECTION, VOLUME_PROTECTION, claimed_by
 from core.kube.wellknown import FOREGROUND, KUBERNETES, ORPHAN
+from core.language import marked, tr
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.claim import users
 from core.why.kubelets import look_of, then, waits_of
 from core.why.silence import silence_of
 from core.why.spoken import some
 from core.why.subjects import Thing, address_of
+from core.why.symptoms import STILL_THERE
 from core.why.view import View
 
-STATE = "is still there"
 WHERE = "metadata.finalizers"
 
 
@@ -60,14 +61,16 @@ def dependents(view: View, owner: Obj) -> Iterator[str]:
 
 MANAGER, CLOUD = "controller-manager", "cloud-controller-manager"
 FINALIZERS = {
-    CLAIM_PROTECTION: Keeper(MANAGER, "pvc-protection", "it goes with the last pod that uses it", using),
-    VOLUME_PROTECTION: Keeper(MANAGER, "pv-protection", "it goes when no claim has it", bound),
-    FOREGROUND: Keeper(MANAGER, "garbagecollector", "it goes after everything that was made for it", dependents),
-    ORPHAN: Keeper(MANAGER, "garbagecollector", "what was made for it is let go first, to live on"),
-    TRACKING: Keeper(MANAGER, "job", "its Job has to count it first"),
-    LOAD_BALANCER: Keeper(CLOUD, "service", "the cloud takes its load balancer down first"),
-    provisioner.FINALIZER: Keeper(CLOUD, "csi-provisioner", "the cloud deletes its disk first"),
-    attacher.FINALIZER: Keeper(CLOUD, "csi-attacher", "the cloud detaches the disk first"),
+    CLAIM_PROTECTION: Keeper(MANAGER, "pvc-protection", marked("it goes with the last pod that uses it"), using),
+    VOLUME_PROTECTION: Keeper(MANAGER, "pv-protection", marked("it goes when no claim has it"), bound),
+    FOREGROUND: Keeper(
+        MANAGER, "garbagecollector", marked("it goes after everything that was made for it"), dependents
+    ),
+    ORPHAN: Keeper(MANAGER, "garbagecollector", marked("what was made for it is let go first, to live on")),
+    TRACKING: Keeper(MANAGER, "job", marked("its Job has to count it first")),
+    LOAD_BALANCER: Keeper(CLOUD, "service", marked("the cloud takes its load balancer down first")),
+    provisioner.FINALIZER: Keeper(CLOUD, "csi-provisioner", marked("the cloud deletes its disk first")),
+    attacher.FINALIZER: Keeper(CLOUD, "csi-attacher", marked("the cloud detaches the disk first")),
 }
 
 
@@ -85,27 +88,41 @@ def ending(view: View, thing: Thing) -> Answer | None:
     if look is None or left is None:
         return None
     grace = thing.obj["metadata"].get("deletionGracePeriodSeconds", look.grace)
-    text = f"Its deletion was asked for; its containers were told to end, and have {grace:g} s for that"
-    after = tuple(then(look, left, "what still runs is killed, and the kubelet takes the pod away"))
-    return answer(STATE, waits(text, thing.address, "metadata.deletionGracePeriodSeconds"), then=after)
+    text = tr("Its deletion was asked for; its containers were told to end, and have {grace:g} s for that", grace=grace)
+    after = tuple(then(look, left, tr("what still runs is killed, and the kubelet takes the pod away")))
+    return answer(STILL_THERE, waits(text, thing.address, "metadata.deletionGracePeriodSeconds"), then=after)
 
 
 def kept(view: View, thing: Thing) -> Answer:
     """By the first finalizer that it has."""
     found = finalizers_of(thing.obj)
     if not found:
-        return answer(STATE, waits("Its deletion was asked for just now", thing.address, "metadata.deletionTimestamp"))
+        return answer(
+            STILL_THERE, waits(tr("Its deletion was asked for just now"), thing.address, "metadata.deletionTimestamp")
+        )
     keeper = FINALIZERS.get(found[0])
     if keeper is None:
-        text = f"The finalizer {found[0]} keeps it, and nobody here takes that off"
-        later = Next("it goes as soon as whoever put that there takes it off", None, thing.address)
-        return answer(STATE, fails(text, thing.address, WHERE), then=later)
+        text = tr("The finalizer {finalizer} keeps it, and nobody here takes that off", finalizer=found[0])
+        later = Next(tr("it goes as soon as whoever put that there takes it off"), None, thing.address)
+        return answer(STILL_THERE, fails(text, thing.address, WHERE), then=later)
     if silence := silence_of(view, keeper.process):
-        text = f"The {keeper.loop} controller has to let it go, and {silence}"
-        return answer(STATE, fails(text, silence.subject), because=silence.subject)
+        text = tr("The {loop} controller has to let it go, and {silence}", loop=keeper.loop, silence=silence)
+        return answer(STILL_THERE, fails(text, silence.subject), because=silence.subject)
     others = list(keeper.among(view, thing.obj))
-    clauses: tuple[Clause, ...] = (waits(f"The finalizer {found[0]} keeps it: {keeper.until}", thing.address, WHERE),)
+    clauses: tuple[Clause, ...] = (
+        waits(
+            tr("The finalizer {finalizer} keeps it: {until}", finalizer=found[0], until=tr(keeper.until)),
+            thing.address,
+            WHERE,
+        ),
+    )
     if others:
-        clauses += (waits(f"In its way: {some([one.partition('/')[2] for one in others])}", others[0], "metadata"),)
-    later = Next(f"the {keeper.loop} controller lets it go", None, f"controller/{keeper.loop}")
-    return answer(STATE, *clauses, then=later, because=others[0] if others else "")
+        clauses += (
+            waits(
+                tr("In its way: {others}", others=some([one.partition("/")[2] for one in others])),
+                others[0],
+                "metadata",
+            ),
+        )
+    later = Next(tr("the {loop} controller lets it go", loop=keeper.loop), None, f"controller/{keeper.loop}")
+    return answer(STILL_THERE, *clauses, then=later, because=others[0] if others else "")

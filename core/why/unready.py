@@ -10,20 +10,22 @@ from core.kubelet.pod.look import Look, Slot
 from core.kubelet.pod.rules.attachment import attach
 from core.kubelet.pod.rules.probes import READINESS, STARTUP, failure_at, health
 from core.kubelet.pod.rules.volumes import missing_volume
+from core.language import marked, retold, tr, trc
 from core.runtime.workloads import behaviour_of
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.kubelets import look_of, then, waits_of
-from core.why.spoken import some, span
+from core.why.spoken import quoted, some, span
 from core.why.subjects import Thing, address_of
+from core.why.symptoms import NOT_READY, Symptom, in_status
 from core.why.view import View
 
-PLAN = "its kubelet’s plan"
+PLAN = marked("its kubelet’s plan")
 SHORT = {
     # what a failed look of a probe says at its end → the same in a few words
-    "connection refused": "connection refused",
-    "awaiting headers)": "no answer in time",
-    "i/o timeout": "no answer in time",
-    "deadline exceeded": "no answer in time",
+    "connection refused": marked("connection refused"),
+    "awaiting headers)": marked("no answer in time"),
+    "i/o timeout": marked("no answer in time"),
+    "deadline exceeded": marked("no answer in time"),
 }
 
 
@@ -32,38 +34,41 @@ def why(view: View, pod: Thing) -> Answer | None:
     if not node_of(pod.obj) or is_finished(pod.obj) or is_deleting(pod.obj) or is_ready(pod.obj):
         return None
     word, look = summary(pod.obj).word, look_of(view, pod.obj)
-    state = "is not ready" if word == RUNNING else f"is {word}"
+    symptom = NOT_READY if word == RUNNING else in_status(word)
     if look is None:
-        return remembered(view, pod, state)
-    return probed(pod, look, state) or stored(pod, look, state) or gated(pod, state) or made(pod, look, state)
+        return remembered(view, pod, symptom)
+    return probed(pod, look, symptom) or stored(pod, look, symptom) or gated(pod, symptom) or made(pod, look, symptom)
 
 
-def remembered(view: View, pod: Thing, state: str) -> Answer | None:
+def remembered(view: View, pod: Thing, symptom: Symptom) -> Answer | None:
     """Of the past there is no plan of its kubelet, but what it complained of then."""
     events = newest_about(view.objects.all("events", pod.key.namespace), "Pod", pod.key.name)
     last = next((event for event in events if event.get("type") == "Warning"), None)
     if last is None:
         return None
-    text = f"Its kubelet complained last of this: {last['message'].rstrip('.')}"
-    return answer(state, fails(text, pod.address, f"the Event {last['reason']}"))
+    text = tr("Its kubelet complained last of this: {message}", message=last["message"].rstrip("."))
+    return answer(symptom, fails(text, pod.address, tr("the Event {reason}", reason=last["reason"])))
 
 
-def probed(pod: Thing, look: Look, state: str) -> Answer | None:
+def probed(pod: Thing, look: Look, symptom: Symptom) -> Answer | None:
     """A container runs, and its startup or readiness probe has not been content yet."""
     for slot in look.slots:
         for kind, verdict in health(look, slot).verdicts:
             if kind not in (STARTUP, READINESS) or verdict.success:
                 continue
-            again = "" if verdict.next_at is None else f"the {kind} probe looks again"
+            again = "" if verdict.next_at is None else tr("the {kind} probe looks again", kind=kind)
             step = Next(again, max(0.0, (verdict.next_at or 0.0) - look.now), f"component/kubelet/{look.node}")
             if verdict.failed_at is None:
-                text = f"The {kind} probe of container {slot.name} has not looked yet"
-                return answer(state, waits(text, pod.address, PLAN), then=(step,) if again else ())
+                text = tr("The {kind} probe of container {name} has not looked yet", kind=kind, name=slot.name)
+                return answer(symptom, waits(text, pod.address, tr(PLAN)), then=(step,) if again else ())
             found = failure_at(look, slot, kind, verdict.failed_at)
-            short = next((words for end, words in SHORT.items() if end in found), found)
-            text = f"The {kind} probe of container {slot.name} fails: {short}"
-            clauses = fails(text, pod.address, "the Event Unhealthy"), *unanswered(pod, look, slot, kind)
-            return answer(state, *clauses, then=(step,) if again else ())
+            short = next((tr(words) for end, words in SHORT.items() if end in found), quoted(found))
+            text = tr("The {kind} probe of container {name} fails: {reason}", kind=kind, name=slot.name, reason=short)
+            clauses = (
+                fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy")),
+                *unanswered(pod, look, slot, kind),
+            )
+            return answer(symptom, *clauses, then=(step,) if again else ())
     return None
 
 
@@ -72,21 +77,22 @@ def unanswered(pod: Thing, look: Look, slot: Slot, kind: str) -> tuple[Clause, .
     record, probe = slot.record, slot.spec[f"{kind}Probe"]
     if record is None or record.started_at is None or "exec" in probe:
         return ()
-    does, shown = behaviour_of(record), (f"container/{pod.key}/{slot.name}", "its process")
+    does, shown = behaviour_of(record), (f"container/{pod.key}/{slot.name}", trc("a proof", "its process"))
     port = next((probe[way].get("port") for way in ("httpGet", "tcpSocket", "grpc") if way in probe), None)
     number = prober.named_ports(slot.spec).get(port, port) if isinstance(port, str) else port
     if does.ports is not None and number not in does.ports:
-        listens = (
-            f"the container listens on {some([str(one) for one in does.ports])}" if does.ports else "it listens nowhere"
-        )
-        return (fails(f"Nothing listens on port {number}; {listens}", *shown),)
+        if ports := some([str(one) for one in does.ports]):
+            text = tr("Nothing listens on port {port}; the container listens on {ports}", port=number, ports=ports)
+        else:
+            text = tr("Nothing listens on port {port}; it listens nowhere", port=number)
+        return (fails(text, *shown),)
     age = look.now - record.started_at
     if age < does.serves_from:
-        return (waits(f"Its process has run for {span(age)}, and is not done with its start", *shown),)
-    return (fails("Its process runs, but does not answer any more", *shown),)
+        return (waits(tr("Its process has run for {span}, and is not done with its start", span=span(age)), *shown),)
+    return (fails(tr("Its process runs, but does not answer any more"), *shown),)
 
 
-def stored(pod: Thing, look: Look, state: str) -> Answer | None:
+def stored(pod: Thing, look: Look, symptom: Symptom) -> Answer | None:
     """Its volumes come first."""
     if look.sandbox is not None:
         return None
@@ -94,35 +100,54 @@ def stored(pod: Thing, look: Look, state: str) -> Answer | None:
         found = {name: look.find(CLAIMS, name) for name in claims_of(pod.obj).values()}
         name = min(found, key=lambda name: (claim := found[name]) is not None and is_bound(claim))
         address = address_of(CLAIMS, Key(pod.key.namespace, name))
-        text = f"{pod.first} is not begun before the volume of its claim {name} is at hand"
-        return answer(state, waits(text, address, "status"), because=address)
+        text = tr(
+            "{subject} is not begun before the volume of its claim {claim} is at hand", subject=pod.first, claim=name
+        )
+        return answer(symptom, waits(text, address, "status"), because=address)
     if missing := missing_volume(pod.obj, look.find):
-        text = f"{pod.first} is not begun without what it mounts: {missing.rpartition(' : ')[2]}"
+        text = tr(
+            "{subject} is not begun without what it mounts: {message}",
+            subject=pod.first,
+            message=missing.rpartition(" : ")[2],
+        )
         due = next((wait.until for wait in waits_of(look) if wait.until), look.now)
-        again = Next("the kubelet looks for it again", max(0.0, due - look.now), f"component/kubelet/{look.node}")
-        return answer(state, fails(text, pod.address, "spec.volumes"), then=again)
+        again = Next(tr("the kubelet looks for it again"), max(0.0, due - look.now), f"component/kubelet/{look.node}")
+        return answer(symptom, fails(text, pod.address, "spec.volumes"), then=again)
     return None
 
 
-def gated(pod: Thing, state: str) -> Answer | None:
+def gated(pod: Thing, symptom: Symptom) -> Answer | None:
     """Somebody outside has a say in whether it is ready."""
     gates = [gate["conditionType"] for gate in pod.obj["spec"].get("readinessGates") or ()]
     closed = [gate for gate in gates if not is_true(pod.obj, gate)]
     if not closed or not is_true(pod.obj, "ContainersReady"):
         return None
-    text = f"Its containers are ready; {some(closed)} is not said to be true yet, by whoever that is for"
-    return answer(state, waits(text, pod.address, "spec.readinessGates"))
+    text = tr(
+        "Its containers are ready; {gates} is not said to be true yet, by whoever that is for", gates=some(closed)
+    )
+    return answer(symptom, waits(text, pod.address, "spec.readinessGates"))
 
 
-def made(pod: Thing, look: Look, state: str) -> Answer:
+def made(pod: Thing, look: Look, symptom: Symptom) -> Answer:
     """Its kubelet is at it: what it waits for, or that something cannot be made."""
     pending = waits_of(look)
     refused = next((wait for wait in pending if wait.reason), None)
     if refused is not None:
-        text = f"Container {refused.container} cannot be made: {refused.message or refused.why}"
-        again = tuple(then(look, refused, "the kubelet tries it again"))
-        return answer(state, fails(text, pod.address, "status.containerStatuses"), then=again)
+        reason = quoted(refused.message) if refused.message else retold(refused.why)
+        text = tr("Container {name} cannot be made: {reason}", name=refused.container, reason=reason)
+        again = tuple(then(look, refused, tr("the kubelet tries it again")))
+        return answer(symptom, fails(text, pod.address, "status.containerStatuses"), then=again)
     if not pending:
-        return answer(state, waits(f"The kubelet of {look.node} is at work on {pod.it}", pod.address, PLAN))
-    text = f"The kubelet of {look.node} is at work on {pod.it}: {pending[0].why}"
-    return answer(state, waits(text, pod.address, PLAN), then=then(look, pending[0], "it goes on"))
+        return answer(
+            symptom,
+            waits(
+                tr("The kubelet of {node} is at work on {object}", node=look.node, object=pod.it), pod.address, tr(PLAN)
+            ),
+        )
+    text = tr(
+        "The kubelet of {node} is at work on {object}: {what}",
+        node=look.node,
+        object=pod.it,
+        what=retold(pending[0].why),
+    )
+    return answer(symptom, waits(text, pod.address, tr(PLAN)), then=then(look, pending[0], tr("it goes on")))

@@ -3,13 +3,17 @@
 from collections.abc import Iterator
 
 from core.journal.events import RequestAnswered
+from core.language import marked, tr, trc
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.members import absent
 from core.why.requests import each_once
 from core.why.silence import APISERVER, Barrier, outage, panel_of
 from core.why.subjects import ETCD, Thing
+from core.why.symptoms import Symptom
 from core.why.view import View
 
+NO_QUORUM = Symptom(marked("Why can it write nothing?"), marked("{subject} can write nothing"))
+NO_LEADER = Symptom(marked("Why can it write nothing yet?"), marked("{subject} can write nothing yet"))
 LOOKED_AT = 20  # requests
 
 
@@ -20,23 +24,27 @@ def why(view: View, thing: Thing) -> Answer | None:
         return electing(view) if etcd["leader"] is None else None
     if silence.barrier == Barrier.APISERVER:
         return None  # `silent` says it of the process itself
-    needed = f"A write counts once {etcd['needed']} of {etcd['total']} members hold it, and fewer answer each other"
+    needed = tr(
+        "A write counts once {needed} of {total} members hold it, and fewer answer each other",
+        needed=etcd["needed"],
+        total=etcd["total"],
+    )
     missing = [clause for row in etcd["members"] for clause in absent(view, row)]
     return answer(
-        "can write nothing",
-        fails(needed, f"{ETCD}/", "its members"),
+        NO_QUORUM,
+        fails(needed, f"{ETCD}/", trc("a proof", "its members")),
         *missing,
         *hanging(view),
         then=Next(
-            "writes go on when enough members answer each other again, and have elected a leader", None, f"{ETCD}/"
+            tr("writes go on when enough members answer each other again, and have elected a leader"), None, f"{ETCD}/"
         ),
     )
 
 
 def electing(view: View) -> Answer:
     """Enough members are there, and none leads yet."""
-    text = "Enough members answer each other, and they elect a leader just now"
-    return answer("can write nothing yet", waits(text, f"{ETCD}/", "its members"), *hanging(view))
+    text = tr("Enough members answer each other, and they elect a leader just now")
+    return answer(NO_LEADER, waits(text, f"{ETCD}/", trc("a proof", "its members")), *hanging(view))
 
 
 def hanging(view: View) -> Iterator[Clause]:
@@ -44,7 +52,14 @@ def hanging(view: View) -> Iterator[Clause]:
     for request in each_once(view.journal(RequestAnswered, most=LOOKED_AT)):
         event = request.event
         if event.waits:
-            patience = f", and gives up after {event.patience:g} s" if event.patience else ""
-            text = f"{event.actor} waits for an answer to {event.verb} {event.resource}{patience}"
-            yield waits(text, panel_of(APISERVER), "its requests", view.now - request.age)
+            asks = {"actor": event.actor, "request": f"{event.verb} {event.resource}"}
+            if event.patience:
+                text = tr(
+                    "{actor} waits for an answer to {request}, and gives up after {seconds:g} s",
+                    seconds=event.patience,
+                    **asks,
+                )
+            else:
+                text = tr("{actor} waits for an answer to {request}", **asks)
+            yield waits(text, panel_of(APISERVER), trc("a proof", "its requests"), view.now - request.age)
             return

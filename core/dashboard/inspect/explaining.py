@@ -10,6 +10,7 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.packet import facts as packets
 from core.dashboard.inspect.panel import Panel, Reason, Reasons, Why
 from core.dashboard.moments import moment_address
+from core.language import tr
 from core.why.answer import Chain, Proof
 from core.why.asking import ask
 from core.why.subjects import PACKET, UnknownSubject
@@ -64,5 +65,5 @@ def label(proof: Proof, before: str = "") -> str:
     kind, _, rest = proof.subject.partition("/")
     name = rest if kind == "component" else rest.rpartition("/")[2]
     if kind == "controller":
-        name = f"{rest} controller"
+        name = tr("{loop} controller", loop=rest)
     return " · ".join(filter(None, (name or kind, proof.what)))
