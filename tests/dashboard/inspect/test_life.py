@@ -155,6 +155,7 @@ def test_of_a_long_life_the_beginning_and_the_end_are_shown() -> None:
 LOOKS = {
     "none": ([], "looks every 5 s, and has not looked yet"),
     "one": ([Looked(95, True)], "looks every 5 s; it was answered"),
+    "several": ([Looked(90, True), Looked(95, True)], "looks every 5 s; the last 2 looks were answered"),
     "some": ([Looked(90, False), Looked(95, True)], "looks every 5 s; 1 of the last 2 failed, the newest 10 s ago"),
 }
 

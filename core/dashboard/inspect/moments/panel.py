@@ -4,12 +4,13 @@ from typing import NamedTuple
 
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel, Why, well
-from core.dashboard.inspect.spoken import clock, counted
+from core.dashboard.inspect.spoken import clock
+from core.language import marked, retold, tr, trc, trn
 from core.models import SavedCheckpoint
 
-NOTES = (
+BY_THEMSELVES = marked(
     "Moments are kept by themselves: before each fault, every ten minutes in which somebody did something, and before one "
-    "goes back. The older, the farther apart.",
+    "goes back. The older, the farther apart."
 )
 
 COMMANDS = (
@@ -32,13 +33,17 @@ def moments(moment: Moment, subject: str) -> Panel:
     """There is one list; `subject` is empty."""
     found = list(SavedCheckpoint.objects.filter(cluster=moment.cluster).order_by("-id").defer("packed"))
     first = clock(found[-1].time - moment.cluster.started) if found else ""
+    size = f"{sum(kept.size for kept in found):,}".replace(",", trc("between thousands", ","))
     return Panel(
-        kick="time",
-        title="Kept moments",
+        kick=tr("time"),
+        title=tr("Kept moments"),
         tone="ctl",
         why=why(first),
-        figures=(("kept", counted(len(found), "moment")), ("bytes", f"{sum(kept.size for kept in found):,}")),
-        notes=NOTES,
+        figures=(
+            (trc("of moments", "kept"), trn("{count} moment", "{count} moments", len(found))),
+            (tr("bytes"), size),
+        ),
+        notes=(tr(BY_THEMSELVES),),
         commands=COMMANDS,
         rows={"kept": [told(kept, moment.cluster.started) for kept in found]},
     )
@@ -47,14 +52,20 @@ def moments(moment: Moment, subject: str) -> Panel:
 def why(first: str) -> Why:
     """What going back does."""
     if not first:
-        return well("Where can I go back to? Nowhere yet: the first moment is kept when the cluster has come to rest.")
+        return well(
+            tr("Where can I go back to? Nowhere yet: the first moment is kept when the cluster has come to rest.")
+        )
     return well(
-        f"Where can I go back to? To each moment below. Reset leads to {first}, the first of them. What is left behind is "
-        "kept, too."
+        tr(
+            "Where can I go back to? To each moment below. Reset leads to {first}, the first of them. What is "
+            "left behind is kept, too.",
+            first=first,
+        )
     )
 
 
 def told(kept: SavedCheckpoint, started: float) -> Kept:
     """`about` was written when the fault was done: `etcd-0 was killed`."""
     seconds = kept.time - started
-    return Kept(kept.pk, seconds, clock(seconds), f"before {kept.about}" if kept.about else kept.get_why_display())
+    reason = trc("a fault", "before {what}", what=retold(kept.about)) if kept.about else retold(kept.get_why_display())
+    return Kept(kept.pk, seconds, clock(seconds), reason)

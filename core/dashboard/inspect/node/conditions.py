@@ -8,6 +8,7 @@ from core.dashboard.inspect.history import Version
 from core.dashboard.inspect.spoken import span
 from core.dashboard.inspect.strips import Piece, Strip, since_when, strip
 from core.kube.objects import Obj, condition
+from core.language import trc
 
 VERSIONS = 200  # of the node's object: a kubelet writes it every five minutes, and when something changes
 WELL = {"Ready": "True"}
@@ -45,7 +46,12 @@ def _pieces(kind: str, known: Sequence[tuple[float, Obj]]) -> list[Piece]:
     runs = [(next(run)[0], status) for status, run in groupby(said, key=lambda one: one[1])]
     ends = [start for start, _ in runs[1:]] + [0.0]
     return [
-        Piece(start, end, tone(kind, status), f"{status} for {span(end - start)}")
+        Piece(
+            start,
+            end,
+            tone(kind, status),
+            trc("how long it lasted", "{status} for {span}", status=status, span=span(end - start)),
+        )
         for (start, status), end in zip(runs, ends, strict=True)
     ]
 

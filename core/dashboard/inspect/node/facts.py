@@ -15,10 +15,11 @@ from core.kube.objects import Obj, key_of
 from core.kube.pods import held_by, is_finished
 from core.kube.quantities import Amounts, increase, milli, whole
 from core.kubelet.stats import NodeStats, node_stats
+from core.language import marked, tr
 from core.models import SHORTAGE
 from core.why.node import heartbeat
 
-NOT_REGISTERED = "not registered"
+NOT_REGISTERED = marked("not registered")
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +89,7 @@ def read(moment: Moment, name: str) -> Node:
     """Raises NothingThere when there is neither a machine nor an object of that name."""
     machine, obj = moment.parts.get(f"node/{name}"), moment.objects.get("nodes", "", name)
     if machine is None and obj is None:
-        raise NothingThere(f"there is no node {name}")
+        raise NothingThere(tr("there is no node {name}", name=name))
     pods = [pod for pod in moment.objects.all("pods") if pod["spec"].get("nodeName") == name]
     found, unheard, silence = obj or {"metadata": {}}, unheard_nodes(moment), silence_of(moment, f"kubelet/{name}")
     disk = moment.disk(name) if machine and machine.runs and not moment.is_past else None
@@ -130,7 +131,7 @@ def newcomer(moment: Moment) -> str:
 
 def registered(obj: Obj | None) -> str:
     """The STATUS of a machine's object, which its kubelet has to make first."""
-    return status_of(obj) if obj else NOT_REGISTERED
+    return status_of(obj) if obj else tr(NOT_REGISTERED)
 
 
 def cuts(moment: Moment, name: str) -> tuple[str, ...]:

@@ -12,26 +12,32 @@ from core.dashboard.inspect.pod.words import upcoming
 from core.dashboard.inspect.silence import APISERVER
 from core.dashboard.inspect.spoken import ago
 from core.engine.acting import STOP
+from core.journal.terms import term
+from core.language import marked, tr, trc
 
-NO_MACHINE = "none"
-RESOURCES = ("memory", "disk", "pids")
+RESOURCES = {
+    # what a node can be short of → the button that takes it, and the one that gives it back
+    "memory": (marked("Run short of memory"), marked("Give back memory")),
+    "disk": (marked("Run short of disk"), marked("Give back disk")),
+    "pids": (marked("Run short of pids"), marked("Give back pids")),
+}
 
 
 def node(moment: Moment, name: str) -> Panel:
     """`name`: worker-1 …, or whatever a Node object is called."""
     found = facts.read(moment, name)
     return Panel(
-        kick="worker node",
+        kick=tr("worker node"),
         title=name,
         tone="node",
         why=words.why(found),
         figures=(
-            ("machine", found.machine.state if found.machine else NO_MACHINE),
-            ("condition", found.status),
-            ("heartbeat", ago(found.beat)),
-            ("pods", len(found.pods)),
-            ("pod range", found.pod_range or "–"),
-            ("kubelet", (found.version or "–") if found.machine else NO_MACHINE),
+            (tr("machine"), term(found.machine.state) if found.machine else trc("machine", "none")),
+            (tr("condition"), found.status),
+            (tr("heartbeat"), ago(found.beat)),
+            (tr("pods"), len(found.pods)),
+            (tr("pod range"), found.pod_range or "–"),
+            (tr("kubelet"), (found.version or "–") if found.machine else trc("kubelet", "none")),
         ),
         acts=acts(found),
         commands=(f"kubectl describe node {name}", f"kubectl get pods -A --field-selector spec.nodeName={name}"),
@@ -54,15 +60,17 @@ def acts(found: facts.Node) -> tuple[Act, ...]:
     if found.machine is None:
         return ()
     target = found.machine.target
-    joins = (Act("heal", target, end, f"Join wire to {end.removeprefix('node/')}") for end in found.cuts)
-    cut = () if APISERVER in found.cuts else (Act("partition", target, APISERVER, "Cut wire to apiserver"),)
-    empty = Act("drain", target, STOP, "Stop draining") if found.drain else Act("drain", target)
-    leave = empty, Act("terminate", target, label="Terminate at the cloud")
+    joins = (Act("heal", target, end, tr("Join wire to {peer}", peer=end.removeprefix("node/"))) for end in found.cuts)
+    cut = (
+        ()
+        if APISERVER in found.cuts
+        else (Act("partition", target, APISERVER, tr("Cut wire to {peer}", peer=APISERVER)),)
+    )
+    empty = Act("drain", target, STOP, tr("Stop draining")) if found.drain else Act("drain", target, label=tr("Drain"))
+    leave = empty, Act("terminate", target, label=tr("Terminate at the cloud"))
     lacks = (
-        Act("relieve", target, name, f"Give back {name}")
-        if name in found.taken
-        else Act("exhaust", target, name, f"Run short of {name}")
-        for name in RESOURCES
+        Act("relieve", target, name, tr(give)) if name in found.taken else Act("exhaust", target, name, tr(take))
+        for name, (take, give) in RESOURCES.items()
     )
     short = lacks if found.machine.runs else ()
     return *lifecycle(target, found.machine.state), *joins, *cut, *leave, another(found.newcomer), *short
@@ -70,7 +78,7 @@ def acts(found: facts.Node) -> tuple[Act, ...]:
 
 def another(name: str) -> Act:
     """A machine more."""
-    return Act("add", f"node/{name}", label=f"Add {name}")
+    return Act("add", f"node/{name}", label=tr("Add {name}", name=name))
 
 
 def wires(found: facts.Node) -> list[Act]:
@@ -78,7 +86,10 @@ def wires(found: facts.Node) -> list[Act]:
     if found.machine is None:
         return []
     whole = (end for end in found.neighbours if end not in found.cuts)
-    return [Act("partition", found.machine.target, end, f"Cut wire to {end.removeprefix('node/')}") for end in whole]
+    return [
+        Act("partition", found.machine.target, end, tr("Cut wire to {peer}", peer=end.removeprefix("node/")))
+        for end in whole
+    ]
 
 
 class Row(NamedTuple):
@@ -95,5 +106,5 @@ def part(found: facts.Node, one: Part) -> Row:
     """What runs on a machine that does not run does not run either."""
     name = components.ABOUT[one.kind].title
     if found.machine and not found.machine.runs:
-        return Row(one.target, name, f"{found.machine.state} with the machine", False, ())
+        return Row(one.target, name, tr("{state} with the machine", state=term(found.machine.state)), False, ())
     return Row(one.target, name, one.word, one.runs, () if one.fog else lifecycle(one.target, one.state))

@@ -5,6 +5,7 @@ from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.spoken import ago, span
 from core.engine.draining import EVERY
 from core.kube.wellknown import NODE_LEASES
+from core.language import tr, trc, trn
 
 
 def draining(node: Node, now: float) -> str:
@@ -12,19 +13,43 @@ def draining(node: Node, now: float) -> str:
     if node.drain is None:
         return ""
     since, by, stays = node.drain
-    begun = f"Being drained since {span(now - since)}{f', by {by}' if by else ''}"
+    lasts = span(now - since)
+    begun = (
+        tr("Being drained since {span}, by {who}", span=lasts, who=by)
+        if by
+        else tr("Being drained since {span}", span=lasts)
+    )
     if not stays:
-        return f"{begun}: its pods were asked to go, and have their time to end."
-    refusals = " ".join(dict.fromkeys(stays.values()))
-    return f"{begun}. {len(stays)} of its pods may not go yet: {refusals} Every {EVERY:g} s it is asked again."
+        return tr("{begun}: its pods were asked to go, and have their time to end.", begun=begun)
+    return trn(
+        "{begun}. {count} of its pods may not go yet: {refusals} Every {seconds:g} s it is asked again.",
+        "{begun}. {count} of its pods may not go yet: {refusals} Every {seconds:g} s it is asked again.",
+        len(stays),
+        begun=begun,
+        refusals=" ".join(dict.fromkeys(stays.values())),
+        seconds=EVERY,
+    )
 
 
 def why(node: Node) -> Why:
     """The sentence on top."""
+    if not node.ready and node.silence:
+        return wrong(
+            tr(
+                "Why is it not there? {silence}, and its kubelet has not registered it with the API server yet.",
+                silence=node.silence.sentence,
+            )
+        )
     if not node.ready:
-        silent = f"{node.silence.sentence}, and" if node.silence else "The machine runs, but"
-        return wrong(f"Why is it not there? {silent} its kubelet has not registered it with the API server yet.")
+        return wrong(
+            tr("Why is it not there? The machine runs, but its kubelet has not registered it with the API server yet.")
+        )
     return well(
-        f"Why is it ready? Its kubelet renews the Lease {NODE_LEASES}/{node.name}, last {ago(node.beat)}, and "
-        f"reports {', '.join(node.pressures) or 'no pressure'}."
+        tr(
+            "Why is it ready? Its kubelet renews the Lease {namespace}/{name}, last {ago}, and reports {pressures}.",
+            namespace=NODE_LEASES,
+            name=node.name,
+            ago=ago(node.beat),
+            pressures=", ".join(node.pressures) or trc("a kubelet reports", "no pressure"),
+        )
     )

@@ -12,6 +12,7 @@ from core.dashboard.inspect.workload import facts as workloads
 from core.dashboard.inspect.workload.facts import Workload
 from core.kube.objects import Obj, revision_of
 from core.kube.resources import REGISTRY, Resource
+from core.language import tr
 
 PODS = "pods"
 
@@ -43,7 +44,7 @@ def read(moment: Moment, subject: str) -> Thing:
     name, _, rest = subject.partition("/")
     resource = REGISTRY.get(name)
     if resource is None:
-        raise NothingThere(f"there is no resource {name!r}")
+        raise NothingThere(tr("there is no resource {name!r}", name=name))
     namespace, _, name = rest.rpartition("/") if resource.namespaced else ("", "", rest)
     obj, unheard = moment.find(resource.name, namespace, name), unheard_nodes(moment)
     return Thing(

@@ -9,6 +9,7 @@ from core.dashboard.inspect.silence import stale
 from core.dashboard.inspect.spoken import ago
 from core.dashboard.inspect.veil import is_veiled, veiled
 from core.dashboard.inspect.yaml import highlighted
+from core.language import tr
 
 MADE_SHOWN = 60
 
@@ -24,9 +25,9 @@ def thing(moment: Moment, subject: str) -> Panel:
         why=words.why(found),
         notes=stale(moment),
         figures=(
-            ("namespace", found.namespace or "–"),
-            ("made", ago(found.age)),
-            ("revision", found.revision),
+            (tr("namespace"), found.namespace or "–"),
+            (tr("made"), ago(found.age)),
+            (tr("revision"), found.revision),
             *words.numbers(found.workload),
         ),
         commands=(

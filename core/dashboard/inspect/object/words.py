@@ -7,13 +7,14 @@ from core.dashboard.inspect.panel import Why, well
 from core.dashboard.inspect.pod.brief import Brief
 from core.dashboard.inspect.workload import words as workloads
 from core.dashboard.inspect.workload.facts import Workload
+from core.language import tr, trc
 
 
 def why(found: facts.Thing) -> Why:
     """The sentence on top."""
     if found.workload:
         return workloads.why(found.workload)
-    return well(f"What is it? A {found.resource.kind}; this is all the cluster knows of it.")
+    return well(tr("What is it? A {kind}; this is all the cluster knows of it.", kind=found.resource.kind))
 
 
 def numbers(workload: Workload | None) -> tuple[tuple[str, Any], ...]:
@@ -21,8 +22,9 @@ def numbers(workload: Workload | None) -> tuple[tuple[str, Any], ...]:
     if workload is None:
         return ()
     if workload.schedule:
-        return ("schedule", workload.schedule), ("active", workload.have)
-    return ("wanted", workload.want), ("there", workload.have), (workloads.done(workload), workload.ready)
+        return (tr("schedule"), workload.schedule), (tr("active"), workload.have)
+    done = tr("succeeded") if workload.is_job else tr("ready")
+    return (trc("how many", "wanted"), workload.want), (trc("how many", "there"), workload.have), (done, workload.ready)
 
 
 class Child(NamedTuple):

@@ -12,6 +12,7 @@ from core.dashboard.inspect.packet import ends
 from core.dashboard.inspect.packet.ends import End
 from core.dashboard.inspect.packet.wires import network
 from core.kube.objects import Obj, key_of
+from core.language import noted, tr
 from core.network.dns import names_tried, resolve
 from core.network.packet import send
 from core.network.rules import Packet
@@ -22,10 +23,6 @@ CONNECTIONS = 28232  # ports of that range
 PORT_MAX = 65535
 
 RESOLVER = "resolver"
-LOOKED_UP = (
-    "DNS has {address} for {asked}. Simulated: no CoreDNS runs here, the Services are asked as it would ask them."
-)
-NO_NAME = "{name}: no such name"
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +63,7 @@ def read(moment: Moment, sender: str, receiver: str, port: str, number: str) -> 
     of = ends.sender(moment, sender, connection)
     to = ends.receiver(moment, receiver, of)
     if port and not (is_number(port) and 0 < int(port) <= PORT_MAX):
-        raise NothingThere(f"{port!r} is no port: these are numbers from 1 to {PORT_MAX}")
+        raise NothingThere(tr("{port!r} is no port: these are numbers from 1 to {most}", port=port, most=PORT_MAX))
     target = int(port) if port else to.port
     first = Packet(of.address, to.address, source_port=FIRST_PORT + connection, port=target)
     draw = random.Random(f"{moment.cluster.seed}:{to.address}:{connection}")
@@ -93,7 +90,15 @@ def lookup(sender: Obj, service: Obj) -> Hop | None:
     if answer is None:
         return None
     tried = takewhile(lambda name: name != answer.name, names_tried(asked, home))
-    text = LOOKED_UP.format(address=", ".join(answer.addresses), asked=asked)
+    text = noted(
+        "DNS has {address} for {asked}. Simulated: no CoreDNS runs here, the Services are asked as it would ask them.",
+        address=", ".join(answer.addresses),
+        asked=asked,
+    )
     return Hop(
-        sender["spec"]["nodeName"], RESOLVER, text, answer.name, tuple(NO_NAME.format(name=name) for name in tried)
+        sender["spec"]["nodeName"],
+        RESOLVER,
+        text,
+        answer.name,
+        tuple(noted("{name}: no such name", name=name) for name in tried),
     )

@@ -7,7 +7,10 @@ from core.dashboard.inspect.component.panel import switch
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.packet import ends, facts, words
 from core.dashboard.inspect.packet.walking import walk
-from core.dashboard.inspect.panel import Act, Panel, lifecycle
+from core.dashboard.inspect.panel import ORDERS, Act, Panel, lifecycle
+from core.language import marked, tr, trc
+
+JOIN, CUT = marked("Join wire {one} – {other}"), marked("Cut wire {one} – {other}")
 
 
 class Choice(NamedTuple):
@@ -28,12 +31,12 @@ def packet(moment: Moment, subject: str) -> Panel:
     target = f"{found.receiver.address}:{found.port}"
     of, to = ends.offered(moment)
     return Panel(
-        kick="packet",
-        title=f"to {receiver.rpartition('/')[2]}, connection {found.number}",
+        kick=tr("packet"),
+        title=tr("to {receiver}, connection {number}", receiver=receiver.rpartition("/")[2], number=found.number),
         tone="net",
         why=words.why(found),
         notes=tuple(words.notes(found)),
-        figures=(("from", found.sender.name), ("to", target)),
+        figures=((trc("of a packet", "from"), found.sender.name), (trc("of a packet", "to"), target)),
         acts=tuple(acts(found)),
         commands=(command(found), "conntrack -L"),
         facts=found,
@@ -49,12 +52,12 @@ def packet(moment: Moment, subject: str) -> Panel:
 def acts(found: facts.Sent) -> Iterator[Act]:
     """What would change its way: the wires between nodes that it takes, and the kube-proxy that wrote its rules."""
     for (one, other), is_cut in found.wires.items():
-        verb, word = ("heal", "Join") if is_cut else ("partition", "Cut")
-        yield Act(verb, f"node/{one}", f"node/{other}", f"{word} wire {one} – {other}")
+        verb, label = ("heal", JOIN) if is_cut else ("partition", CUT)
+        yield Act(verb, f"node/{one}", f"node/{other}", tr(label, one=one, other=other))
     if found.proxy is not None and found.receiver.obj["kind"] == "Service":
-        name = f"kube-proxy of {found.proxy.node}"
+        name = tr("kube-proxy of {node}", node=found.proxy.node)
         for act in lifecycle(found.proxy.target, found.proxy.state):
-            yield Act(act.verb, act.target, label=f"{act.text} {name}")
+            yield Act(act.verb, act.target, label=tr(ORDERS[act.verb], target=name))
         yield switch(found.proxy)
 
 

@@ -4,12 +4,15 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from core.dashboard.inspect.playing import Act, Dot, played
+from core.language import marked, retold, tr
 from core.network.rules import Die
 from core.network.topology import Hop
 
 DOORS = frozenset({"eth0", "wire"})
 BRIDGES = frozenset({"veth", "cni0"})
 PACKET = "packet"
+PLACES = frozenset((marked("process"), marked("routing"), marked("wire"), marked("outside"), marked("resolver")))
+"""Those that are words; all others are names, as `eth0`."""
 
 
 class Stop(NamedTuple):
@@ -18,6 +21,11 @@ class Stop(NamedTuple):
     hop: Hop
     play: str
     dice: str
+
+    @property
+    def place(self) -> str:
+        """Where it is."""
+        return place_of(self.hop)
 
 
 def walk(hops: Iterable[Hop]) -> Iterator[Stop]:
@@ -28,8 +36,13 @@ def walk(hops: Iterable[Hop]) -> Iterator[Stop]:
         rooms = tuple(f"node/{node}" for node in dict.fromkeys((last, hop.node)) if node)
         moves = ((Dot(PACKET, before or here, here),),)
         dice = thrown(hop.dice)
-        yield Stop(hop, played(f"{hop.place}: {hop.text}", [Act(dice or hop.packet, rooms, moves)]), dice)
+        yield Stop(hop, played(f"{place_of(hop)}: {retold(hop.text)}", [Act(dice or hop.packet, rooms, moves)]), dice)
         before, last = here, hop.node
+
+
+def place_of(hop: Hop) -> str:
+    """What it is called."""
+    return tr(hop.place) if hop.place in PLACES else hop.place
 
 
 def spot(hop: Hop) -> str:
@@ -46,5 +59,12 @@ def thrown(dice: tuple[Die, ...]) -> str:
     """`The die: 0.712 is not below 0.25; 0.118 is below 0.333, so it goes this way.`"""
     if not dice:
         return ""
-    said = [f"{die.thrown:.3f} is {'' if die.decides else 'not '}below {die.takes:.3g}" for die in dice]
-    return f"The die: {'; '.join(said)}, so {'it goes this way' if dice[-1].decides else 'the last way is left'}."
+    throws = "; ".join(
+        tr("{thrown:.3f} is below {takes:.3g}", thrown=die.thrown, takes=die.takes)
+        if die.decides
+        else tr("{thrown:.3f} is not below {takes:.3g}", thrown=die.thrown, takes=die.takes)
+        for die in dice
+    )
+    if dice[-1].decides:
+        return tr("The die: {throws}, so it goes this way.", throws=throws)
+    return tr("The die: {throws}, so the last way is left.", throws=throws)

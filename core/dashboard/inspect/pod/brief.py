@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from core.dashboard.feed.pods import tone_of
 from core.kube.objects import Obj, key_of
 from core.kube.podsummary import summary
+from core.language import tr
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +30,7 @@ class Brief:
     @property
     def said(self) -> str:
         """Its word, and whether that is only the last that was heard."""
-        return self.word if self.is_heard else f"{self.word} when last heard"
+        return self.word if self.is_heard else tr("{status} when last heard", status=self.word)
 
 
 def brief(pod: Obj, unheard: Container[str] = ()) -> Brief:

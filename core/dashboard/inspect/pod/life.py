@@ -17,6 +17,7 @@ from core.kube.events import about, first_seen, times_seen
 from core.kube.objects import Obj, is_deleting, is_true, revision_of
 from core.kube.pods import is_finished, is_ready, node_of, phase_of
 from core.kube.podsummary import summary
+from core.language import marked, tr, trc
 
 VERSIONS = 200
 FIRST_SHOWN, LAST_SHOWN = 5, 9  # happenings; what is between them is counted
@@ -33,14 +34,17 @@ class Turn(NamedTuple):
 
 CREATED, SCHEDULED, SANDBOX, PULLED, STARTED = (
     Turn("mute"),
-    Turn("mute", "for the scheduler to choose a node"),
-    Turn("mute", "for its kubelet to make its sandbox and its network"),
-    Turn("mute", "for its image"),
-    Turn("mute", "for its runtime to make the container"),
+    Turn("mute", marked("{time} for the scheduler to choose a node")),
+    Turn("mute", marked("{time} for its kubelet to make its sandbox and its network")),
+    Turn("mute", marked("{time} for its image")),
+    Turn("mute", marked("{time} for its runtime to make the container")),
 )
-READY, PROBED = Turn("ok", "for its kubelet to say so"), Turn("ok", "for its probes to be answered")
+READY, PROBED = (
+    Turn("ok", marked("{time} for its kubelet to say so")),
+    Turn("ok", marked("{time} for its probes to be answered")),
+)
 UNREADY, FAILS, ENDED, DONE = Turn("wait"), Turn("bad"), Turn("bad"), Turn("done")
-AGAIN = Turn("wait", "in back-off, before the next start")
+AGAIN = Turn("wait", marked("{time} in back-off, before the next start"))
 ASKED = Turn("gone")
 ORDER = (CREATED, SCHEDULED, SANDBOX, PULLED)
 """Of what one version tells at once."""
@@ -95,7 +99,11 @@ def life(versions: Sequence[Version], events: Sequence[Obj], age_of: Callable[[s
     pieces = _pieces(states)
     seconds = since_when([-piece.start for piece in pieces[1:]], states[0][0].age)
     return Life(
-        tuple(first), len(line) - len(first) - len(last), tuple(last), seconds, strip("status", pieces, -seconds, 0.0)
+        tuple(first),
+        len(line) - len(first) - len(last),
+        tuple(last),
+        seconds,
+        strip(tr("status"), pieces, -seconds, 0.0),
     )
 
 
@@ -114,9 +122,11 @@ def _born(first: State, age_of: Callable[[str | None], float | None]) -> Iterato
     """Who made it; when the version that says so is forgotten, only when."""
     version, obj = first
     if version.version <= 1:
-        yield Happened(version.revision, version.age, f"{writer(version.actor).name} created it", CREATED)
+        yield Happened(version.revision, version.age, tr("{who} created it", who=writer(version.actor).name), CREATED)
     else:
-        yield Happened(0, age_of(obj["metadata"].get("creationTimestamp")) or version.age, "it was created", CREATED)
+        yield Happened(
+            0, age_of(obj["metadata"].get("creationTimestamp")) or version.age, tr("it was created"), CREATED
+        )
 
 
 def _pulled(
@@ -136,31 +146,36 @@ def _pulled(
         after = max((version.age for version, _ in states if version.revision >= revision), default=0.0)
         told = age_of(first_seen(event)) or 0.0
         is_there = "already present" in event.get("message", "")
-        what = "its image was there" if is_there else "its image was pulled"
+        what = tr("its image was there") if is_there else tr("its image was pulled")
         yield Happened(revision, max(after, min(before, told)), what, PULLED)
 
 
 def _turns(before: Obj, after: Obj, version: Version) -> Iterator[tuple[str, Turn]]:
     """What a version says that the one before did not."""
     if node_of(after) and not (before and node_of(before)):
-        yield f"given to {node_of(after)}", SCHEDULED
+        yield tr("given to {node}", node=node_of(after)), SCHEDULED
     if _became(before, after, "PodReadyToStartContainers"):
+        address = after["status"].get("podIP")
         yield (
-            f"has a sandbox, and the address {after['status'].get('podIP', '')}".removesuffix(", and the address "),
+            tr("has a sandbox, and the address {address}", address=address) if address else tr("has a sandbox"),
             SANDBOX,
         )
     olds = _reports(before)
     for name, report in _reports(after).items():
         yield from _container(name, olds.get(name, {}), report)
     if is_ready(after) and not (before and is_ready(before)):
-        yield "ready: Services send to it", PROBED if _is_probed(after) else READY
+        yield tr("ready: Services send to it"), PROBED if _is_probed(after) else READY
     elif before and is_ready(before) and not is_ready(after) and _runs(after):
         who = writer(version.actor)
-        yield f"not ready any more{'' if who.place.startswith('node/') else f', says the {who.name}'}", UNREADY
+        is_kubelet = who.place.startswith("node/")
+        yield (
+            tr("not ready any more") if is_kubelet else tr("not ready any more, says the {who}", who=who.name),
+            UNREADY,
+        )
     if is_deleting(after) and not (before and is_deleting(before)):
-        yield f"{writer(version.actor).name} asked it to end", ASKED
+        yield tr("{who} asked it to end", who=writer(version.actor).name), ASKED
     if is_finished(after) and not (before and is_finished(before)):
-        yield ("done", DONE) if phase_of(after) == "Succeeded" else ("failed for good", FAILS)
+        yield (trc("of a pod", "done"), DONE) if phase_of(after) == "Succeeded" else (tr("failed for good"), FAILS)
 
 
 def _container(name: str, before: Obj, after: Obj) -> Iterator[tuple[str, Turn]]:
@@ -168,18 +183,19 @@ def _container(name: str, before: Obj, after: Obj) -> Iterator[tuple[str, Turn]]
     end, known = _end(after), _end(before)
     if end and end != known:
         code, reason = end.get("exitCode", 0), end.get("reason", "")
-        is_well = not code
-        yield (
-            f"{name} ended with exit code {code}{f' ({reason})' if reason and not is_well else ''}",
-            DONE if is_well else ENDED,
-        )
+        ended = tr("{name} ended with exit code {code}", name=name, code=code)
+        yield f"{ended} ({reason})" if code and reason else ended, ENDED if code else DONE
     trouble = ((after.get("state") or {}).get("waiting") or {}).get("reason", "")
     if trouble in FAILED - {RESTS} and trouble != ((before.get("state") or {}).get("waiting") or {}).get("reason"):
         yield f"{name}: {trouble}", FAILS
     start, last = ((one.get("state") or {}).get("running") for one in (after, before))
     if start is not None and start != last:
         count = after.get("restartCount", 0)
-        yield (f"{name} started again, restart {count}", AGAIN) if count else (f"{name} started", STARTED)
+        yield (
+            (tr("{name} started again, restart {count}", name=name, count=count), AGAIN)
+            if count
+            else (tr("{name} started", name=name), STARTED)
+        )
 
 
 def _is_probed(pod: Obj) -> bool:
@@ -215,7 +231,7 @@ def _line(found: Sequence[Happened]) -> Iterator[Lived]:
     for one in found:
         passed = max(0.0, last - one.age) if last is not None else 0.0
         told = one.turn.waited and passed >= WORTH_TELLING
-        yield Lived(one.age, one.what, one.turn.tone, f"{lasting(passed)} {one.turn.waited}" if told else "")
+        yield Lived(one.age, one.what, one.turn.tone, tr(one.turn.waited, time=lasting(passed)) if told else "")
         last = one.age
 
 
@@ -225,11 +241,25 @@ def _pieces(states: Sequence[State]) -> list[Piece]:
     runs = [(next(run)[0], *word) for word, run in groupby(said, key=lambda one: one[1:])]
     ends = [start for start, *_ in runs[1:]] + [0.0]
     return [
-        Piece(start, end, tone, f"{word} for {lasting(end - start) or 'a moment'}")
+        Piece(
+            start,
+            end,
+            tone,
+            trc(
+                "how long it lasted",
+                "{status} for {span}",
+                status=word,
+                span=lasting(end - start) or trc("how long it lasted", "a moment"),
+            ),
+        )
         for (start, word, tone), end in zip(runs, ends, strict=True)
     ]
 
 
 def _word(pod: Obj) -> tuple[str, str]:
     word = summary(pod).word
-    return (f"{word}, not ready", "wait") if word == "Running" and not is_ready(pod) else (word, tone_of(word))
+    return (
+        (tr("{status}, not ready", status=word), "wait")
+        if word == "Running" and not is_ready(pod)
+        else (word, tone_of(word))
+    )

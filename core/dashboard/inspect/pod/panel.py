@@ -6,6 +6,7 @@ from core.dashboard.inspect.panel import Act, Panel
 from core.dashboard.inspect.pod import facts, words
 from core.dashboard.inspect.spoken import ago
 from core.dashboard.inspect.yaml import highlighted
+from core.language import tr, trc
 
 
 def pod(moment: Moment, subject: str) -> Panel:
@@ -15,24 +16,24 @@ def pod(moment: Moment, subject: str) -> Panel:
     brief = found.brief
     is_up = any(container.state == "running" for container in found.containers)
     return Panel(
-        kick="pod",
+        kick=tr("pod"),
         title=name,
         tone="node" if brief.node else "sch",  # the colour of who has it in hand
         why=words.why(found),
         figures=(
-            ("status", brief.word),
-            ("node", brief.node or "none yet"),
-            ("address", brief.address or "–"),
-            ("restarts", brief.restarts),
-            ("namespace", namespace),
-            ("made", ago(found.age)),
+            (tr("status"), brief.word),
+            (tr("node"), brief.node or trc("node", "none yet")),
+            (tr("address"), brief.address or "–"),
+            (tr("restarts"), brief.restarts),
+            (tr("namespace"), namespace),
+            (tr("made"), ago(found.age)),
         ),
-        acts=(Act("kill", f"pod/{subject}", label="Kill its containers"),) if is_up and not found.silence else (),
+        acts=(Act("kill", f"pod/{subject}", label=tr("Kill its containers")),) if is_up and not found.silence else (),
         commands=(f"kubectl -n {namespace} describe pod {name}", f"kubectl -n {namespace} logs {name}"),
         facts=found,
         rows={
             "steps": [
-                (words.STEPS[step.type], step) for step in found.steps if not (step.is_done and found.life.first)
+                (tr(words.STEPS[step.type]), step) for step in found.steps if not (step.is_done and found.life.first)
             ],
             "upcoming": words.upcoming(found.next),
         },

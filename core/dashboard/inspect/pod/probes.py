@@ -5,6 +5,7 @@ from core.dashboard.inspect.strips import Piece, Strip, strip
 from core.kubelet.pod.look import Look
 from core.kubelet.pod.rules.probes import looks_of
 from core.kubelet.prober import PERIOD, Looked
+from core.language import tr, trc, trn
 
 LOOKS_SHOWN = 30
 MARK = 0.8  # of its place, so that they stand apart
@@ -15,7 +16,12 @@ def probes(look: Look | None) -> tuple[Strip, ...]:
     if look is None:
         return ()
     return tuple(
-        _strip(f"{kind} of {slot.name}", looked, slot.spec[f"{kind}Probe"].get("periodSeconds", PERIOD), look.now)
+        _strip(
+            trc("a probe", "{kind} of {container}", kind=kind, container=slot.name),
+            looked,
+            slot.spec[f"{kind}Probe"].get("periodSeconds", PERIOD),
+            look.now,
+        )
         for slot in look.slots
         for kind, looked in looks_of(look, slot, LOOKS_SHOWN).items()
     )
@@ -27,7 +33,7 @@ def _strip(name: str, looked: list[Looked], period: float, now: float) -> Strip:
             at,
             at + MARK,
             "ok" if one.answered else "bad",
-            f"{'answered' if one.answered else 'failed'} {ago(now - one.at)}",
+            tr("answered {ago}", ago=ago(now - one.at)) if one.answered else tr("failed {ago}", ago=ago(now - one.at)),
         )
         for at, one in enumerate(looked, LOOKS_SHOWN - len(looked))
     )
@@ -37,9 +43,17 @@ def _strip(name: str, looked: list[Looked], period: float, now: float) -> Strip:
 def said(looked: list[Looked], period: float, now: float) -> str:
     """The same in words."""
     failed = [one for one in looked if not one.answered]
-    every = f"looks every {period:g} s"
+    every = tr("looks every {seconds:g} s", seconds=period)
     if not looked:
-        return f"{every}, and has not looked yet"
+        return tr("{every}, and has not looked yet", every=every)
     if not failed:
-        return f"{every}; {'it was' if len(looked) == 1 else f'the last {len(looked)} looks were'} answered"
-    return f"{every}; {len(failed)} of the last {len(looked)} failed, the newest {ago(now - failed[-1].at)}"
+        return trn(
+            "{every}; it was answered", "{every}; the last {count} looks were answered", len(looked), every=every
+        )
+    return tr(
+        "{every}; {failed} of the last {looks} failed, the newest {ago}",
+        every=every,
+        failed=len(failed),
+        looks=len(looked),
+        ago=ago(now - failed[-1].at),
+    )

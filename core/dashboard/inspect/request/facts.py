@@ -5,6 +5,7 @@ from itertools import groupby
 
 from core.dashboard.inspect.moment import Moment, Past
 from core.journal.events import RequestAnswered
+from core.language import retold
 from core.why.requests import each_once
 
 LOOKED_AT = 4  # times as many entries as requests: one that waited has two
@@ -41,8 +42,8 @@ def stages(request: RequestAnswered) -> list[Stage]:
         found.append(
             Stage(
                 name=name,
-                verdict="; ".join(line.verdict for line in lines),
-                who="; ".join(line.who for line in lines if line.who),
+                verdict="; ".join(retold(line.verdict) for line in lines),
+                who="; ".join(retold(line.who) for line in lines if line.who),
                 is_refusal=name == request.refused,
                 micros=micros,
                 left=round(100 * begun / total, 2),

@@ -3,15 +3,29 @@
 from core.apiserver.section import trace
 from core.dashboard.inspect.request.facts import Request, Stage
 from core.engine.status import Status
+from core.language import marked, retold, tr
 
 MARGIN = 3.0  # wall seconds after which a request that waits too long is taken for never answered
+STAGES = frozenset(
+    (
+        marked("authentication"),
+        marked("authorization"),
+        marked("decode"),
+        marked("mutating admission"),
+        marked("defaulting"),
+        marked("validation"),
+        marked("validating admission"),
+        marked("registry"),
+    )
+)
 
 
 def label(stage: Stage) -> str:
     """The stage, and what of its verdict is told at once: how somebody was known, and where the way ended."""
+    name = tr(stage.name) if stage.name in STAGES else stage.name
     if stage.is_refusal:
-        return f"{stage.name}: refused"
-    return f"{stage.name}: {stage.verdict}" if stage.name == trace.Stage.AUTHENTICATION else stage.name
+        return tr("{stage}: refused", stage=name)
+    return f"{name}: {stage.verdict}" if stage.name == trace.Stage.AUTHENTICATION else name
 
 
 def subject(request: Request) -> str:
@@ -26,14 +40,21 @@ def took(request: Request, clock: Status) -> str:
     """
     event, passed = request.event, max(0.0, request.age)
     if not event.waits:
-        return "answered at once" if event.waited is None else f"answered after {event.waited:.1f} s"
-    so_far = f"waits for {event.waits}, {passed:.1f} s so far"
+        return (
+            tr("answered at once")
+            if event.waited is None
+            else tr("answered after {seconds:.1f} s", seconds=event.waited)
+        )
+    whom = retold(event.waits)
+    so_far = tr("waits for {whom}, {passed:.1f} s so far", whom=whom, passed=passed)
     if not event.patience:
-        return f"{so_far}: who asks keeps trying"
+        return tr("{so_far}: who asks keeps trying", so_far=so_far)
     if clock["paused"]:
-        return f"{so_far}: the clock stands, its client does not"
+        return tr("{so_far}: the clock stands, its client does not", so_far=so_far)
     if passed > (event.patience + MARGIN) * clock["speed"]:
-        return f"waited for {event.waits}; an answer was not recorded"
+        return tr("waited for {whom}; an answer was not recorded", whom=whom)
     if clock["speed"] == 1:
-        return f"waits for {event.waits}, {passed:.1f} of {event.patience:g} s"
-    return f"{so_far}; after {event.patience:g} s of its own time its client is answered"
+        return tr("waits for {whom}, {passed:.1f} of {patience:g} s", whom=whom, passed=passed, patience=event.patience)
+    return tr(
+        "{so_far}; after {patience:g} s of its own time its client is answered", so_far=so_far, patience=event.patience
+    )

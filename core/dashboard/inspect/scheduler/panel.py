@@ -6,6 +6,8 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.scheduler import facts, words
 from core.dashboard.inspect.watching import acts
+from core.journal.terms import term
+from core.language import tr
 from core.models import State
 
 
@@ -14,11 +16,11 @@ def scheduler(moment: Moment, subject: str) -> Panel:
     found = facts.read(moment)
     last = found.decisions[0] if found.decisions else None
     return Panel(
-        kick="scheduler",
+        kick=tr("scheduler"),
         title="kube-scheduler",
         tone="sch",
         why=words.why(found),
-        figures=(("state", found.state), ("without a node", len(found.waiting)), *found.replicas.figures),
+        figures=((tr("state"), term(found.state)), (tr("without a node"), len(found.waiting)), *found.replicas.figures),
         notes=found.replicas.notes,
         acts=found.replicas.acts + acts(found.watcher),
         commands=(

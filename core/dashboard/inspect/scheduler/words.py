@@ -8,15 +8,19 @@ from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.scheduler.facts import Scheduler, Waiting
 from core.dashboard.inspect.silence import Barrier, why_deaf
 from core.dashboard.inspect.watching import why_drifting
+from core.language import marked, tr, trn
 from core.scheduler.queue import BACKOFF_MAX, Where
 
 QUEUES = {
     # the scheduler's queues, in the order in which a pod gets into them → how it is called, and what a pod waits for there
-    Where.ACTIVE: ("active", "tried as soon as it is its turn"),
-    Where.UNSCHEDULABLE: ("unschedulable", "no node fits: a change that may help brings it back, or five minutes"),
-    Where.BACKOFF: ("back-off", "something changed, but it failed so lately that it has to rest"),
-    Where.GATED: ("gated", "not tried before its scheduling gates are removed"),
-    "": ("not this scheduler's", "its spec.schedulerName names another"),
+    Where.ACTIVE: (marked("active"), marked("tried as soon as it is its turn")),
+    Where.UNSCHEDULABLE: (
+        marked("unschedulable"),
+        marked("no node fits: a change that may help brings it back, or five minutes"),
+    ),
+    Where.BACKOFF: (marked("back-off"), marked("something changed, but it failed so lately that it has to rest")),
+    Where.GATED: (marked("gated"), marked("not tried before its scheduling gates are removed")),
+    "": (marked("not this scheduler's"), marked("its spec.schedulerName names another")),
 }
 ALWAYS = (Where.ACTIVE, Where.UNSCHEDULABLE, Where.BACKOFF)
 """Those that are shown though they are empty."""
@@ -35,7 +39,7 @@ class Lane(NamedTuple):
 def lanes(scheduler: Scheduler) -> list[Lane]:
     """Its queues, with those who wait there."""
     return [
-        Lane(name, about, scheduler.depths.get(queue, 0), tuple(map(waits, of(scheduler, queue))))
+        Lane(tr(name), tr(about), scheduler.depths.get(queue, 0), tuple(map(waits, of(scheduler, queue))))
         for queue, (name, about) in QUEUES.items()
         if queue in ALWAYS or scheduler.depths.get(queue)
     ]
@@ -54,7 +58,12 @@ def waits(one: Waiting) -> tuple[str, str, float]:
 def why(scheduler: Scheduler) -> Why:
     """The sentence on top."""
     if scheduler.silence and scheduler.silence.barrier == Barrier.PROCESS:
-        return wrong(f"Why do new pods stay Pending? {scheduler.silence.sentence}: nobody chooses a node for them.")
+        return wrong(
+            tr(
+                "Why do new pods stay Pending? {silence}: nobody chooses a node for them.",
+                silence=scheduler.silence.sentence,
+            )
+        )
     return (
         why_failed(scheduler.failures)
         or why_deaf(scheduler.silence)
@@ -67,11 +76,20 @@ def at_work(scheduler: Scheduler) -> Why:
     """About the first pod that waits; what was decided on others says nothing of it."""
     if not scheduler.waiting:
         return well(
-            "What is it doing? For each pod without a node it filters the nodes that cannot take it, scores the "
-            "others, and binds the pod to the best."
+            tr(
+                "What is it doing? For each pod without a node it filters the nodes that cannot take it, scores the "
+                "others, and binds the pod to the best."
+            )
         )
     count, pod, tried = len(scheduler.waiting), scheduler.waiting[0], scheduler.tried
-    waits = "Why does a pod wait?" if count == 1 else f"Why do {count} pods wait?"
+    question = trn("Why does a pod wait?", "Why do {count} pods wait?", count)
     if tried is None or not tried.message:
-        return wrong(f"{waits} {pod} stands in the queue: it has not been tried yet.")
-    return wrong(f"{waits} No node fits {pod}: {tried.message.rstrip('.')}. It is tried again when something changes.")
+        return wrong(tr("{question} {pod} stands in the queue: it has not been tried yet.", question=question, pod=pod))
+    return wrong(
+        tr(
+            "{question} No node fits {pod}: {message}. It is tried again when something changes.",
+            question=question,
+            pod=pod,
+            message=tried.message.rstrip("."),
+        )
+    )

@@ -8,6 +8,7 @@ from core.dashboard.inspect.service import facts, words
 from core.dashboard.inspect.silence import stale
 from core.dashboard.inspect.yaml import highlighted
 from core.kube.wellknown import SERVICE_NAME
+from core.language import tr
 
 
 def service(moment: Moment, subject: str) -> Panel:
@@ -16,19 +17,19 @@ def service(moment: Moment, subject: str) -> Panel:
     found = facts.read(moment, namespace, name)
     requests = load_of(moment, found.key)
     return Panel(
-        kick="service",
+        kick=tr("service"),
         title=name,
         tone="net",
         why=words.why(found),
         notes=stale(moment),
         figures=(
-            ("address", found.address or "–"),
-            ("ports", ", ".join(found.ports) or "–"),
-            ("type", found.type),
-            ("endpoints", f"{found.ready} of {len(found.endpoints)}"),
-            ("selector", found.selector or "–"),
-            ("namespace", namespace),
-            ("load, simulated", f"{requests} requests/s"),
+            (tr("address"), found.address or "–"),
+            (tr("ports"), ", ".join(found.ports) or "–"),
+            (tr("type"), found.type),
+            (tr("endpoints"), tr("{count} of {total}", count=found.ready, total=len(found.endpoints))),
+            (tr("selector"), found.selector or "–"),
+            (tr("namespace"), namespace),
+            (tr("load, simulated"), tr("{count} requests/s", count=requests)),
         ),
         acts=load_acts(found.key, requests) if found.selector else (),
         commands=(
@@ -46,12 +47,14 @@ def services(moment: Moment, subject: str) -> Panel:
     """There is one list; `subject` is empty."""
     found = facts.every(moment)
     return Panel(
-        kick="services",
-        title="Who can be reached",
+        kick=tr("services"),
+        title=tr("Who can be reached"),
         tone="net",
-        why=well("What are they? Names and addresses that stay while pods come and go; open one to send it a packet."),
+        why=well(
+            tr("What are they? Names and addresses that stay while pods come and go; open one to send it a packet.")
+        ),
         notes=stale(moment),
-        figures=(("services", len(found)),),
+        figures=((tr("services"), len(found)),),
         commands=("kubectl get services,endpointslices -A",),
         rows={"rows": [(f"service/{one.key}", one.key, one.type, words.tally(one), not one.ready) for one in found]},
     )

@@ -3,8 +3,9 @@
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel, well
 from core.engine.kubeconfigs import export_line
+from core.language import marked, tr
 
-WHAT = (
+WHAT = marked(
     "What is it? kubectl, as you, in this cluster alone. No shell is behind it, and no file: it cannot harm the server."
 )
 TRIES = (
@@ -23,8 +24,8 @@ def terminal(moment: Moment, subject: str) -> Panel:
     """There is one; `subject` is empty."""
     return Panel(
         kick="kubectl",
-        title="Terminal",
+        title=tr("Terminal"),
         tone="api",
-        why=well(WHAT),
+        why=well(tr(WHAT)),
         rows={"tries": TRIES, "line": export_line(moment.cluster.name)},
     )

@@ -25,14 +25,16 @@ from core.dashboard.inspect.workload import facts as workloads
 from core.dashboard.inspect.workload import words as workload_words
 from core.engine.clock import WallClock
 from core.engine.status import failure_text
+from core.journal.terms import term
 from core.kube.nodes import pressures
 from core.kube.objects import key_of
+from core.language import marked, tr
 from core.why.node import heartbeat
 
 REQUESTS_SHOWN = 8
 PODS_SHOWN = 300
 TROUBLES_SHOWN = 12
-SIMULATED = "Their processes are simulated: no program runs, and what they print and use is made up."
+SIMULATED = marked("Their processes are simulated: no program runs, and what they print and use is made up.")
 
 
 def tables(moment: Moment) -> dict[str, Any]:
@@ -56,7 +58,7 @@ def tables(moment: Moment) -> dict[str, Any]:
         ],
         "pods": [brief(pod, unheard) for pod in pods[:PODS_SHOWN]],
         "more_pods": max(0, len(pods) - PODS_SHOWN),
-        "simulated": SIMULATED,
+        "simulated": tr(SIMULATED),
         "services": services.every(moment),
         "volumes": [(one, volume_words.tally(one), volume_words.is_lacking(one)) for one in volumes.every(moment)],
         "loops": [
@@ -103,9 +105,9 @@ def nodes(moment: Moment) -> list[Node]:
     broken: dict[str, list[str]] = {}
     for part in moment.parts.values():
         if part.node and part.kind != "node" and not part.runs:
-            broken.setdefault(part.node, []).append(f"{part.kind} {part.state}")
+            broken.setdefault(part.node, []).append(f"{part.kind} {term(part.state)}")
         if frozenset((part.target, APISERVER)) in moment.cuts:
-            broken.setdefault(part.node, []).append("wire to the API server cut")
+            broken.setdefault(part.node, []).append(tr("wire to the API server cut"))
     for name, obj in objects.items():
         broken.setdefault(name, []).extend(pressures(obj))
     return [

@@ -14,6 +14,7 @@ from core.dashboard.kubectl.manifest.written import GAP, LINES_MAX, TOO_LONG, Li
 from core.dashboard.kubectl.target import Target
 from core.kube.errors import BadRequest
 from core.kube.objects import Obj
+from core.language import tr
 
 VERSIONS = 60
 
@@ -56,7 +57,7 @@ def read(moment: Moment, subject: str) -> Versions:
     path = path_of(target.row.name, target.namespace, target.name)
     known = tuple(own(moment.history.versions(path, VERSIONS)))
     if not known:
-        raise NothingThere(f"nothing is kept of {target}")
+        raise NothingThere(tr("nothing is kept of {target}", target=target))
     newest, *others = known
     if not others:
         return Versions(target, known, newest[0].version > 1, blamed=tuple(lines_of(known)))
@@ -88,7 +89,7 @@ def compared(before: Obj, after: Obj) -> Iterator[Line]:
     """What is different, with two lines around it."""
     old, new = text_of(before).splitlines(), text_of(after).splitlines()
     if max(len(old), len(new)) > LINES_MAX:
-        yield Line(GAP, TOO_LONG)
+        yield Line(GAP, tr(TOO_LONG))
     else:
         yield from signed(unified_diff(old, new, n=2, lineterm=""))
 

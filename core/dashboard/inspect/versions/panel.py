@@ -11,6 +11,7 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.versions import facts, words
 from core.dashboard.inspect.yaml import line
+from core.language import tr
 
 
 def versions(moment: Moment, subject: str) -> Panel:
@@ -19,12 +20,12 @@ def versions(moment: Moment, subject: str) -> Panel:
     target, newest = found.target, found.known[0][0]
     option = f"-n {target.namespace} " if target.namespace else ""
     return Panel(
-        kick=f"versions of a {target.row.kind}",
+        kick=tr("versions of a {kind}", kind=target.row.kind),
         title=target.name,
         tone="api",
         why=words.why(found),
-        notes=(words.MANAGED,),
-        figures=(("revision", newest.revision), ("changes", newest.version)),
+        notes=(tr(words.MANAGED),),
+        figures=((tr("revision"), newest.revision), (tr("changes"), newest.version)),
         commands=(f"kubectl {option}get {target.row.plural} {target.name} -o yaml --show-managed-fields",),
         facts=found,
         rows={

@@ -2,13 +2,14 @@
 
 from core.dashboard.inspect.hands import hands
 from core.dashboard.inspect.moment import Moment
-from core.dashboard.inspect.panel import Act, Panel, Why, lifecycle, well, wrong
+from core.dashboard.inspect.panel import ORDERS, Act, Panel, Why, lifecycle, well, wrong
 from core.dashboard.inspect.silence import stale
 from core.dashboard.inspect.volume import facts, words
 from core.dashboard.inspect.yaml import highlighted
 from core.kube.objects import Obj, annotations_of, is_deleting
 from core.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, DISK_DRIVER, VOLUMES, WAITS_FOR_CONSUMER
 from core.kube.wellknown import IS_DEFAULT_CLASS
+from core.language import tr, trc
 
 
 def claim(moment: Moment, subject: str) -> Panel:
@@ -16,14 +17,14 @@ def claim(moment: Moment, subject: str) -> Panel:
     namespace, _, name = subject.partition("/")
     found = facts.of_claim(moment, namespace, name)
     commands = f"kubectl -n {namespace} describe pvc {name}", f"kubectl get pv {found.volume}".rstrip()
-    return _storage(moment, found, "persistent volume claim", name, commands, moment.find(CLAIMS, namespace, name))
+    return _storage(moment, found, tr("persistent volume claim"), name, commands, moment.find(CLAIMS, namespace, name))
 
 
 def volume(moment: Moment, subject: str) -> Panel:
     """`subject`: NAME."""
     found = facts.of_volume(moment, subject)
     commands = (f"kubectl describe pv {subject}", "kubectl get volumeattachments")
-    return _storage(moment, found, "persistent volume", subject, commands, moment.find(VOLUMES, "", subject))
+    return _storage(moment, found, tr("persistent volume"), subject, commands, moment.find(VOLUMES, "", subject))
 
 
 def _storage(moment: Moment, found: facts.Storage, kick: str, title: str, commands: tuple[str, ...], obj: Obj) -> Panel:
@@ -35,11 +36,11 @@ def _storage(moment: Moment, found: facts.Storage, kick: str, title: str, comman
         why=words.why(found),
         notes=(*stale(moment), *words.note(found.driver)),
         figures=(
-            ("phase", found.claim_phase or found.volume_phase),
-            ("size", size),
-            ("access", ", ".join(found.modes)),
-            ("class", found.storage_class or "–"),
-            ("when released", found.policy or "–"),
+            (tr("phase"), found.claim_phase or found.volume_phase),
+            (tr("size"), size),
+            (tr("access"), ", ".join(found.modes)),
+            (trc("of storage", "class"), found.storage_class or "–"),
+            (tr("when released"), found.policy or "–"),
         ),
         acts=_acts(moment, found),
         commands=commands,
@@ -54,7 +55,7 @@ def _acts(moment: Moment, found: facts.Storage) -> tuple[Act, ...]:
     """What shows how storage holds out: the machine that has it, broken or healed."""
     machines = (f"node/{place.node}" for place in found.places)
     return tuple(
-        Act(act.verb, act.target, label=f"{act.text} {act.target.partition('/')[2]}")
+        Act(act.verb, act.target, label=tr(ORDERS[act.verb], target=act.target.partition("/")[2]))
         for target in machines
         if target in moment.parts
         for act in lifecycle(target, moment.part(target).state)
@@ -66,21 +67,20 @@ def storageclass(moment: Moment, subject: str) -> Panel:
     """`subject`: NAME."""
     found = moment.find(CLASSES, "", subject)
     waits, driver = found.get("volumeBindingMode") == WAITS_FOR_CONSUMER, found["provisioner"]
-    when = "where the first pod that uses the claim is going to run" if waits else "as soon as a claim asks, wherever"
     is_default = annotations_of(found).get(IS_DEFAULT_CLASS) == "true"
     of_class = [one for one in facts.every(moment) if one.storage_class == subject]
     return Panel(
-        kick="storage class",
+        kick=tr("storage class"),
         title=subject,
         tone="run",
-        why=well(f"What is it for? Claims that name it get volumes from {driver}, made {when}."),
+        why=well(tr(words.MADE_LATE if waits else words.MADE_AT_ONCE, driver=driver)),
         notes=(*stale(moment), *words.note(driver)),
         figures=(
-            ("default", "yes" if is_default else "no"),
-            ("made", "for the first consumer" if waits else "at once"),
-            ("when released", found.get("reclaimPolicy", "Delete")),
-            ("can grow", "yes" if found.get("allowVolumeExpansion") else "no"),
-            ("volumes", len(of_class)),
+            (tr("default"), tr("yes") if is_default else tr("no")),
+            (tr("made"), tr("for the first consumer") if waits else tr("at once")),
+            (tr("when released"), found.get("reclaimPolicy", "Delete")),
+            (tr("can grow"), tr("yes") if found.get("allowVolumeExpansion") else tr("no")),
+            (tr("volumes"), len(of_class)),
         ),
         commands=(f"kubectl describe storageclass {subject}",),
         rows={"rows": list(map(_row, of_class))},
@@ -95,12 +95,12 @@ def attachment(moment: Moment, subject: str) -> Panel:
     spec = found["spec"]
     name = spec["source"].get("persistentVolumeName") or ""
     return Panel(
-        kick="volume attachment",
-        title=f"{name} on {spec['nodeName']}",
+        kick=tr("volume attachment"),
+        title=tr("{name} on {node}", name=name, node=spec["nodeName"]),
         tone="run",
         why=_why_attached(found),
         notes=(*stale(moment), *words.note(spec["attacher"])),
-        figures=(("node", spec["nodeName"]), ("attacher", spec["attacher"])),
+        figures=((tr("node"), spec["nodeName"]), (tr("attacher"), spec["attacher"])),
         commands=("kubectl get volumeattachments",),
         rows={"rows": [_row(facts.of_volume(moment, name))] if moment.objects.get(VOLUMES, "", name) else []},
         yaml=highlighted(found),
@@ -110,12 +110,16 @@ def attachment(moment: Moment, subject: str) -> Panel:
 def _why_attached(found: Obj) -> Why:
     node, status = found["spec"]["nodeName"], found.get("status") or {}
     if is_deleting(found):
-        return well(f"What is it doing? The driver detaches the volume from {node}; then this object goes.")
+        return well(
+            tr("What is it doing? The driver detaches the volume from {node}; then this object goes.", node=node)
+        )
     if status.get("attached"):
-        return well(f"What does it say? That {node} has the volume, and no other machine can have it meanwhile.")
+        return well(
+            tr("What does it say? That {node} has the volume, and no other machine can have it meanwhile.", node=node)
+        )
     if "attachError" in status:
-        return wrong(f"Why is it not attached? {status['attachError'].get('message', '')}")
-    return well(f"What does it wait for? For the driver to attach the volume to {node}.")
+        return wrong(tr("Why is it not attached? {message}", message=status["attachError"].get("message", "")))
+    return well(tr("What does it wait for? For the driver to attach the volume to {node}.", node=node))
 
 
 def volumes(moment: Moment, subject: str) -> Panel:
@@ -123,14 +127,19 @@ def volumes(moment: Moment, subject: str) -> Panel:
     found = facts.every(moment)
     classes = [each["metadata"]["name"] for each in moment.objects.all(CLASSES)]
     return Panel(
-        kick="storage",
-        title="What outlives a pod",
+        kick=tr("storage"),
+        title=tr("What outlives a pod"),
         tone="run",
         why=well(
-            "What are they? Disks that pods ask for by claims: a pod goes, its volume stays, and follows the next one."
+            tr(
+                "What are they? Disks that pods ask for by claims: a pod goes, its volume stays, and follows the next one."
+            )
         ),
         notes=(*stale(moment), *words.note(DISK_DRIVER)),
-        figures=(("claims", sum(one.claim is not None for one in found)), ("classes", len(classes))),
+        figures=(
+            (tr("claims"), sum(one.claim is not None for one in found)),
+            (trc("of storage", "classes"), len(classes)),
+        ),
         commands=("kubectl get pvc -A", "kubectl get pv,storageclasses,volumeattachments"),
         rows={"rows": list(map(_row, found)), "classes": classes},
     )
@@ -143,4 +152,4 @@ def _row(one: facts.Storage) -> tuple[str, str, str, str, bool]:
 
 def class_name(one: facts.Storage) -> str:
     """`of class standard`."""
-    return f"of class {one.storage_class}" if one.storage_class else ""
+    return tr("of class {name}", name=one.storage_class) if one.storage_class else ""

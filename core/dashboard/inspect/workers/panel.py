@@ -4,8 +4,9 @@ from typing import Any, NamedTuple
 
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
-from core.dashboard.inspect.spoken import ago, counted, span
+from core.dashboard.inspect.spoken import ago, span
 from core.dashboard.inspect.workers import facts, words
+from core.language import tr, trn
 
 
 def workers(moment: Moment, subject: str) -> Panel:
@@ -13,7 +14,7 @@ def workers(moment: Moment, subject: str) -> Panel:
     found = facts.read(moment.cluster)
     return Panel(
         kick="Celery",
-        title="The workers",
+        title=tr("The workers"),
         tone="ctl",
         why=words.why(found),
         figures=figures(found),
@@ -30,9 +31,12 @@ def workers(moment: Moment, subject: str) -> Panel:
 def figures(found: facts.Crew) -> tuple[tuple[str, Any], ...]:
     """Of the broker."""
     if found.broker is None:
-        return (("Redis", "does not answer"),)
-    swept = "not seen" if found.swept is None else ago(found.swept)
-    return ("Redis", f"{found.broker.version}, for {span(found.broker.uptime)}"), ("last sweep", swept)
+        return (("Redis", tr("does not answer")),)
+    swept = tr("not seen") if found.swept is None else ago(found.swept)
+    return ("Redis", tr("{version}, for {span}", version=found.broker.version, span=span(found.broker.uptime))), (
+        tr("last sweep"),
+        swept,
+    )
 
 
 class Role(NamedTuple):
@@ -52,7 +56,7 @@ class Role(NamedTuple):
 def role(driver: facts.Driver) -> Role:
     """The row of a role, here and in the text twin."""
     post = driver.post
-    since = "not noted" if driver.since is None else ago(driver.since)
+    since = tr("not noted") if driver.since is None else ago(driver.since)
     return Role(
         post.cluster,
         driver.is_own,
@@ -72,13 +76,14 @@ def queues(found: facts.Crew) -> list[tuple[str, str, str]]:
     if broker is None:
         return []
     return [
-        (queue, counted(length, "task"), words.woken(broker, queue)) for queue, length in sorted(broker.queues.items())
+        (queue, trn("{count} task", "{count} tasks", length), words.woken(broker, queue))
+        for queue, length in sorted(broker.queues.items())
     ]
 
 
 def process(found: facts.Crew, name: str) -> tuple[str, str, str, str]:
     """What it is, the command that kills it, and what then happens; only of processes of this machine."""
-    what = words.PROCESSES[name].what
+    what = words.what(name)
     if name not in found.pids:
         return name, what, "", ""
     return name, what, f"kill -9 {found.pids[name]}", words.killed(found, name)

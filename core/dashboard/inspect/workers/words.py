@@ -10,13 +10,16 @@ from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.spoken import span
 from core.dashboard.inspect.workers.facts import Crew, Driver
 from core.journal.tail import POLL
+from core.language import marked, tr
 from core.processes.crew import Broker
 from core.processes.supervisor import RESTART_PAUSE
 from core.processes.tasks import LOOKAHEAD
 
 SOON, LATE = RESTART_PAUSE
-RESTARTED = f"The supervisor starts it again after {SOON:g} s, or up to {LATE:g} s if it keeps dying."
-NOT_RESTARTED = "It has no supervisor here: whoever started it must start it again."
+TIMES = {"soon": SOON, "late": LATE, "grace": GRACE, "sweep": SWEEP_EVERY, "lookahead": LOOKAHEAD, "poll": POLL}
+"""Seconds, by the names that they have in the sentences below."""
+RESTARTED = marked("The supervisor starts it again after {soon:g} s, or up to {late:g} s if it keeps dying.")
+NOT_RESTARTED = marked("It has no supervisor here: whoever started it must start it again.")
 
 
 class About(NamedTuple):
@@ -28,27 +31,35 @@ class About(NamedTuple):
 
 PROCESSES = {
     "control-plane": About(
-        "a Celery worker: controllers, scheduler, cloud, etcd's ticks",
-        "Nothing converges until it is back; what runs, runs on. The next process claims the role with a new epoch, "
-        "reads everything from the database and goes on.",
+        marked("a Celery worker: controllers, scheduler, cloud, etcd's ticks"),
+        marked(
+            "Nothing converges until it is back; what runs, runs on. The next process claims the role with a new epoch, "
+            "reads everything from the database and goes on."
+        ),
     ),
     "nodes": About(
-        "a Celery worker: kubelets, container runtimes, kube-proxies",
-        f"No heartbeats until it is back; after {GRACE:g} s of the cluster's time without one, nodes become "
-        "NotReady. Containers are rows of the database: they run on.",
+        marked("a Celery worker: kubelets, container runtimes, kube-proxies"),
+        marked(
+            "No heartbeats until it is back; after {grace:g} s of the cluster's time without one, nodes become "
+            "NotReady. Containers are rows of the database: they run on."
+        ),
     ),
     "web": About(
-        "daphne with these pages, uvicorn with the Kubernetes API, in one process",
-        "Nobody answers until it is back; pages come back by themselves, kubectl's watches end. The workers go on.",
+        marked("daphne with these pages, uvicorn with the Kubernetes API, in one process"),
+        marked(
+            "Nobody answers until it is back; pages come back by themselves, kubectl's watches end. The workers go on."
+        ),
     ),
     "beat": About(
-        f"Celery's beat: asks for a sweep every {SWEEP_EVERY:g} s",
-        f"Timers more than {LOOKAHEAD:g} s away, and wake-ups that were lost, wait until it is back.",
+        marked("Celery's beat: asks for a sweep every {sweep:g} s"),
+        marked("Timers more than {lookahead:g} s away, and wake-ups that were lost, wait until it is back."),
     ),
     "redis": About(
-        "Celery's broker, the wake-ups, Channels' layer",
-        "Nobody is woken until it is back; then the workers begin afresh. Writes are answered, and pictures look once "
-        f"in {POLL:g} s. It holds nothing that matters.",
+        marked("Celery's broker, the wake-ups, Channels' layer"),
+        marked(
+            "Nobody is woken until it is back; then the workers begin afresh. Writes are answered, and pictures look once "
+            "in {poll:g} s. It holds nothing that matters."
+        ),
     ),
 }
 
@@ -58,18 +69,25 @@ def why(crew: Crew) -> Why:
     gone = next((one for one in crew.drivers if one.is_own and one.is_gone), None)
     if crew.broker is None:
         return wrong(
-            "Why does nothing move? Redis does not answer, so nobody can be woken. Writes are answered all the same."
+            tr(
+                "Why does nothing move? Redis does not answer, so nobody can be woken. Writes are answered all the same."
+            )
         )
     if gone:
-        return wrong(f"Why does nothing move? Nobody drives the {gone.post.role}: {worker(gone)}.")
+        return wrong(
+            tr("Why does nothing move? Nobody drives the {role}: {worker}.", role=gone.post.role, worker=worker(gone))
+        )
     if crew.is_paused:
         return well(
-            "What are they doing? They rest: the clock stands. A step drives both roles from where it is asked for."
+            tr("What are they doing? They rest: the clock stands. A step drives both roles from where it is asked for.")
         )
     return well(
-        "What are they doing? One Celery worker drives each role of this cluster: it is woken by a commit or a timer, "
-        f"works in slices of {crew.slice:g} s, and sleeps. It holds nothing that matters, so it may be killed at any "
-        "instruction."
+        tr(
+            "What are they doing? One Celery worker drives each role of this cluster: it is woken by a commit or "
+            "a timer, works in slices of {slice:g} s, and sleeps. It holds nothing that matters, so it may be "
+            "killed at any instruction.",
+            slice=crew.slice,
+        )
     )
 
 
@@ -77,30 +95,42 @@ def worker(driver: Driver) -> str:
     """Who drives the role: `nodes@host:7`."""
     post = driver.post
     if post.pid is None:
-        return "stepped by hand" if post.host == "stepper" else "nobody yet"
+        return tr("stepped by hand") if post.host == "stepper" else tr("nobody yet")
     if driver.is_gone:
-        return f"process {post.pid} is not there any more"
-    return post.worker + ("" if driver.is_running else f" (on {post.host}, not seen from {socket.gethostname()})")
+        return tr("process {pid} is not there any more", pid=post.pid)
+    if driver.is_running:
+        return post.worker
+    return tr(
+        "{worker} (on {host}, not seen from {here})", worker=post.worker, host=post.host, here=socket.gethostname()
+    )
 
 
 def due(seconds: float | None) -> str:
     """When a role is driven next: wall seconds from now; None: only an event wakes it; infinite: the clock stands."""
     if seconds is None:
-        return "when something changes"
+        return tr("when something changes")
     if seconds == float("inf"):
-        return "when the clock runs"
-    return f"in {span(seconds)}" if seconds >= 1 else "now"
+        return tr("when the clock runs")
+    return tr("in {span}", span=span(seconds)) if seconds >= 1 else tr("now")
 
 
 def woken(broker: Broker, queue: str) -> str:
     """Whose wake-ups go to a queue."""
     return ", ".join(
-        f"{role} of this cluster goes here" + (", woken just now" if role in broker.woken else "")
+        tr("{role} of this cluster goes here, woken just now", role=role)
+        if role in broker.woken
+        else tr("{role} of this cluster goes here", role=role)
         for role, home in broker.homes.items()
         if home == queue
     )
 
 
+def what(process: str) -> str:
+    """What it is."""
+    return tr(PROCESSES[process].what, **TIMES)
+
+
 def killed(crew: Crew, process: str) -> str:
     """What follows when it is killed."""
-    return f"{PROCESSES[process].killed} {RESTARTED if process in crew.watched else NOT_RESTARTED}"
+    then = RESTARTED if process in crew.watched else NOT_RESTARTED
+    return f"{tr(PROCESSES[process].killed, **TIMES)} {tr(then, **TIMES)}"

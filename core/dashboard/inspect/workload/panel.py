@@ -4,6 +4,7 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel, Why
 from core.dashboard.inspect.silence import stale
 from core.dashboard.inspect.workload import facts, words
+from core.language import tr, trc, trn
 
 
 def workloads(moment: Moment, subject: str) -> Panel:
@@ -11,12 +12,12 @@ def workloads(moment: Moment, subject: str) -> Panel:
     found = [(one, words.is_lacking(one)) for one in facts.every(moment)]
     lacking = sum(lacks for _, lacks in found)
     return Panel(
-        kick="workloads",
-        title="What is wanted",
+        kick=tr("workloads"),
+        title=tr("What is wanted"),
         tone="ctl",
         why=summary(len(found), lacking),
         notes=stale(moment),
-        figures=(("workloads", len(found)), ("lacking", lacking)),
+        figures=((tr("workloads"), len(found)), (trc("of workloads", "lacking"), lacking)),
         commands=("kubectl get deploy,sts,ds,rs,rc,cronjob,job -A",),
         rows={
             "rows": [
@@ -29,10 +30,15 @@ def workloads(moment: Moment, subject: str) -> Panel:
 def summary(count: int, lacking: int) -> Why:
     """The sentence on top."""
     if not count:
-        return Why("Is it there? Nobody has asked for anything yet.", is_wrong=False)
+        return Why(tr("Is it there? Nobody has asked for anything yet."), is_wrong=False)
     if lacking:
         return Why(
-            f"Is it there? {lacking} of {count} lack{'s' * (lacking == 1)} something: each one says what.",
+            trn(
+                "Is it there? {count} of {total} lacks something: each one says what.",
+                "Is it there? {count} of {total} lack something: each one says what.",
+                lacking,
+                total=count,
+            ),
             is_wrong=True,
         )
-    return Why("Is it there? All that was asked for is there.", is_wrong=False)
+    return Why(tr("Is it there? All that was asked for is there."), is_wrong=False)

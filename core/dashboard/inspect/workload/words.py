@@ -2,16 +2,16 @@
 
 from core.dashboard.inspect.panel import Why, well
 from core.dashboard.inspect.workload.facts import Workload
+from core.language import tr
 
 
 def tally(workload: Workload) -> str:
     """`2 of 3 ready`; of a CronJob its schedule."""
-    return workload.schedule or f"{workload.ready} of {workload.want} {done(workload)}"
-
-
-def done(workload: Workload) -> str:
-    """What is wanted of its pods."""
-    return "succeeded" if workload.is_job else "ready"
+    if workload.schedule:
+        return workload.schedule
+    if workload.is_job:
+        return tr("{ready} of {want} succeeded", ready=workload.ready, want=workload.want)
+    return tr("{ready} of {want} ready", ready=workload.ready, want=workload.want)
 
 
 def is_lacking(workload: Workload) -> bool:
@@ -25,14 +25,15 @@ def is_lacking(workload: Workload) -> bool:
 def why(workload: Workload) -> Why:
     """The sentence on top of one that has what is wanted."""
     if workload.manager:
-        counted = "" if workload.schedule else f" {tally(workload)} was counted last."
-        return well(f"Why does nothing change? {workload.manager.sentence}, and nobody acts on it.{counted}")
+        idle = tr("Why does nothing change? {silence}, and nobody acts on it.", silence=workload.manager.sentence)
+        last = tr("{tally} was counted last.", tally=tally(workload))
+        return well(idle if workload.schedule else f"{idle} {last}")
     if workload.is_suspended:
-        return well("Why does nothing happen? It is suspended: no pods are made until somebody resumes it.")
+        return well(tr("Why does nothing happen? It is suspended: no pods are made until somebody resumes it."))
     if workload.schedule:
-        return well("What is it doing? It waits for the next time its schedule names, then makes a Job.")
+        return well(tr("What is it doing? It waits for the next time its schedule names, then makes a Job."))
     if workload.is_job:
-        return well("Why is nothing happening? Because it is done: nothing to do.")
+        return well(tr("Why is nothing happening? Because it is done: nothing to do."))
     if (more := workload.have - workload.want) > 0:
-        return well(f"What is it doing? {more} more than wanted are there, and are ended.")
-    return well("Why is nothing happening? Because what is wanted is there: nothing to do.")
+        return well(tr("What is it doing? {more} more than wanted are there, and are ended.", more=more))
+    return well(tr("Why is nothing happening? Because what is wanted is there: nothing to do."))
