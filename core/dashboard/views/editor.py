@@ -37,7 +37,8 @@ def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
         return render(request, OUTCOME, {"why": words.unreadable(error), **marks(error.faults), "faults": error.faults})
     faults = [fault for outcome in outcomes for fault in (*outcome.faults, *map(words.owned, outcome.conflicts))]
     why = words.applied(outcomes, is_try=is_try)
-    context = {"outcomes": outcomes, "is_try": is_try, "why": why, "cluster": client.entry.cluster}
+    judged = words.judged(outcomes, is_try=is_try)
+    context = {"outcomes": judged, "is_try": is_try, "why": why, "cluster": client.entry.cluster}
     return render(request, OUTCOME, {**context, **marks(faults)})
 
 

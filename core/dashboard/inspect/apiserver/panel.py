@@ -9,17 +9,19 @@ from core.dashboard.inspect.request import words as requests
 from core.dashboard.inspect.request.facts import Request, Stage, stages
 from core.dashboard.inspect.silence import APISERVER
 from core.engine.status import Status
+from core.journal.terms import term
+from core.language import tr
 
 
 def apiserver(moment: Moment, subject: str) -> Panel:
     """There is one; `subject` is empty."""
     found = facts.read(moment)
     return Panel(
-        kick="API server",
+        kick=tr("API server"),
         title="kube-apiserver",
         tone="api",
         why=words.why(found),
-        figures=(("state", found.state), ("revision", moment.cluster.revision)),
+        figures=((tr("state"), term(found.state)), (tr("revision"), moment.cluster.revision)),
         acts=lifecycle(APISERVER, found.state),
         commands=("kubectl get --raw /readyz?verbose", "kubectl get --raw /metrics"),
         facts=found,

@@ -7,21 +7,12 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from core.journal.events import Considered, Decided
+from core.language import trc
 from core.scheduler.framework import SCORE_MAX
 from core.scheduler.plugins import REGISTRY
 
 COLUMNS_MAX = 12
 
-SHORT_NAMES = {
-    # plugin → how its row is called; the full name is in its title
-    "NodeResourcesFit": "room",
-    "NodeResourcesBalancedAllocation": "balance",
-    "PodTopologySpread": "spread",
-    "TaintToleration": "taints",
-    "NodeAffinity": "affinity",
-    "InterPodAffinity": "pods",
-    "ImageLocality": "image",
-}
 WEIGHTS = {getattr(make, "name", ""): weight for make, weight in REGISTRY.items()}
 
 
@@ -96,7 +87,21 @@ def _column(decision: Decided, node: Considered, before: Decided | None, once: C
 def _line(plugin: str, nodes: list[str], scores: Mapping[str, Any], earlier: Mapping[str, Any]) -> Line:
     cells = tuple(_cell(scores.get(node, {}).get(plugin), earlier.get(node, {}).get(plugin)) for node in nodes)
     differs = len({cell.points for cell in cells}) > 1
-    return Line(plugin, SHORT_NAMES.get(plugin, plugin), WEIGHTS.get(plugin, 1), cells, differs)
+    return Line(plugin, _short(plugin), WEIGHTS.get(plugin, 1), cells, differs)
+
+
+def _short(plugin: str) -> str:
+    """How its row is called; the full name is in its title."""
+    names = {
+        "NodeResourcesFit": trc("what gives points", "room"),
+        "NodeResourcesBalancedAllocation": trc("what gives points", "balance"),
+        "PodTopologySpread": trc("what gives points", "spread"),
+        "TaintToleration": trc("what gives points", "taints"),
+        "NodeAffinity": trc("what gives points", "affinity"),
+        "InterPodAffinity": trc("what gives points", "pods"),
+        "ImageLocality": trc("what gives points", "image"),
+    }
+    return names.get(plugin, plugin)
 
 
 def _cell(given: list[int] | None, once: list[int] | None) -> Cell:

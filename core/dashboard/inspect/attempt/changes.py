@@ -11,11 +11,12 @@ from core.dashboard.terminal.verbs.tainting import changed, read
 from core.kube.objects import Obj, key_of, labels_of
 from core.kube.quantities import BadQuantity, canonical
 from core.kube.taints import taints_of
+from core.language import marked, tr
 from core.why.view import Objects
 
 NODES, PODS = "nodes", "pods"
-NO_LABEL = "{text!r} is no label: say name=value, or name- to take it off"
-NO_AMOUNT = "{text!r} is no amount of {what}: say a number as 4, 500m or 16Gi"
+NO_LABEL = marked("{text!r} is no label: say name=value, or name- to take it off")
+NO_AMOUNT = marked("{text!r} is no amount of {what}: say a number as 4, 500m or 16Gi")
 
 
 class NotSo(ValueError):
@@ -26,7 +27,7 @@ def label(node: Obj, text: str) -> Obj:
     """Put one on, or take it off."""
     name, is_on, value = text.partition("=")
     if not name or (not is_on and not name.endswith("-")):
-        raise NotSo(NO_LABEL.format(text=text))
+        raise NotSo(tr(NO_LABEL, text=text))
     labels = {**labels_of(node), name: value}
     if not is_on:
         labels = {known: value for known, value in labels_of(node).items() if known != name[:-1]}
@@ -49,7 +50,7 @@ def room(resource: str) -> Callable[[Obj, str], Obj]:
         try:
             amount = canonical(text)
         except BadQuantity:
-            raise NotSo(NO_AMOUNT.format(text=text, what=resource)) from None
+            raise NotSo(tr(NO_AMOUNT, text=text, what=resource)) from None
         status = node.get("status") or {}
         return {**node, "status": {**status, "allocatable": {**(status.get("allocatable") or {}), resource: amount}}}
 
@@ -80,13 +81,14 @@ class Change(NamedTuple):
 
 CHANGES = {
     # word in the address → what it stands for
-    "label": Change("the label", "{node} had the label {text}", label),
-    "taint": Change("the taint", "{node} had the taint {text}", taint),
-    "cpu": Change("this many CPUs", "{node} had {text} CPU for pods", room("cpu")),
-    "memory": Change("this much memory", "{node} had {text} of memory for pods", room("memory")),
-    "pods": Change("room for so many pods", "{node} had room for {text} pods", room("pods")),
-    "requests": Change("a pod that asks for nothing", "the pod asked for nothing", modest, PODS),
+    "label": Change(marked("the label"), marked("{node} had the label {text}"), label),
+    "taint": Change(marked("the taint"), marked("{node} had the taint {text}"), taint),
+    "cpu": Change(marked("this many CPUs"), marked("{node} had {text} CPU for pods"), room("cpu")),
+    "memory": Change(marked("this much memory"), marked("{node} had {text} of memory for pods"), room("memory")),
+    "pods": Change(marked("room for so many pods"), marked("{node} had room for {text} pods"), room("pods")),
+    "requests": Change(marked("a pod that asks for nothing"), marked("the pod asked for nothing"), modest, PODS),
 }
+TAKEN_OFF = {"label": marked("{node} had no label {text}"), "taint": marked("{node} had no taint {text}")}
 
 
 class Thought(NamedTuple):
@@ -99,9 +101,9 @@ class Thought(NamedTuple):
     @property
     def said(self) -> str:
         """`worker-1 had the label zone=a`, to be read behind "if"."""
-        if self.change in ("label", "taint") and self.text.endswith("-"):
-            return f"{self.node} had no {self.change} {self.text[:-1]}"
-        return CHANGES[self.change].says.format(node=self.node, text=self.text)
+        if self.change in TAKEN_OFF and self.text.endswith("-"):
+            return tr(TAKEN_OFF[self.change], node=self.node, text=self.text[:-1])
+        return tr(CHANGES[self.change].says, node=self.node, text=self.text)
 
 
 class Changed:
@@ -122,9 +124,11 @@ def think(objects: Objects, pod: str, thought: Thought) -> Changed:
     """The objects as they would be. Raises NotSo."""
     change = CHANGES.get(thought.change)
     if change is None:
-        raise NotSo(f"there is no change {thought.change!r}; there are: {', '.join(CHANGES)}")
+        raise NotSo(
+            tr("there is no change {name!r}; there are: {known}", name=thought.change, known=", ".join(CHANGES))
+        )
     namespace, _, name = pod.partition("/") if change.of == PODS else ("", "", thought.node)
     obj = objects.get(change.of, namespace, name)
     if obj is None:
-        raise NotSo(f"there was no {name or 'node without a name'} then")
+        raise NotSo(tr("there was no {name} then", name=name) if name else tr("there was no node without a name then"))
     return Changed(objects, change.of, change.make(obj, thought.text))

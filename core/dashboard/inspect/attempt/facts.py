@@ -7,6 +7,7 @@ from core.dashboard.inspect.moment import Moment, NothingThere, Past
 from core.engine.past import Forgotten
 from core.engine.whatif import decide_again
 from core.journal.events import Decided
+from core.language import retold, tr
 
 TRIES_KEPT = 20  # of one pod, among which is looked
 TOGETHER = 500  # decisions that were made with the same knowledge
@@ -37,15 +38,16 @@ def read(moment: Moment, subject: str) -> Attempt:
     tries = tuple(moment.journal(Decided, most=TRIES_KEPT, pod=pod))
     past = next((past for past in tries if seq in ("", str(past.seq))), None)
     if past is None:
-        raise NothingThere(f"no decision of the scheduler on {pod or 'a pod without a name'} is remembered")
+        name = pod or tr("a pod without a name")
+        raise NothingThere(tr("no decision of the scheduler on {pod} is remembered", pod=name))
     if len(thought) < 3:
         return Attempt(past, tries)
     wish = Thought(*thought)
     try:
         other = decided(moment, past, wish)
     except (NotSo, Forgotten) as error:
-        return Attempt(past, tries, wish, problem=str(error))
-    return Attempt(past, tries, wish, other, "" if other else "the pod was not there then, or had a node already")
+        return Attempt(past, tries, wish, problem=retold(str(error)))
+    return Attempt(past, tries, wish, other, "" if other else tr("the pod was not there then, or had a node already"))
 
 
 def decided(moment: Moment, past: Past[Decided], thought: Thought) -> Decided | None:

@@ -6,6 +6,7 @@ from core.dashboard.inspect.attempt.changes import CHANGES
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.spoken import ago
+from core.language import tr, trc
 
 
 def attempt(moment: Moment, subject: str) -> Panel:
@@ -15,12 +16,15 @@ def attempt(moment: Moment, subject: str) -> Panel:
     drawn = board(found.other, real) if found.other else board(real)
     pod = real.pod
     return Panel(
-        kick="a decision of the scheduler",
+        kick=tr("a decision of the scheduler"),
         title=pod.rpartition("/")[2],
         tone="sch",
         why=words.why(found, drawn),
         notes=words.notes(found, len(moment.objects.all("nodes"))),
-        figures=(("decided", ago(found.past.age)), ("for", real.winner or "no node")),
+        figures=(
+            (tr("decided"), ago(found.past.age)),
+            (trc("decided", "for"), real.winner or trc("decided for", "no node")),
+        ),
         commands=(f"kubectl get events -A --field-selector involvedObject.name={pod.rpartition('/')[2]}",),
         facts=found,
         rows={
@@ -28,7 +32,7 @@ def attempt(moment: Moment, subject: str) -> Panel:
             "decision": found.other or real,
             "address": f"{pod}@{found.past.seq}",
             "nodes": sorted(node.name for node in real.nodes),
-            "changes": [(word, change.title) for word, change in CHANGES.items()],
+            "changes": [(word, tr(change.title)) for word, change in CHANGES.items()],
             "tries": [(past, f"{pod}@{past.seq}") for past in found.tries if past != found.past],
         },
     )

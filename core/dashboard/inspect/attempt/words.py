@@ -5,38 +5,45 @@ from core.dashboard.inspect.attempt.facts import Attempt
 from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.spoken import capitalized
 from core.journal.events import Decided
+from core.language import marked, tr, trn
 from core.scheduler.scheduling import FEASIBLE_MIN
 from core.why.spoken import some
 
-FROM_HERE = (
+FROM_HERE = marked(
     "This is no estimate: the scheduler's own plugins decide again, on all objects as they were then. Nothing in the "
     "cluster changes by it."
 )
-SOME = "With {count} nodes the scheduler does not look at all of them; those it begins with may be others here."
+SOME = marked("With {count} nodes the scheduler does not look at all of them; those it begins with may be others here.")
 
 
 def why(found: Attempt, drawn: Board) -> Why:
     """The sentence on top: of the change in thought, if there is one."""
     if found.problem:
-        return wrong(f"Why is there no answer? {capitalized(found.problem)}.")
+        return wrong(tr("Why is there no answer? {problem}.", problem=capitalized(found.problem)))
     if found.thought and found.other:
-        return well(f"What if? {differently(found.past.event, found.other, found.thought.said)}")
+        return well(tr("What if? {answer}", answer=differently(found.past.event, found.other, found.thought.said)))
     return decided(found.past.event, drawn)
 
 
 def decided(decision: Decided, drawn: Board) -> Why:
     """How a decision came about."""
     if not decision.winner:
-        return wrong(f"Why has it no node? {decision.message.rstrip('.')}.")
+        return wrong(tr("Why has it no node? {message}.", message=decision.message.rstrip(".")))
     if len(drawn.columns) < 2:
-        return well(f"Why {decision.winner}? No other node could take the pod, so nothing was compared.")
+        return well(tr("Why {node}? No other node could take the pod, so nothing was compared.", node=decision.winner))
     tied = tie(decision, drawn)
     if tied:
-        return well(f"Why {decision.winner}? {tied}")
+        return well(tr("Why {node}? {answer}", node=decision.winner, answer=tied))
     best, next_best = sorted((column.total or 0 for column in drawn.columns), reverse=True)[:2]
     by = some([line.short for line in drawn.lines if line.differs])
     return well(
-        f"Why {decision.winner}? It has the most points, {best}; the next has {next_best}. What tells them apart: {by}."
+        tr(
+            "Why {node}? It has the most points, {best}; the next has {second}. What tells them apart: {plugins}.",
+            node=decision.winner,
+            best=best,
+            second=next_best,
+            plugins=by,
+        )
     )
 
 
@@ -46,25 +53,30 @@ def tie(decision: Decided, drawn: Board) -> str:
         return ""
     best = max(column.total or 0 for column in drawn.columns)
     equals = sorted(column.node for column in drawn.columns if column.total == best)
-    names = some(equals) if len(equals) == decision.equals else f"{decision.equals} nodes"
-    return (
-        f"{names} have the same total, {best}, and it was its turn. The first schedulers took turns, too; a present one "
-        "draws lots."
+    names = some(equals) if len(equals) == decision.equals else trn("{count} node", "{count} nodes", decision.equals)
+    return tr(
+        "{nodes} have the same total, {best}, and it was its turn. The first schedulers took turns, too; a present "
+        "one draws lots.",
+        nodes=names,
+        best=best,
     )
 
 
 def differently(real: Decided, other: Decided, change: str) -> str:
     """What comes of a change."""
     if not other.winner:
-        return f"If {change}, no node would do: {other.message.rstrip('.')}."
+        return tr("If {change}, no node would do: {message}.", change=change, message=other.message.rstrip("."))
     if other.winner == real.winner:
-        return f"If {change}, the pod would go to {real.winner} all the same."
-    instead = f"instead of {real.winner}" if real.winner else "at once"
-    return f"If {change}, the pod would go to {other.winner} {instead}."
+        return tr("If {change}, the pod would go to {node} all the same.", change=change, node=real.winner)
+    if not real.winner:
+        return tr("If {change}, the pod would go to {node} at once.", change=change, node=other.winner)
+    return tr(
+        "If {change}, the pod would go to {node} instead of {real}.", change=change, node=other.winner, real=real.winner
+    )
 
 
 def notes(found: Attempt, nodes: int) -> tuple[str, ...]:
     """What must be known to read it rightly."""
     if found.thought is None:
         return ()
-    return (FROM_HERE, SOME.format(count=nodes)) if nodes > FEASIBLE_MIN else (FROM_HERE,)
+    return (tr(FROM_HERE), tr(SOME, count=nodes)) if nodes > FEASIBLE_MIN else (tr(FROM_HERE),)

@@ -9,6 +9,7 @@ from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.silence import stale
 from core.dashboard.inspect.spoken import ago
 from core.dashboard.inspect.yaml import highlighted
+from core.language import tr
 
 
 def autoscaler(moment: Moment, subject: str) -> Panel:
@@ -16,17 +17,20 @@ def autoscaler(moment: Moment, subject: str) -> Panel:
     found = facts.read(moment, subject)
     namespace, name = found.key
     return Panel(
-        kick="horizontal pod autoscaler",
+        kick=tr("horizontal pod autoscaler"),
         title=name,
         tone="ctl",
         why=words.why(found),
         notes=stale(moment),
         figures=(
-            ("pods", found.current),
-            ("wanted", found.desired),
-            ("bounds", f"{found.least} to {found.most}"),
-            ("scaled", ago(found.age)),
-            *((f"load of {service.name}, simulated", f"{requests} requests/s") for service, requests in found.services),
+            (tr("pods"), found.current),
+            (tr("wanted"), found.desired),
+            (tr("bounds"), tr("{least} to {most}", least=found.least, most=found.most)),
+            (tr("scaled"), ago(found.age)),
+            *(
+                (tr("load of {service}, simulated", service=service.name), tr("{count} requests/s", count=requests))
+                for service, requests in found.services
+            ),
         ),
         acts=tuple(act for service, requests in found.services for act in load_acts(service, requests)),
         commands=(f"kubectl -n {namespace} describe hpa {name}", f"kubectl -n {namespace} top pods"),

@@ -5,12 +5,14 @@ from core.dashboard.inspect.panel import Panel, Why, well, wrong
 from core.dashboard.inspect.spoken import span
 from core.faults.programmes import parse, shipped, text_of
 from core.faults.programmes.running import steps_of
+from core.language import marked, retold, tr
 from core.models import Programme
 
 EXAMPLE = "rolling-members"
-BLIND = (
-    "What is broken? Some part of the cluster is, or will be in a moment. The picture shows it as if it ran: look for what "
-    "the cluster itself tells, as conditions, Events, and what is not done any more."
+BLIND = marked(
+    "What is broken? Some part of the cluster is, or will be in a moment. The picture shows it as if it ran: look for "
+    "what the cluster itself tells, as conditions, Events, and what is not done any more. Wrong guesses so far: "
+    "{guesses}."
 )
 
 
@@ -19,8 +21,8 @@ def chaos(moment: Moment, subject: str) -> Panel:
     programme = moment.trials().programme
     is_blind = programme is not None and parse(programme.text).is_blind
     return Panel(
-        kick="chaos programmes",
-        title=programme.title if programme else "Faults by themselves",
+        kick=tr("chaos programmes"),
+        title=retold(programme.title) if programme else tr("Faults by themselves"),
         tone="api",
         why=why(programme),
         facts=programme,
@@ -37,15 +39,17 @@ def why(programme: Programme | None) -> Why:
     """The sentence on top."""
     if programme is None:
         return well(
-            "What is a chaos programme? A text that says what breaks when, for how long and how likely. The cluster's own "
-            "clock drives it: it rests while that is paused."
+            tr(
+                "What is a chaos programme? A text that says what breaks when, for how long and how likely. The "
+                "cluster's own clock drives it: it rests while that is paused."
+            )
         )
     plan = parse(programme.text)
     if plan.is_blind:
-        return wrong(f"{BLIND} Wrong guesses so far: {programme.guesses}.")
-    return well(f"What is going on? {plan.about}")
+        return wrong(tr(BLIND, guesses=programme.guesses))
+    return well(tr("What is going on? {about}", about=retold(plan.about)))
 
 
 def steps(programme: Programme, now: float) -> list[tuple[str, str]]:
     """What it does next, and in how many seconds."""
-    return [(str(step), span(step.at - now)) for step in steps_of(programme.agenda)]
+    return [(retold(str(step)), span(step.at - now)) for step in steps_of(programme.agenda)]

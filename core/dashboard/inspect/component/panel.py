@@ -8,6 +8,7 @@ from core.dashboard.inspect.panel import Act, Panel, lifecycle
 from core.dashboard.inspect.silence import Barrier
 from core.dashboard.inspect.spoken import ago
 from core.dashboard.inspect.watching import acts as watch_acts
+from core.language import tr, trc
 from core.models import ProxyMode
 
 
@@ -17,18 +18,18 @@ def component(moment: Moment, target: str) -> Panel:
     part, silence = found.part, found.silence
     about = words.ABOUT.get(part.kind)
     if about is None:
-        raise NothingThere(f"{target} has a panel of its own")
+        raise NothingThere(tr("{target} has a panel of its own", target=target))
     state, age = words.state(found)
     return Panel(
-        kick=f"on {part.node}",
+        kick=tr("on {node}", node=part.node),
         title=about.title,
         tone=about.tone,
         why=words.why(found),
         notes=tuple(words.notes(found)),
         figures=(
-            ("state", state),
-            ("node", part.node),
-            ("since", ago(age)),
+            (tr("state"), state),
+            (tr("node"), part.node),
+            (trc("before 3 s ago", "since"), ago(age)),
             *counts(found),
         ),
         acts=() if silence and silence.barrier == Barrier.MACHINE else acts(part) + watch_acts(found.watcher),
@@ -45,15 +46,19 @@ def acts(part: Part) -> tuple[Act, ...]:
 def switch(proxy: Part) -> Act:
     """Start a kube-proxy in its other mode."""
     if proxy.mode == ProxyMode.USERSPACE:
-        return Act("switch", proxy.target, ProxyMode.IPTABLES, "Back to iptables mode")
-    return Act("switch", proxy.target, ProxyMode.USERSPACE, "Switch to userspace mode")
+        return Act("switch", proxy.target, ProxyMode.IPTABLES, tr("Back to iptables mode"))
+    return Act("switch", proxy.target, ProxyMode.USERSPACE, tr("Switch to userspace mode"))
 
 
 def counts(found: facts.Component) -> tuple[tuple[str, Any], ...]:
     """How much it has on its node's disk."""
     if found.store:
         store = found.store
-        return ("images", len(store.images)), ("sandboxes", store.sandboxes), ("containers", len(store.containers))
+        return (
+            (tr("images"), len(store.images)),
+            (tr("sandboxes"), store.sandboxes),
+            (tr("containers"), len(store.containers)),
+        )
     if found.part.kind == "kube-proxy":
-        return ("mode", found.part.mode), ("rules", sum(line.startswith("-A") for line in found.rules))
+        return (tr("mode"), found.part.mode), (tr("rules"), sum(line.startswith("-A") for line in found.rules))
     return ()

@@ -6,6 +6,7 @@ from core.dashboard.inspect.moment import Moment, NothingThere
 from core.dashboard.inspect.silence import Barrier, Silence, silence_of
 from core.kube.objects import Obj
 from core.kubelet.inspection import Inspection, inspect
+from core.language import tr
 from core.runtime import records
 from core.runtime.logs import logs
 
@@ -63,7 +64,7 @@ def read(moment: Moment, namespace: str, pod_name: str, name: str) -> Container:
     pod = moment.find("pods", namespace, pod_name)
     node = pod["spec"].get("nodeName", "")
     if not node:
-        raise NothingThere(f"pod {key} has no node yet, and so no containers")
+        raise NothingThere(tr("pod {pod} has no node yet, and so no containers", pod=key))
     disk = moment.disk(node)
 
     def find(kind: str, wanted: str) -> Obj | None:
@@ -71,7 +72,14 @@ def read(moment: Moment, namespace: str, pod_name: str, name: str) -> Container:
 
     found = inspect(pod, name, disk, moment.volumes(disk), moment.now, find, moment.objects.all("services"))
     if found is None:
-        raise NothingThere(f"container {name!r} of pod {key} is not on {node}: not made yet, or no such name")
+        raise NothingThere(
+            tr(
+                "container {name!r} of pod {pod} is not on {node}: not made yet, or no such name",
+                name=name,
+                pod=key,
+                node=node,
+            )
+        )
     made = found.made
     age, ended = past(made, moment.now)
     silence = silence_of(moment, f"kubelet/{node}")

@@ -8,8 +8,10 @@ from core.dashboard.inspect.container import facts, words
 from core.dashboard.inspect.json import highlighted
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
+from core.journal.terms import term
 from core.kube.quantities import counts
 from core.kubelet.machine import capacity
+from core.language import decimal, retold, tr
 from core.runtime.cgroups import Limits
 from core.runtime.syscalls import ABOUT
 
@@ -31,16 +33,16 @@ def container(moment: Moment, subject: str) -> Panel:
     inside, (cpu, memory) = found.inside, found.usage
     assert inside is not None
     return Panel(
-        kick="container",
-        title=f"{name} in {pod}",
+        kick=tr("container"),
+        title=tr("{container} in {pod}", container=name, pod=pod),
         tone="run",
         why=words.why(found),
-        notes=(words.SIMULATED,),
+        notes=(tr(words.SIMULATED),),
         figures=(
-            ("state", found.state),
-            ("attempt", found.attempt),
-            ("image", found.image),
-            ("command", found.command),
+            (tr("state"), term(found.state)),
+            (tr("attempt"), found.attempt),
+            (tr("image"), found.image),
+            (tr("command"), found.command),
         ),
         commands=(
             f"kubectl -n {namespace} logs {pod} -c {name}",
@@ -53,12 +55,13 @@ def container(moment: Moment, subject: str) -> Panel:
             "mounts": [(one.path, one.name, words.lying(one)) for one in inside.mounts],
             "namespaces": [(one.kind, words.whose(one)) for one in found.namespaces],
             "layers": [
-                (one.digest.removeprefix("sha256:")[:12], f"{one.size / MIB:.1f} Mi", words.fetched(one))
+                (one.digest.removeprefix("sha256:")[:12], decimal(f"{one.size / MIB:.1f} Mi"), words.fetched(one))
                 for one in found.layers
             ],
             "config": highlighted(inside.config),
             "steps": [
-                (who, ABOUT[who], list(calls)) for who, calls in groupby(inside.calls, key=lambda call: call.who)
+                (who, retold(ABOUT[who]), list(calls))
+                for who, calls in groupby(inside.calls, key=lambda call: call.who)
             ],
         },
     )

@@ -13,6 +13,7 @@ from core.dashboard.inspect.replicas import ALONE, Replicas, replicas
 from core.dashboard.inspect.silence import Silence, acting, silence_of
 from core.dashboard.inspect.watching import Watcher, Woken, watcher, woken
 from core.journal.events import Reconciled
+from core.language import tr
 
 MANAGERS = {
     # the process, as a fault names it → its control loops
@@ -82,7 +83,7 @@ class Manager:
 def read(moment: Moment, name: str) -> Controller:
     """Raises NothingThere."""
     if name not in LOOPS:
-        raise NothingThere(f"there is no controller {name!r}; there are: {', '.join(LOOPS)}")
+        raise NothingThere(tr("there is no controller {name!r}; there are: {known}", name=name, known=", ".join(LOOPS)))
     home = next(manager for manager, loops in MANAGERS.items() if name in loops)
     deeds = deeds_of(moment, home, LOOKED_AT, loop=name)
     failures, queue = failures_of(moment, home, loop=name), queue_of(noted(moment, home), name)
@@ -93,7 +94,9 @@ def read(moment: Moment, name: str) -> Controller:
 def manager(moment: Moment, name: str) -> Manager:
     """One of `MANAGERS`. Raises NothingThere."""
     if name not in MANAGERS:
-        raise NothingThere(f"there is no controller manager {name!r}; there are: {', '.join(MANAGERS)}")
+        raise NothingThere(
+            tr("there is no controller manager {name!r}; there are: {known}", name=name, known=", ".join(MANAGERS))
+        )
     silence, failures = silence_of(moment, name), failures_of(moment, name)
     state, all_ = acting(moment, moment.part(name)).state, replicas(moment, name)
     return Manager(name, state, silence, failures, loops(moment, name), all_, watcher(moment, all_.leader or name))

@@ -4,6 +4,8 @@ from core.dashboard.inspect.controller import facts, queue, words
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.watching import acts
+from core.journal.terms import term
+from core.language import tr
 
 
 def controller(moment: Moment, name: str) -> Panel:
@@ -11,11 +13,11 @@ def controller(moment: Moment, name: str) -> Panel:
     found = facts.read(moment, name)
     last = found.runs[0].deed if found.runs else None
     return Panel(
-        kick="controller",
-        title=f"{name} controller",
+        kick=tr("controller"),
+        title=tr("{name} controller", name=name),
         tone="ctl",
         why=words.why(found),
-        figures=(("process", found.manager),),
+        figures=((tr("process"), found.manager),),
         commands=("kubectl get events -A --sort-by=.metadata.creationTimestamp",),
         facts=found,
         rows={
@@ -34,14 +36,14 @@ def controllers(moment: Moment, subject: str) -> Panel:
     found = facts.manager(moment, subject or "controller-manager")
     about = words.ABOUT[found.name]
     return Panel(
-        kick="controller manager",
+        kick=tr("controller manager"),
         title=about.title,
         tone="ctl",
         why=words.why_manager(found),
         figures=(
-            ("state", found.state),
-            ("controllers", len(found.loops)),
-            ("failed", len(found.failures)),
+            (tr("state"), term(found.state)),
+            (tr("controllers"), len(found.loops)),
+            (tr("failed"), len(found.failures)),
             *found.replicas.figures,
         ),
         notes=found.replicas.notes,

@@ -9,14 +9,8 @@ from core.dashboard.inspect.replicas import replicas
 from core.dashboard.inspect.spoken import lasting
 from core.engine.queues import PLACES, RESTING, WAITING
 from core.journal.events import Depth, QueuesStood, Standing
+from core.language import tr, trc
 from core.models import State
-
-ABOUT = {
-    # place in the queue → how many are there, in words
-    "waiting": "waiting",
-    "working": "in hand",
-    "resting": "back later",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +25,8 @@ class Queue:
     def places(self) -> list[tuple[int, str]]:
         """How many keys are in each, in the order in which they pass through."""
         _, *counts = self.depth
-        return list(zip(counts, ABOUT.values(), strict=True))
+        words = trc("keys in a queue", "waiting"), tr("in hand"), tr("back later")
+        return list(zip(counts, words, strict=True))
 
     @property
     def more(self) -> int:
@@ -77,6 +72,6 @@ def rows(queue: Queue, now: float) -> list[Row]:
 def says(key: Standing, now: float) -> str:
     """What becomes of it next."""
     if key.place != RESTING:
-        return "waits its turn" if key.place == WAITING else "in hand"
-    again = f"again in {lasting(key.due - now)}" if key.due - now >= 0.001 else "again now"
-    return f"failed ×{key.failures}, {again}" if key.failures else again
+        return tr("waits its turn") if key.place == WAITING else tr("in hand")
+    again = tr("again in {span}", span=lasting(key.due - now)) if key.due - now >= 0.001 else tr("again now")
+    return tr("failed ×{times}, {again}", times=key.failures, again=again) if key.failures else again

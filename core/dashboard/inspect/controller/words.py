@@ -9,11 +9,12 @@ from core.dashboard.inspect.failing import why_failed
 from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.pips import Pip, pips
 from core.dashboard.inspect.silence import Barrier, why_deaf
-from core.dashboard.inspect.spoken import counted, lasting
+from core.dashboard.inspect.spoken import lasting
 from core.dashboard.inspect.watching import why_drifting
 from core.journal.events import Compared
+from core.language import marked, retold, tr, trc, trn
 
-NOTHING = "looked, and had nothing to change"
+NOTHING = marked("looked, and had nothing to change")
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,17 +36,25 @@ ABOUT = {
     # process → what is to be said of it
     "controller-manager": About(
         "kube-controller-manager",
-        "Each controller compares what is wanted with what is there, and does one thing to bring them closer. It acts on "
-        "the state, not on the event: run twice, it does no harm.",
-        "Why does nothing converge? {silence}: nobody makes pods for a Deployment, nobody replaces what is lost.",
+        marked(
+            "Each controller compares what is wanted with what is there, and does one thing to bring them closer. It "
+            "acts on the state, not on the event: run twice, it does no harm."
+        ),
+        marked(
+            "Why does nothing converge? {silence}: nobody makes pods for a Deployment, nobody replaces what is lost."
+        ),
         ("kubectl -n kube-system get lease kube-controller-manager", "kubectl get events -A"),
     ),
     "cloud-controller-manager": About(
         "cloud-controller-manager",
-        "It asks the cloud for what only a cloud knows or has: the machines behind the nodes, the routes to their pods, and "
-        "addresses for Services of type LoadBalancer. The cloud is simulated.",
-        "What follows? {silence}: new nodes stay tainted and empty, Nodes of deleted machines stay, and a new Service of "
-        "type LoadBalancer stays without its address.",
+        marked(
+            "It asks the cloud for what only a cloud knows or has: the machines behind the nodes, the routes to their "
+            "pods, and addresses for Services of type LoadBalancer. The cloud is simulated."
+        ),
+        marked(
+            "What follows? {silence}: new nodes stay tainted and empty, Nodes of deleted machines stay, and a new "
+            "Service of type LoadBalancer stays without its address."
+        ),
         (
             "kubectl get nodes -o wide",
             "kubectl get services -A",
@@ -57,10 +66,14 @@ ABOUT = {
 
 def why(controller: Controller) -> Why:
     """The sentence on top of one loop's panel."""
-    about = purpose(controller.name)
+    about = retold(purpose(controller.name))
     if controller.silence:
-        return wrong(f"Why does it do nothing? {controller.silence.sentence}. {about}")
-    return why_failed(controller.failures) or retrying(controller) or well(f"What does it do? {about}")
+        return wrong(
+            tr("Why does it do nothing? {silence}. {purpose}", silence=controller.silence.sentence, purpose=about)
+        )
+    return (
+        why_failed(controller.failures) or retrying(controller) or well(tr("What does it do? {purpose}", purpose=about))
+    )
 
 
 def retrying(controller: Controller) -> Why | None:
@@ -69,20 +82,31 @@ def retrying(controller: Controller) -> Why | None:
     if last is None or not last.event.retry_after:
         return None
     left = last.event.retry_after - last.age
-    again = f"It tries again in {left:.1f} s" if left > 0 else "It was to try again since; nothing was noted of that"
-    return wrong(f"Why again? Its last try at {last.event.key} that was noted failed: {did(last)}. {again}.")
+    again = (
+        tr("It tries again in {seconds:.1f} s", seconds=left)
+        if left > 0
+        else tr("It was to try again since; nothing was noted of that")
+    )
+    return wrong(
+        tr(
+            "Why again? Its last try at {key} that was noted failed: {note}. {again}.",
+            key=last.event.key,
+            note=did(last),
+            again=again,
+        )
+    )
 
 
 def why_manager(manager: Manager) -> Why:
     """The sentence on top of the whole process's panel."""
     about = ABOUT[manager.name]
     if manager.silence and manager.silence.barrier == Barrier.PROCESS:
-        return wrong(about.gone.format(silence=manager.silence.sentence))
+        return wrong(tr(about.gone, silence=manager.silence.sentence))
     return (
         why_failed(manager.failures)
         or why_deaf(manager.silence)
         or why_drifting(manager.watcher)
-        or well(f"What is it doing? {about.what}")
+        or well(tr("What is it doing? {work}", work=tr(about.what)))
     )
 
 
@@ -99,9 +123,14 @@ class Counted(NamedTuple):
 def counted_of(found: Compared) -> Counted:
     """One row of what it found."""
     what, observed, desired = found
-    left = desired - observed
-    says = "none" if not left else f"{left} missing" if left > 0 else f"{-left} too many"
-    return Counted(what, observed, desired, pips(observed, desired), says)
+    return Counted(retold(what), observed, desired, pips(observed, desired), difference(desired - observed))
+
+
+def difference(lacking: int) -> str:
+    """`2 missing`, `1 too many`."""
+    if lacking > 0:
+        return trn("{count} missing", "{count} missing", lacking)
+    return tr("{count} too many", count=-lacking) if lacking else trc("no difference", "none")
 
 
 def then(deed: Deed, queue: Queue | None, now: float) -> str:
@@ -110,9 +139,9 @@ def then(deed: Deed, queue: Queue | None, now: float) -> str:
     if due is None and retry is not None:
         due = now - deed.age + retry
     if due is None:
-        return "as soon as something it watches changes"
+        return tr("as soon as something it watches changes")
     left = lasting(due - now)
-    return f"in {left}, or as soon as something changes" if left else "now"
+    return tr("in {span}, or as soon as something changes", span=left) if left else tr("now")
 
 
 def depth(queue: Queue | None) -> str:
@@ -121,17 +150,19 @@ def depth(queue: Queue | None) -> str:
         return ""
     said = [f"{count} {words}" for count, words in queue.places[:2] if count]
     failing = sum(key.failures > 0 for key in queue.keys)
-    return ", ".join([*said, *([f"{failing} backing off"] if failing else [])])
+    return ", ".join([*said, *([tr("{count} backing off", count=failing)] if failing else [])])
 
 
 def did(deed: Deed) -> str:
     """What came of it."""
     event = deed.event
-    return event.note or (f"wrote {counted(event.writes, 'change')}" if event.writes else NOTHING)
+    if event.note:
+        return retold(event.note)
+    return trn("wrote {count} change", "wrote {count} changes", event.writes) if event.writes else tr(NOTHING)
 
 
 def times(run: Run) -> str:
     """`×40 or more`; nothing for what was done once."""
     if run.is_open:
-        return f"×{run.times} or more"
+        return tr("×{times} or more", times=run.times)
     return f"×{run.times}" if run.times > 1 else ""

@@ -4,6 +4,7 @@ from core.dashboard.inspect.deletion import facts, words
 from core.dashboard.inspect.editor.panel import target_of
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
+from core.language import tr
 
 SHOWN = 60
 
@@ -15,8 +16,8 @@ def delete(moment: Moment, subject: str) -> Panel:
     option = f"-n {target.namespace} " if target.namespace else ""
     gone = (*found.owned, *found.others)
     return Panel(
-        kick=f"delete {target.row.kind}",
-        title=f"Delete {target.name}?",
+        kick=tr("delete {kind}", kind=target.row.kind),
+        title=tr("Delete {name}?", name=target.name),
         tone="ctl",
         why=words.why(found),
         commands=(f"kubectl {option}delete {target.kind} {target.name}",),

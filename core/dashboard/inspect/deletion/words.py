@@ -4,23 +4,26 @@ from collections import Counter
 
 from core.dashboard.inspect.deletion.facts import Deletion
 from core.dashboard.inspect.panel import Why, well, wrong
-from core.dashboard.inspect.spoken import counted
 from core.dashboard.kubectl.target import Target
+from core.language import tr, trn
 
 
 def why(found: Deletion) -> Why:
     """The sentence on top."""
     if not found.owned and not found.others:
-        return well("What goes with it? Nothing: it owns no other object.")
+        return well(tr("What goes with it? Nothing: it owns no other object."))
     if not found.owned:
-        return wrong(f"What goes with it? {sums(found.others)}.")
-    also = f"; and {sums(found.others)}" if found.others else ""
-    return wrong(
-        f"What goes with it? {sums(found.owned)}: the garbage collector deletes what has lost its owner{also}."
-    )
+        return wrong(tr("What goes with it? {objects}.", objects=sums(found.others)))
+    owned = tr("{objects}: the garbage collector deletes what has lost its owner", objects=sums(found.owned))
+    if not found.others:
+        return wrong(tr("What goes with it? {objects}.", objects=owned))
+    return wrong(tr("What goes with it? {owned}; and {others}.", owned=owned, others=sums(found.others)))
 
 
 def sums(targets: tuple[Target, ...]) -> str:
     """`1 ReplicaSet and 4 Pods`."""
-    *first, last = [counted(count, kind) for kind, count in Counter(one.row.kind for one in targets).items()]
-    return f"{', '.join(first)} and {last}" if first else last
+    *first, last = [
+        trn("{count} {kind}", "{count} {kind}s", count, kind=kind)
+        for kind, count in Counter(one.row.kind for one in targets).items()
+    ]
+    return tr("{first} and {last}", first=", ".join(first), last=last) if first else last

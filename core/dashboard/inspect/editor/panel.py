@@ -6,9 +6,10 @@ from core.dashboard.kubectl.examples import examples
 from core.dashboard.kubectl.manifest.editing import text_of
 from core.dashboard.kubectl.target import Target
 from core.kube.errors import BadRequest
+from core.language import marked, tr
 
-WANTED = "Say what you want, not how: the controllers see to it. Try it first, and see what would change."
-SAVED_IF = (
+WANTED = marked("Say what you want, not how: the controllers see to it. Try it first, and see what would change.")
+SAVED_IF = marked(
     "It is saved only if nobody changed what stands here since it was opened. If somebody does, both changes are put "
     "together here, and nothing is lost."
 )
@@ -18,10 +19,10 @@ def apply(moment: Moment, subject: str) -> Panel:
     """There is one; `subject` is the example it begins with, or empty."""
     found = examples()
     return Panel(
-        kick="editor",
-        title="Apply",
+        kick=tr("editor"),
+        title=tr("Apply"),
         tone="api",
-        why=well(WANTED),
+        why=well(tr(WANTED)),
         commands=("kubectl apply --server-side -f FILE", "kubectl diff --server-side -f FILE"),
         rows={"examples": found, "begin": next((one.text for one in found if one.slug == subject), "")},
     )
@@ -33,10 +34,10 @@ def edit(moment: Moment, subject: str) -> Panel:
     obj = moment.find(target.row.name, target.namespace, target.name)
     option = f"-n {target.namespace} " if target.namespace else ""
     return Panel(
-        kick=f"edit {target.row.kind}",
+        kick=tr("edit {kind}", kind=target.row.kind),
         title=target.name,
         tone="api",
-        why=well(SAVED_IF),
+        why=well(tr(SAVED_IF)),
         commands=(f"kubectl {option}edit {target.kind} {target.name}",),
         rows={"text": text_of(target, obj), "target": target},
     )

@@ -5,17 +5,42 @@ from collections import Counter
 from collections.abc import Sequence
 
 from core.dashboard.inspect.panel import Why, well, wrong
-from core.dashboard.inspect.spoken import counted
-from core.dashboard.kubectl.manifest.applying import REFUSED, Outcome, Owned
+from core.dashboard.kubectl.manifest.applying import REFUSED, UNKNOWN, Outcome, Owned
 from core.dashboard.kubectl.manifest.documents import Fault, Unreadable
 from core.dashboard.kubectl.manifest.editing import Meanwhile, Saved
+from core.language import marked, tr, trn
 
-UNCHANGED = "Nothing to save: it is as it was."
+UNCHANGED = marked("Nothing to save: it is as it was.")
+VERDICTS = {
+    # what became of a document → the same for the reader, and what would become of it
+    "created": (marked("created"), marked("would be created")),
+    "configured": (marked("configured"), marked("would be configured")),
+    "unchanged": (marked("unchanged"), marked("would be unchanged")),
+    REFUSED: (marked("refused"), marked("would be refused")),
+    UNKNOWN: (marked("not known"), marked("would be not known")),
+}
 
 
 def unreadable(error: Unreadable) -> Why:
     """Of a text that nobody was asked about."""
-    return wrong(f"Nothing was sent: {counted(len(error.faults), 'thing')} to mend first.")
+    return wrong(
+        trn(
+            "Nothing was sent: {count} thing to mend first.",
+            "Nothing was sent: {count} things to mend first.",
+            len(error.faults),
+        )
+    )
+
+
+def verdict(outcome: Outcome, *, is_try: bool = False) -> str:
+    """`created`, `would be created`."""
+    became, would = VERDICTS[outcome.verdict]
+    return tr(would if is_try else became)
+
+
+def judged(outcomes: Sequence[Outcome], *, is_try: bool) -> list[tuple[Outcome, str]]:
+    """Each with its verdict; a dry run is refused indeed."""
+    return [(one, verdict(one, is_try=is_try and one.target is not None)) for one in outcomes]
 
 
 def applied(outcomes: Sequence[Outcome], *, is_try: bool) -> Why:
@@ -24,17 +49,16 @@ def applied(outcomes: Sequence[Outcome], *, is_try: bool) -> Why:
     refused = sum(outcome.verdict == REFUSED for outcome in outcomes)
     if not others:
         name = first.target or first.document.row.kind
-        said = f"{name} would be {first.verdict}" if is_try else f"{name} {first.verdict}"
+        said = f"{name} {verdict(first, is_try=is_try)}"
     else:
-        verdicts = Counter(outcome.verdict for outcome in outcomes)
-        said = ", ".join(f"{count} {verdict}" for verdict, count in verdicts.items())
-    told = f"If you apply it: {said}." if is_try else f"{said}."
+        said = ", ".join(f"{count} {word}" for word, count in Counter(map(verdict, outcomes)).items())
+    told = tr("If you apply it: {outcome}.", outcome=said) if is_try else f"{said}."
     return Why(told, is_wrong=bool(refused))
 
 
 def owned(conflict: Owned) -> Fault:
     """What the editor says of a line that wants what somebody else owns."""
-    return Fault(conflict.line, f"{conflict.field} belongs to {conflict.manager}")
+    return Fault(conflict.line, tr("{field} belongs to {manager}", field=conflict.field, manager=conflict.manager))
 
 
 def saved(outcome: Saved) -> Why:
@@ -42,13 +66,23 @@ def saved(outcome: Saved) -> Why:
     if outcome.meanwhile:
         return wrong(meanwhile(outcome.meanwhile))
     if outcome.faults:
-        return wrong(f"Not saved: {counted(len(outcome.faults), 'thing')} to mend.")
-    return well("Saved." if outcome.lines else UNCHANGED)
+        return wrong(
+            trn("Not saved: {count} thing to mend.", "Not saved: {count} things to mend.", len(outcome.faults))
+        )
+    return well(tr("Saved.") if outcome.lines else tr(UNCHANGED))
 
 
 def meanwhile(found: Meanwhile) -> str:
     """Somebody was faster."""
-    who = found.author or "Somebody"
+    who = found.author or tr("Somebody")
     paths = ", ".join(clash.path for clash in found.clashes)
-    but = f", but where you both changed {paths} only yours" if paths else ""
-    return f"Not saved yet: {who} changed it meanwhile. The text now has both changes{but}. Look, and save again."
+    if paths:
+        return tr(
+            "Not saved yet: {who} changed it meanwhile. The text now has both changes, but where you both changed "
+            "{paths} only yours. Look, and save again.",
+            who=who,
+            paths=paths,
+        )
+    return tr(
+        "Not saved yet: {who} changed it meanwhile. The text now has both changes. Look, and save again.", who=who
+    )

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from core.dashboard.inspect.moment import Moment
+from core.language import retold
 
 FIRST = "etcd-0"
 
@@ -47,7 +48,7 @@ def read(moment: Moment) -> Group:
         needed=etcd["needed"],
         has_quorum=etcd["quorum"],
         leader=etcd["leader"],
-        say=etcd["say"],
+        say=retold(etcd["say"]),
         members=members,
         newcomer=next_name(members),
     )

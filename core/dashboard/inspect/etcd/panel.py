@@ -4,10 +4,11 @@ from core.dashboard.inspect.etcd import facts, words
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Act, Panel
 from core.engine.store import SIZES, readers_of
+from core.language import marked, tr, trc
 
-READERS = (
-    "Only API servers watch the store. Each process of this program has one in it, which reads every change in order; a "
-    "real one opens a watch for each kind of object."
+READERS = marked(
+    "Only API servers watch the store. Each process of this program has one in it, which reads every change in order; "
+    "a real one opens a watch for each kind of object."
 )
 
 
@@ -20,13 +21,15 @@ def etcd(moment: Moment, subject: str) -> Panel:
         tone="etcd",
         why=words.why(found),
         figures=(
-            ("votes", found.total),
-            ("a write needs", found.needed),
-            ("leader", found.leader or "none"),
-            ("revision", moment.cluster.revision),
-            ("compacted up to", moment.cluster.compacted),
+            (trc("how many", "votes"), found.total),
+            (tr("a write needs"), found.needed),
+            (tr("leader"), found.leader or trc("no leader", "none")),
+            (tr("revision"), moment.cluster.revision),
+            (tr("compacted up to"), moment.cluster.compacted),
         ),
-        acts=(Act("add", found.newcomer, label=f"Add {found.newcomer}"),) if len(found.members) < len(SIZES) else (),
+        acts=(Act("add", found.newcomer, label=tr("Add {target}", target=found.newcomer)),)
+        if len(found.members) < len(SIZES)
+        else (),
         commands=(
             "etcdctl member list -w table",
             f"etcdctl member add {found.newcomer} --learner --peer-urls=https://{found.newcomer}:2380",
@@ -36,6 +39,6 @@ def etcd(moment: Moment, subject: str) -> Panel:
         rows={
             "sizes": SIZES,
             "readers": () if moment.is_past else readers_of(moment.cluster),
-            "about_readers": READERS,
+            "about_readers": tr(READERS),
         },
     )

@@ -6,6 +6,7 @@ from django.db.models import Count
 
 from core.dashboard.inspect.moment import Moment, NothingThere
 from core.kube.resources import REGISTRY, Resource
+from core.language import tr
 from core.models import ClusterObject
 
 PANELS = {"pods": "pod", "services": "service", "nodes": "node"}
@@ -40,7 +41,7 @@ def objects(moment: Moment, name: str) -> tuple[Resource, tuple[Named, ...]]:
     """Those of one resource, by namespace and name. Raises NothingThere."""
     resource = REGISTRY.get(name)
     if resource is None:
-        raise NothingThere(f"there is no resource {name!r}")
+        raise NothingThere(tr("there is no resource {name!r}", name=name))
     rows = ClusterObject.objects.filter(cluster=moment.cluster, resource=name).order_by("namespace", "name")
     return resource, tuple(
         Named(own, namespace, subject(name, namespace, own)) for namespace, own in rows.values_list("namespace", "name")

@@ -5,7 +5,7 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.node.facts import newcomer
 from core.dashboard.inspect.node.panel import another
 from core.dashboard.inspect.panel import Panel, well
-from core.dashboard.inspect.spoken import counted
+from core.language import tr, trn
 
 SHOWN = 300
 
@@ -15,17 +15,27 @@ def everything(moment: Moment, subject: str) -> Panel:
     return of_kind(moment, subject) if subject else all_kinds(moment)
 
 
+def objects(count: int) -> str:
+    """`3 objects`"""
+    return trn("{count} object", "{count} objects", count)
+
+
 def all_kinds(moment: Moment) -> Panel:
     """How many there are of each."""
     found = facts.kinds(moment)
     total = sum(kind.count for kind in found)
+    kinds = trn("{count} kind", "{count} kinds", len(found))
     return Panel(
-        kick="the whole cluster",
-        title="Everything in it",
+        kick=tr("the whole cluster"),
+        title=tr("Everything in it"),
         tone="api",
         why=well(
-            f"What is a cluster? {counted(total, 'object')} of {counted(len(found), 'kind')}, and processes that keep "
-            "looking at them. The picture shows what moves; here is all."
+            tr(
+                "What is a cluster? {objects} of {kinds}, and processes that keep looking at them. The picture shows "
+                "what moves; here is all.",
+                objects=objects(total),
+                kinds=kinds,
+            )
         ),
         commands=("kubectl api-resources --verbs=list",),
         rows={"kinds": found},
@@ -37,10 +47,10 @@ def of_kind(moment: Moment, name: str) -> Panel:
     resource, found = facts.objects(moment, name)
     everywhere = " -A" if resource.namespaced else ""
     return Panel(
-        kick="all of one kind",
+        kick=tr("all of one kind"),
         title=resource.kind,
         tone="api",
-        why=well(f"Which are there? {counted(len(found), 'object')} of the kind {resource.kind}."),
+        why=well(tr("Which are there? {objects} of the kind {kind}.", objects=objects(len(found)), kind=resource.kind)),
         acts=(another(newcomer(moment)),) if name == "nodes" else (),
         commands=(f"kubectl get {resource.name}{everywhere}", f"kubectl explain {resource.name}"),
         rows={"objects": found[:SHOWN], "more": max(0, len(found) - SHOWN)},

@@ -8,6 +8,7 @@ from core.dashboard.inspect.moment import Moment, NothingThere
 from core.engine.forecast import Wish
 from core.journal.deeds import DEEDS, HEALS
 from core.journal.events import Intervened
+from core.language import tr
 from core.processes.looks import PROBLEM
 
 LOOKED_THROUGH = 20  # newest deeds on one target
@@ -45,7 +46,7 @@ def done(moment: Moment, subject: str) -> Case:
     number = int(subject) if subject.isdecimal() and len(subject) < 19 else last_on(moment, subject)
     bill = moment.trials().bill(number)
     if bill is None:
-        raise NothingThere("nothing is known of that fault: what is kept begins later, or there never was one")
+        raise NothingThere(tr("nothing is known of that fault: what is kept begins later, or there never was one"))
     fault = bill["fault"]
     return case(moment, Wish(fault["verb"], fault["target"], fault["peer"]), bill)
 
@@ -55,7 +56,9 @@ def last_on(moment: Moment, target: str) -> int:
     for past in moment.journal(Intervened, most=LOOKED_THROUGH, target=target):
         if DEEDS[past.event.verb].effect != HEALS:
             return past.seq
-    raise NothingThere(f"nothing is known of a fault on {target}: nobody broke it, or that is forgotten")
+    raise NothingThere(
+        tr("nothing is known of a fault on {target}: nobody broke it, or that is forgotten", target=target)
+    )
 
 
 def thought_of(moment: Moment, subject: str) -> Case:
@@ -63,7 +66,9 @@ def thought_of(moment: Moment, subject: str) -> Case:
     verb, _, ends = subject.partition("/")
     target, _, peer = ends.partition(",")
     if not target or verb not in DEEDS or DEEDS[verb].effect == HEALS:
-        raise NothingThere(f"nothing can be foretold of {subject!r}: say what is broken, as in kill/node/worker-1")
+        raise NothingThere(
+            tr("nothing can be foretold of {subject!r}: say what is broken, as in kill/node/worker-1", subject=subject)
+        )
     deeds = moment.journal(Intervened, most=1, target=target)
     if deeds and (deeds[0].event.verb, deeds[0].event.peer) == (verb, peer):
         return done(moment, str(deeds[0].seq))

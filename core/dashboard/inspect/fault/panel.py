@@ -12,6 +12,7 @@ from core.dashboard.inspect.spoken import clock
 from core.dashboard.inspect.strips import Piece, Strip, strip
 from core.dashboard.moments import moment_address
 from core.engine.forecast import AHEAD
+from core.language import tr, trn
 from core.models import State
 
 
@@ -30,7 +31,7 @@ def panel(moment: Moment, found: Case) -> Panel:
     wish = found.wish
     shown = found.happened or found.foretold
     return Panel(
-        kick="what it cost" if found.happened else "before it happens",
+        kick=tr("what it cost") if found.happened else tr("before it happens"),
         title=words.title(found),
         tone="api",
         why=words.why(found),
@@ -53,7 +54,7 @@ def heals(moment: Moment, found: Case) -> tuple[Act, ...]:
     members = {member["name"]: member["state"] for member in moment.status["etcd"]["members"]}
     state = moment.parts[target].state if target in moment.parts else members.get(target, State.RUNNING)
     if frozenset((target, peer)) in moment.cuts:
-        return (Act("heal", target, peer, f"Join wire to {peer}"),)
+        return (Act("heal", target, peer, tr("Join wire to {peer}", peer=peer)),)
     return () if state == State.RUNNING else lifecycle(target, state)
 
 
@@ -89,12 +90,12 @@ def row(found: Case, aspect: Aspect) -> Row:
     time = 0.0 if bill is None or at is None else bill["fault"]["at"] + at
     return Row(
         key=aspect.key,
-        label=aspect.label,
-        ask=aspect.ask if is_asked else "",
-        choices=tuple(Choice(value, text, value == guess) for value, text in aspect.choices.items())
+        label=tr(aspect.label),
+        ask=tr(aspect.ask) if is_asked else "",
+        choices=tuple(Choice(value, tr(text), value == guess) for value, text in aspect.choices.items())
         if is_asked
         else (),
-        guessed=aspect.choices.get(guess, ""),
+        guessed=tr(aspect.choices.get(guess, "")),
         was_right=aspect.answer(bill) == guess if bill and guess and is_over(bill, aspect) else None,
         foretold=aspect.say(found.foretold) if found.foretold else "",
         happened=aspect.say(bill) if bill else "",
@@ -118,7 +119,10 @@ def share(piece: Bill) -> tuple[str, str]:
     """Its tone, and what it says."""
     answering, listed, time = piece["answering"], piece["listed"], lasting(piece["end"] - piece["start"])
     if not listed:
-        return "bad", f"no endpoint for {time}"
+        return "bad", tr("no endpoint for {span}", span=time)
     if answering == listed:
-        return "ok", f"{listed} of {listed} answer for {time}"
-    return "bad" if not answering else "wait", f"{percent(1 - answering / listed)} of connections fail for {time}"
+        return "ok", trn(
+            "{count} of {count} answer for {span}", "{count} of {count} answer for {span}", listed, span=time
+        )
+    tone = "wait" if answering else "bad"
+    return tone, tr("{share} of connections fail for {span}", share=percent(1 - answering / listed), span=time)

@@ -3,34 +3,35 @@
 from core.cost.aspects import lasting
 from core.cost.telling import Bill
 from core.dashboard.inspect.fault.facts import Case
-from core.dashboard.inspect.panel import Why, well, wrong
-from core.dashboard.inspect.spoken import ago, capitalized
+from core.dashboard.inspect.panel import Act, Why, well, wrong
+from core.dashboard.inspect.spoken import ago
 from core.engine.forecast import AHEAD, Wish
 from core.journal.deeds import DEEDS
+from core.language import marked, retold, tr
 
-GUESS = "What will happen? Guess, or look: a copy of this cluster can run {ahead} ahead. Here nothing happens by it."
-FORETOLD = (
-    "What will happen? This is what came of it in a copy of the cluster that ran {ahead} ahead. It will be so here, as long "
-    "as nobody does anything else."
+GUESS = marked(
+    "What will happen? Guess, or look: a copy of this cluster can run {ahead} ahead. Here nothing happens by it."
 )
-MEANWHILE = "Meanwhile this was done as well, and its cost is not told apart: {others}."
-SIMULATED = (
+FORETOLD = marked(
+    "What will happen? This is what came of it in a copy of the cluster that ran {ahead} ahead. It will be so here, "
+    "as long as nobody does anything else."
+)
+MEANWHILE = marked("Meanwhile this was done as well, and its cost is not told apart: {others}.")
+SIMULATED = marked(
     "All times are the cluster's own. What a Service answered follows from its endpoints and the nodes that ran."
 )
 
 
 def deed(wish: Wish) -> str:
     """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
-    if wish.verb == "partition":
-        return f"Cut {wish.target} from {wish.peer}"
-    return " ".join(filter(None, (capitalized(wish.verb), wish.target, wish.peer)))
+    return Act(wish.verb, wish.target, wish.peer).order
 
 
 def title(case: Case) -> str:
     """A question before, a statement after."""
     if case.happened is None:
         return f"{deed(case.wish)}?"
-    return f"{case.wish.target} · {DEEDS[case.wish.verb].now}"
+    return f"{case.wish.target} · {tr(DEEDS[case.wish.verb].now)}"
 
 
 def why(case: Case) -> Why:
@@ -38,21 +39,35 @@ def why(case: Case) -> Why:
     if case.happened is not None:
         return costing(case.happened, case.age)
     if case.foretold is None:
-        return well(GUESS.format(ahead=lasting(AHEAD)))
-    return well(FORETOLD.format(ahead=lasting(case.foretold["until"])))
+        return well(tr(GUESS, ahead=lasting(AHEAD)))
+    return well(tr(FORETOLD, ahead=lasting(case.foretold["until"])))
 
 
 def costing(bill: Bill, age: float) -> Why:
     """Of what was done: since when, until when, and whether all is well again."""
-    missing, healed = bill["missing"], bill["healed"]
-    end = "" if healed is None else f", and healed after {lasting(healed)}"
-    by = f" by {bill['fault']['by']}" if bill["fault"].get("by") else ""
-    begun = f"It was done {ago(age)}{by}{end}"
+    missing, begun = bill["missing"], done(bill, age)
     if missing and missing["back"] is None:
-        return wrong(f"What does it cost? {begun}, and not all that is wanted is there again yet.")
+        return wrong(tr("What does it cost? {done}, and not all that is wanted is there again yet.", done=begun))
     if missing:
-        return well(f"What did it cost? {begun}; all that is wanted was there again after {lasting(missing['back'])}.")
-    return well(f"What did it cost? {begun}, and nothing that is wanted has been missing.")
+        return well(
+            tr(
+                "What did it cost? {done}; all that is wanted was there again after {span}.",
+                done=begun,
+                span=lasting(missing["back"]),
+            )
+        )
+    return well(tr("What did it cost? {done}, and nothing that is wanted has been missing.", done=begun))
+
+
+def done(bill: Bill, age: float) -> str:
+    """When and by whom, and when it was healed."""
+    if who := bill["fault"].get("by"):
+        said = tr("It was done {ago} by {who}", ago=ago(age), who=retold(who))
+    else:
+        said = tr("It was done {ago}", ago=ago(age))
+    if bill["healed"] is None:
+        return said
+    return tr("{done}, and healed after {span}", done=said, span=lasting(bill["healed"]))
 
 
 def remarks(case: Case) -> tuple[str, ...]:
@@ -60,5 +75,5 @@ def remarks(case: Case) -> tuple[str, ...]:
     bill = case.happened or case.foretold
     if bill is None:
         return ()
-    others = ", ".join(f"{one['target']} ({DEEDS[one['verb']].now})" for one in bill["meanwhile"])
-    return *([MEANWHILE.format(others=others)] if others else ()), SIMULATED
+    others = ", ".join(f"{one['target']} ({tr(DEEDS[one['verb']].now)})" for one in bill["meanwhile"])
+    return *([tr(MEANWHILE, others=others)] if others else ()), tr(SIMULATED)

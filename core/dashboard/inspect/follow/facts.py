@@ -15,6 +15,7 @@ from core.dashboard.inspect.moment import Moment, NothingThere
 from core.journal.consequences import READ, Change, Span, consequences, tree
 from core.journal.reading import since
 from core.kube.objects import is_deleting
+from core.language import tr
 from core.models import Revision
 
 LOOKED_AT = 5000  # changes after the write in which consequences are looked for
@@ -57,7 +58,9 @@ def read(moment: Moment, subject: str) -> Followed:
     after = rows.filter(revision__gte=revision).order_by("revision").values_list(*COLUMNS)[:LOOKED_AT]
     found = consequences(revision, map(change, after))
     if not found or found[0].revision != revision:
-        raise NothingThere(f"nothing is known of the write {subject}: it was compacted away, or never there")
+        raise NothingThere(
+            tr("nothing is known of the write {subject}: it was compacted away, or never there", subject=subject)
+        )
     shown = found[:SHOWN]
     last = shown[-1].time
     entries = since(moment.cluster.pk, shown[0].time, max(last, min(moment.now, last + LATER)), READ, ENTRIES)

@@ -15,6 +15,7 @@ from typing import Any
 from core.dashboard.inspect.follow import words
 from core.dashboard.inspect.follow.facts import Followed
 from core.journal.consequences import Change, Span
+from core.language import ENGLISH, speaking
 from core.models import Cluster
 
 SCOPE = "cluster-viz"
@@ -24,8 +25,9 @@ NANOSECONDS = 1_000_000_000
 Json = dict[str, Any]
 
 
+@speaking(ENGLISH)
 def export(cluster: Cluster, found: Followed) -> Json:
-    """A `TracesData`."""
+    """A `TracesData`; the same whoever asks, for tools group spans by their names."""
     assert isinstance(found.root.what, Change)
     trace = f"{cluster.name} {cluster.seed} {cluster.started} {found.root.what.revision}"
     services: dict[str, list[Json]] = defaultdict(list)

@@ -10,21 +10,20 @@ from core.dashboard.inspect.history import path_of
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel, well
 from core.dashboard.inspect.playing import played
-from core.dashboard.inspect.spoken import counted, lasting
+from core.dashboard.inspect.spoken import lasting
 from core.journal.consequences import Change, Span
 from core.journal.events import RuntimeCalled
 from core.kube.resources import REGISTRY
+from core.language import marked, tr, trn
 
 OVER = 60.0  # virtual seconds after the last deed: from then on the panel is not asked for anew
 LEAST = 0.5  # percent of the axis that even the shortest deed gets
-REAL = (
-    "A real cluster keeps no causes: its API server can export each request as a span (--tracing-config-file), but who "
-    "woke whom has to be pieced together from audit logs."
+REAL = marked(
+    "A real cluster keeps no causes: its API server can export each request as a span (--tracing-config-file), but "
+    "who woke whom has to be pieced together from audit logs."
 )
-UNSEEN = "{} of these changes came while nobody looked: of them only the result is known, not how it went."
-MORE = "Of what followed from it {} more are not shown."
-FREE = "None was told what to do: each saw a change and did its part."
-CALLED = "Only containerd was told what to do, by its kubelet: each other saw a change and did its part."
+FREE = marked("None was told what to do: each saw a change and did its part.")
+CALLED = marked("Only containerd was told what to do, by its kubelet: each other saw a change and did its part.")
 
 
 class Bar(NamedTuple):
@@ -83,7 +82,7 @@ def follow(moment: Moment, subject: str) -> Panel:
     assert isinstance(root.what, Change)
     spans = list(root.every())
     return Panel(
-        kick="a write, followed",
+        kick=tr("a write, followed"),
         title=words.sentence(root, found.states.get(root.what.revision)),
         tone="api",
         why=well(why(spans)),
@@ -93,7 +92,7 @@ def follow(moment: Moment, subject: str) -> Panel:
         rows={
             "spans": list(rows(found)),
             "before": [(words.sentence(Span("", one, 0, 0, 0)), one.revision) for one in found.before],
-            "real": REAL,
+            "real": tr(REAL),
             "is_over": moment.now - max(span.end for span in spans) > OVER,
             "lasted": lasting(max(span.end for span in spans) - root.begun),
         },
@@ -104,23 +103,35 @@ def why(spans: list[Span]) -> str:
     """The sentence on top."""
     root, *others = spans
     if not others:
-        return "What came of it? No other object has changed because of it yet."
+        return tr("What came of it? No other object has changed because of it yet.")
     who = {words.author(span.what, span.steps).name for span in others}
     within = lasting(max(span.end for span in others) - root.begun)
     is_called = any(isinstance(span.what, RuntimeCalled) for span in others)
-    return (
-        f"What came of it? {counted(len(others), 'deed')} of {counted(len(who), 'component')}"
-        f"{f', within {within}' if within else ''}. {CALLED if is_called else FREE}"
-    )
+    values = {
+        "deeds": trn("{count} deed", "{count} deeds", len(others)),
+        "components": trn("{count} component", "{count} components", len(who)),
+        "how": tr(CALLED if is_called else FREE),
+    }
+    if within:
+        return tr("What came of it? {deeds} of {components}, within {span}. {how}", span=within, **values)
+    return tr("What came of it? {deeds} of {components}. {how}", **values)
 
 
 def notes(found: Followed) -> Iterator[str]:
     """What must be known to read it rightly."""
-    yield "Each row names the one it stands under as its cause. Times are the cluster's own."
+    yield tr("Each row names the one it stands under as its cause. Times are the cluster's own.")
     if found.unseen:
-        yield UNSEEN.format(found.unseen)
+        yield trn(
+            "{count} of these changes came while nobody looked: of them only the result is known, not how it went.",
+            "{count} of these changes came while nobody looked: of them only the result is known, not how it went.",
+            found.unseen,
+        )
     if found.more:
-        yield MORE.format(found.more)
+        yield trn(
+            "Of what followed from it {count} more is not shown.",
+            "Of what followed from it {count} more are not shown.",
+            found.more,
+        )
 
 
 def rows(found: Followed) -> Iterator[Row]:

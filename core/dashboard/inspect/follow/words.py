@@ -7,7 +7,6 @@ from typing import NamedTuple
 from core.client import LoopId
 from core.dashboard.inspect.follow.facts import State
 from core.dashboard.inspect.playing import Act, Dot
-from core.dashboard.inspect.spoken import counted
 from core.dashboard.inspect.watching import PANELS
 from core.engine.roles import LOOPS, NODE_LOCAL
 from core.journal.consequences import UNSEEN, Change, Deed, Span, Steps
@@ -15,22 +14,31 @@ from core.journal.events import Decided, Reconciled, RequestAnswered, RuntimeCal
 from core.journal.sentences import wrote
 from core.kube.requests import APISERVER, NODE
 from core.kube.resources import REGISTRY
+from core.language import marked, retold, tr, trc, trn
 from core.why.spoken import some
 
 SCHEDULER, CLIENT = "scheduler", "client"
+TITLES = (marked("API server"), marked("scheduler"), marked("controller manager"))
 NAMED_MAX = 4  # watchers
 SUBJECTS = {"pods": "pod", "services": "service", "nodes": "node"}
 
 
-NOT_NOTED = "nobody looked then: how it went was not noted"
+NOT_NOTED = marked("nobody looked then: how it went was not noted")
 
 
 class Author(NamedTuple):
-    """Who did it: as it is called, where it stands on the diagram (`places.js`), and the subject of what is lit there."""
+    """Who did it: its English title, where it stands on the diagram (`places.js`), and the subject of what is lit there."""
 
-    name: str
+    title: str
     place: str
     room: str = ""
+
+    @property
+    def name(self) -> str:
+        """As the reader calls it; a user's name is written as it is."""
+        if self.place == CLIENT:
+            return self.title or tr("somebody")
+        return tr(self.title) if self.title in TITLES else retold(self.title)
 
 
 @cache
@@ -60,7 +68,8 @@ def author(what: Deed, steps: Steps = UNSEEN) -> Author:
         case Decided():
             return Author(SCHEDULER, SCHEDULER, PANELS[SCHEDULER])
         case RuntimeCalled():
-            return Author(f"containerd on {what.node}", f"node/{what.node}", f"component/runtime/{what.node}")
+            title = LoopId("containerd", what.node, "").title
+            return Author(title, f"node/{what.node}", f"component/runtime/{what.node}")
     if steps.work is not None:
         return component(steps.work.target, steps.work.loop)
     return writer(what.actor)
@@ -70,31 +79,33 @@ def writer(user: str) -> Author:
     """Who that is."""
     if user.startswith(NODE):
         return component(f"kubelet/{user.removeprefix(NODE)}", "")
-    return components().get(user) or Author(user or "somebody", CLIENT)
+    return components().get(user) or Author(user, CLIENT)
 
 
 def did(what: Deed, state: State | None = None, steps: Steps = UNSEEN) -> str:
     """What, without who."""
     match what:
         case Reconciled():
-            return f"failed: {what.note}" if what.retry_after is not None else what.note
+            note = retold(what.note)
+            return note if what.retry_after is None else tr("failed: {note}", note=note)
         case Decided():
-            return f"found no node for Pod {short(what.pod)}: {what.message}"
+            return tr("found no node for Pod {pod}: {message}", pod=short(what.pod), message=what.message)
         case RuntimeCalled():
             return f"{what.call} {short(what.subject)}"
     subject = f"{kind_of(what)} {short(what.name)}"
     if state is None or what.version <= 1:
         return wrote(kind_of(what), short(what.name), what.version)
     if state.is_marked:
-        return f"marked {subject} to be deleted"
+        return tr("marked {subject} to be deleted", subject=subject)
     if (
         what.resource == "pods"
         and state.seen["node"]
         and components().get(what.actor, Author("", "")).place == SCHEDULER
     ):
-        return f"bound {subject} to {state.seen['node']}"
-    says = "reported" if steps.request is not None and steps.request.subresource == "status" else "changed"
-    return f"{says} {subject}{now(state)}"
+        return tr("bound {subject} to {node}", subject=subject, node=state.seen["node"])
+    if steps.request is not None and steps.request.subresource == "status":
+        return tr("reported {subject}", subject=subject) + now(state)
+    return wrote(kind_of(what), short(what.name), what.version) + now(state)
 
 
 def now(state: State) -> str:
@@ -103,9 +114,14 @@ def now(state: State) -> str:
     if "word" in seen:
         return f": {seen['word']}"
     if "want" in seen and "ready" in seen:
-        return f": {seen['ready']} of {seen['want']} ready"
+        return ": " + tr("{ready} of {wanted} ready", ready=seen["ready"], wanted=seen["want"])
     if "total" in seen:
-        return f": {seen['ready']} of {counted(seen['total'], 'endpoint')} ready"
+        return ": " + trn(
+            "{ready} of {count} endpoint ready",
+            "{ready} of {count} endpoints ready",
+            seen["total"],
+            ready=seen["ready"],
+        )
     return ""
 
 
@@ -123,7 +139,8 @@ def short(name: str) -> str:
 def sentence(span: Span, state: State | None = None) -> str:
     """Who did what. A user's name is written as it is."""
     who = author(span.what, span.steps)
-    return f"{who.name if who.place == CLIENT else f'The {who.name}'} {did(span.what, state, span.steps)}"
+    deed = did(span.what, state, span.steps)
+    return f"{who.name} {deed}" if who.place == CLIENT else tr("The {component} {did}", component=who.name, did=deed)
 
 
 def alike(what: Deed) -> str:
@@ -154,25 +171,40 @@ def subject(what: Deed) -> str:
 # -- how a write went -----------------------------------------------------------------------------------------------------
 
 
+def handled(work: Reconciled) -> str:
+    """The key that a loop had in hand."""
+    who, key = work.target, short(work.key)
+    if work.note:
+        return tr("{who} handled {key}, and noted: {note}", who=who, key=key, note=retold(work.note))
+    return tr("{who} handled {key}", who=who, key=key)
+
+
 def passed(request: RequestAnswered) -> str:
     """Its way through the API server."""
     stages = dict.fromkeys(line.stage for line in request.stages)
-    return f"the API server let it pass: {', '.join(stages)}"
+    return tr("the API server let it pass: {stages}", stages=", ".join(stages))
 
 
 def stored(steps: Steps) -> str:
     """The round of Raft that made it last."""
     if steps.round is None:
-        return "etcd stored it: a group of one needs nobody else"
+        return tr("etcd stored it: a group of one needs nobody else")
     leader, index, followers = steps.round.leader, steps.round.index, steps.round.followers
     names = some(followers, NAMED_MAX)
-    return f"{leader} leads and wrote entry {index} of the log; {names} acknowledged it: a majority has it"
+    return tr(
+        "{leader} leads and wrote entry {index} of the log; {followers} acknowledged it: a majority has it",
+        leader=leader,
+        index=index,
+        followers=names,
+    )
 
 
 def told(watch: WatchDelivered) -> str:
     """Whom the watches woke."""
-    others = f", and {watch.on_nodes} on nodes" if watch.on_nodes else ""
-    return f"watches told {some((*watch.watchers, *watch.clients), NAMED_MAX)}{others}"
+    names = some((*watch.watchers, *watch.clients), NAMED_MAX)
+    if watch.on_nodes:
+        return tr("watches told {names}, and {count} on nodes", names=names, count=watch.on_nodes)
+    return tr("watches told {names}", names=names)
 
 
 def how(steps: Steps) -> Iterator[str]:
@@ -180,8 +212,7 @@ def how(steps: Steps) -> Iterator[str]:
     if steps.request is None:
         return
     if steps.work is not None:
-        noted = f", and noted: {steps.work.note}" if steps.work.note else ""
-        yield f"{steps.work.target} handled {short(steps.work.key)}{noted}"
+        yield handled(steps.work)
     if steps.decision is not None:
         yield decided(steps.decision)
     yield passed(steps.request)
@@ -193,10 +224,17 @@ def how(steps: Steps) -> Iterator[str]:
 def decided(decision: Decided) -> str:
     """Among how many nodes the scheduler chose."""
     if not decision.winner:
-        return "it found no node that fits"
+        return tr("it found no node that fits")
     able = sum(not node.reason for node in decision.nodes)
-    turn = f"; {decision.equals} were equal, it was its turn" if decision.equals else ""
-    return f"it chose {decision.winner} among {counted(able, 'node')} that fit{turn}"
+    chose = trn(
+        "it chose {node} among {count} node that fit",
+        "it chose {node} among {count} nodes that fit",
+        able,
+        node=decision.winner,
+    )
+    if not decision.equals:
+        return chose
+    return tr("{chose}; {count} were equal, it was its turn", chose=chose, count=decision.equals)
 
 
 # -- on the diagram -------------------------------------------------------------------------------------------------------
@@ -211,7 +249,7 @@ def acts(span: Span) -> Iterator[Act]:
     steps, asks = span.steps, Dot("ask", who.place, "apiserver")
     if steps.request is None:
         stores = Dot("store", "apiserver", "etcd")
-        yield Act(NOT_NOTED, (who.room, "apiserver/", "etcd/"), ((asks,), (stores,)))
+        yield Act(tr(NOT_NOTED), (who.room, "apiserver/", "etcd/"), ((asks,), (stores,)))
         return
     if steps.decision is not None:
         yield Act(decided(steps.decision), (who.room,))
@@ -227,8 +265,8 @@ def _round(steps: Steps) -> Iterator[tuple[Dot, ...]]:
         return
     leader, followers = steps.round.leader, steps.round.followers
     yield (Dot("store", "apiserver", leader),)
-    yield tuple(Dot("raft", leader, name, "entry") for name in followers)
-    yield tuple(Dot("raft", name, leader, "has it") for name in followers)
+    yield tuple(Dot("raft", leader, name, tr("entry")) for name in followers)
+    yield tuple(Dot("raft", name, leader, trc("a member, an entry", "has it")) for name in followers)
 
 
 def _deliveries(watch: WatchDelivered) -> Iterator[Dot]:

@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 
 from core.dashboard.inspect.history import ROOT, Version
 from core.dashboard.inspect.moment import Moment, NothingThere, NotKept
+from core.language import tr
 from core.models import ClusterObject
 
 VERSIONS_SHOWN = 20
@@ -59,7 +60,13 @@ def key(moment: Moment, path: str, found: tuple[Version, ...], revision: str) ->
     at = int(revision) if revision.isdecimal() else moment.cluster.revision
     shown = next((version for version in found if version.revision <= at), None)
     if shown is None:
-        raise NothingThere(f"{ROOT}{path} has no version of revision {at}: it was compacted away, or never there")
+        raise NothingThere(
+            tr(
+                "{key} has no version of revision {revision}: it was compacted away, or never there",
+                key=ROOT + path,
+                revision=at,
+            )
+        )
     return Key(path, shown, found[:VERSIONS_SHOWN], moment.cluster.compacted)
 
 
@@ -81,10 +88,10 @@ def readable(versions: Iterable[Version], compacted: int) -> Iterator[Version]:
 def folder(moment: Moment, path: str) -> Folder:
     """What is in it now, by name. Raises NothingThere when that is nothing."""
     if moment.is_past:
-        raise NotKept("the folders of etcd can only be seen live; a single key can be read as it was")
+        raise NotKept(tr("the folders of etcd can only be seen live; a single key can be read as it was"))
     rests = [found[len(ROOT + path) :] for found in live(moment, path).values_list("key", flat=True)]
     if not rests and path:
-        raise NothingThere(f"no key starts with {ROOT}{path}")
+        raise NothingThere(tr("no key starts with {prefix}", prefix=ROOT + path))
     folders = Counter(rest.partition("/")[0] for rest in rests if "/" in rest)
     entries = [Entry(f"{name}/", f"{path}{name}/", count) for name, count in folders.items()]
     entries += [Entry(rest, path + rest, None) for rest in rests if "/" not in rest]

@@ -5,9 +5,12 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.veil import is_veiled, veiled
 from core.dashboard.inspect.yaml import highlighted
+from core.language import marked, tr
 
 ENTRIES_SHOWN = 200
-PLAIN = "Values are shown as YAML. A real API server writes most kinds as protobuf, which etcdctl prints as it is."
+PLAIN = marked(
+    "Values are shown as YAML. A real API server writes most kinds as protobuf, which etcdctl prints as it is."
+)
 
 
 def keys(moment: Moment, subject: str) -> Panel:
@@ -24,22 +27,22 @@ def panel(found: facts.Folder | facts.Key, *, is_open: bool) -> Panel:
     """Of a folder its entries; of a key its value and its versions."""
     if isinstance(found, facts.Folder):
         return Panel(
-            kick="keys in etcd",
+            kick=tr("keys in etcd"),
             title=found.prefix,
             tone="etcd",
             why=words.why(found),
-            figures=(("keys", found.keys),),
+            figures=((tr("keys"), found.keys),),
             commands=(words.command(found),),
             rows={"entries": found.entries[:ENTRIES_SHOWN], "more": max(0, len(found.entries) - ENTRIES_SHOWN)},
         )
     obj = found.shown.obj
     hides = obj is not None and is_veiled(obj) and not is_open
     return Panel(
-        kick="key in etcd",
+        kick=tr("key in etcd"),
         title=found.path.rpartition("/")[2],
         tone="etcd",
         why=words.why(found),
-        notes=(PLAIN, words.left(found)),
+        notes=(tr(PLAIN), words.left(found)),
         figures=(
             ("create_revision", found.shown.created or "–"),
             ("mod_revision", found.shown.revision),

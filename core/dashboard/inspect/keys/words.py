@@ -3,39 +3,50 @@
 from core.dashboard.inspect.history import ROOT
 from core.dashboard.inspect.keys.facts import Folder, Key
 from core.dashboard.inspect.panel import Why, well
-from core.dashboard.inspect.spoken import counted
+from core.language import marked, tr, trn
 
-FOLDERS = (
-    "What is stored? Everything the cluster knows, and nothing else: each object under one key, whose name says what it is "
-    "and where it belongs. etcd has no folders; these are keys that begin alike."
+FOLDERS = marked(
+    "What is stored? Everything the cluster knows, and nothing else: each object under one key, whose name says what "
+    "it is and where it belongs. etcd has no folders; these are keys that begin alike."
 )
 
 
 def why(found: Folder | Key) -> Why:
     """The sentence on top."""
     if isinstance(found, Folder):
-        return well(FOLDERS)
+        return well(tr(FOLDERS))
     shown = found.shown
     if shown.obj is None:
         return well(
-            f"What was here? An object that was deleted with revision {shown.revision}; older versions are below."
+            tr(
+                "What was here? An object that was deleted with revision {revision}; older versions are below.",
+                revision=shown.revision,
+            )
         )
     if not found.is_newest:
         return well(
-            f"What was it then? This is how it stood from revision {shown.revision} on, until the next was written."
+            tr(
+                "What was it then? This is how it stood from revision {revision} on, until the next was written.",
+                revision=shown.revision,
+            )
         )
     return well(
-        f"What do the numbers say? Revision {shown.revision} of the whole store wrote it last, {shown.created} created it, "
-        f"and {counted(shown.version, 'change')} made it what it is. A write that expects another revision is refused: so "
-        "nobody overwrites what they have not seen."
+        tr(
+            "What do the numbers say? Revision {revision} of the whole store wrote it last, {created} created it, and "
+            "{changes} made it what it is. A write that expects another revision is refused: so nobody overwrites "
+            "what they have not seen.",
+            revision=shown.revision,
+            created=shown.created,
+            changes=trn("{count} change", "{count} changes", shown.version),
+        )
     )
 
 
 def left(found: Key) -> str:
     """How far back one can look."""
     if not found.compacted:
-        return "Nothing was compacted yet: every version is here."
-    return f"Compacted up to revision {found.compacted}: what was replaced before is gone."
+        return tr("Nothing was compacted yet: every version is here.")
+    return tr("Compacted up to revision {revision}: what was replaced before is gone.", revision=found.compacted)
 
 
 def command(found: Folder | Key) -> str:

@@ -7,6 +7,7 @@ from core.dashboard.inspect.moment import Moment, NothingThere
 from core.engine.status import holds
 from core.journal.events import Elected, Intervened
 from core.journal.sentences import reason
+from core.language import tr
 from core.models import Revision, State
 
 LOG_SHOWN = 9  # entries
@@ -100,7 +101,9 @@ def read(moment: Moment, name: str) -> Member:
     etcd = moment.status["etcd"]
     members = {row["name"]: row for row in etcd["members"]}
     if name not in members:
-        raise NothingThere(f"there is no etcd member {name}; there are: {', '.join(members)}")
+        raise NothingThere(
+            tr("there is no etcd member {name}; there are: {known}", name=name, known=", ".join(members))
+        )
     row, others = members[name], [one for one in etcd["members"] if one["name"] != name]
     hears = tuple(peer for peer in row["hears"] if peer != name)
     leader = members.get(row["follows"] or "")

@@ -3,6 +3,7 @@
 from core.dashboard.inspect.member import facts, words
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Act, Panel, lifecycle
+from core.language import tr, trc
 from core.models import State
 
 
@@ -10,17 +11,21 @@ def member(moment: Moment, name: str) -> Panel:
     """`name`: etcd-0, etcd-1 …"""
     found = facts.read(moment, name)
     return Panel(
-        kick="etcd member",
+        kick=tr("etcd member"),
         title=f"{name} · {words.standing(found)}",
         tone="etcd",
         why=words.why(found),
         figures=(
-            ("term", found.term),
-            ("voted for", found.voted_for or "nobody"),
-            *([("stands after", f"{found.timeout:.1f} s without a heartbeat")] if found.timeout else []),
-            ("commit", found.commit),
-            ("last index", found.last_index),
-            ("revision", facts.revision_at(moment, found.commit)),
+            (tr("term"), found.term),
+            (tr("voted for"), found.voted_for or trc("voted for", "nobody")),
+            *(
+                [(tr("stands after"), tr("{seconds:.1f} s without a heartbeat", seconds=found.timeout))]
+                if found.timeout
+                else []
+            ),
+            (tr("commit"), found.commit),
+            (tr("last index"), found.last_index),
+            (tr("revision"), facts.revision_at(moment, found.commit)),
         ),
         acts=acts(found),
         commands=(f"etcdctl --endpoints={name}:2379 endpoint status -w table", "etcdctl member list -w table"),
@@ -32,13 +37,13 @@ def member(moment: Moment, name: str) -> Panel:
 def acts(found: facts.Member) -> tuple[Act, ...]:
     """Its vote, its process, its disk, its wires to the others, and its place among them."""
     is_stopped = found.state == State.STOPPED
-    wipe = (Act("wipe", found.name, label="Wipe disk"),) if is_stopped else ()
+    wipe = (Act("wipe", found.name, label=tr("Wipe disk")),) if is_stopped else ()
     promote = (Act("promote", found.name),) if found.is_learner else ()
-    remove = (Act("remove", found.name, label="Remove from the group"),) if found.peers else ()
+    remove = (Act("remove", found.name, label=tr("Remove from the group")),) if found.peers else ()
     wires = (
-        Act("heal", found.name, peer.name, f"Join wire to {peer.name}")
+        Act("heal", found.name, peer.name, tr("Join wire to {peer}", peer=peer.name))
         if peer.is_cut
-        else Act("partition", found.name, peer.name, f"Cut wire to {peer.name}")
+        else Act("partition", found.name, peer.name, tr("Cut wire to {peer}", peer=peer.name))
         for peer in found.peers
     )
     return *promote, *lifecycle(found.name, found.state), *wipe, *wires, *remove
