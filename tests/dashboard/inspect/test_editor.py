@@ -6,7 +6,7 @@ from core.dashboard.inspect.editor import words
 from core.dashboard.inspect.editor.panel import apply, edit
 from core.dashboard.kubectl.deeds import scale
 from core.dashboard.kubectl.manifest import applying, editing
-from core.dashboard.kubectl.manifest.documents import Unreadable
+from core.dashboard.kubectl.manifest.documents import Fault, Unreadable
 from core.dashboard.kubectl.target import Target
 from tests.apiserver.objects import deployment
 from tests.dashboard.demo import moment_of
@@ -86,3 +86,8 @@ def test_where_both_changed_the_same_the_text_has_mine(world: World) -> None:
     assert "both changes, but where you both changed spec.replicas only yours." in words.saved(saved).text
     assert saved.meanwhile is not None
     assert "replicas: 1" in saved.meanwhile.text
+
+
+def test_what_keeps_a_text_from_being_saved_is_counted() -> None:
+    refused = editing.Saved(faults=(Fault(1, "this"), Fault(2, "that")))
+    assert words.saved(refused) == ("Not saved: 2 things to mend.", True)

@@ -14,6 +14,7 @@ from core.dashboard.inspect.follow.panel import follow
 from core.dashboard.inspect.moment import NothingThere
 from core.faults import act
 from core.journal.consequences import Change, Span
+from core.journal.events import Considered, Decided, Reconciled
 from core.models import Cluster, JournalEntry
 from tests.apiserver.objects import config_map, deployment, pod, service
 from tests.dashboard.demo import moment_of
@@ -200,3 +201,10 @@ def test_a_followed_write_is_a_trace_that_other_tools_read(client: Client) -> No
     revision = getattr(found.root.what, "revision", 0)
     assert client.get(f"/api/clusters/test/follow/{revision}").json().keys() == trace.keys()
     assert client.get("/api/clusters/test/follow/999999").status_code == 404
+
+
+def test_the_work_before_a_write_is_told() -> None:
+    work = Reconciled(target="scheduler", loop="scheduler", key="shop/web", note="bound it")
+    assert words.handled(work) == f"scheduler handled {work.key}, and noted: bound it"
+    decision = Decided("default/web", "w1", nodes=(Considered("w1", None, ""),))
+    assert words.decided(decision) == "it chose w1 among 1 node that fit"

@@ -2,6 +2,7 @@
 that has it said."""
 
 import ast
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -14,6 +15,7 @@ SENTENCE, QUOTE = 5, 3
 """Words that make a sentence, and how many of them in a row are a quotation."""
 COMMANDS = ("kubectl ", "curl ", "etcdctl ", "etcdutl ", "iptables-save ")
 """What is for a shell is no sentence."""
+PLACE = re.compile(r"\{\w+(?:[!:][^{}]*)?\}")
 
 Run = tuple[str, ...]
 
@@ -24,12 +26,14 @@ def texts(path: Path) -> Iterator[str]:
     for node in ast.walk(ast.parse(path.read_text())):
         if isinstance(node, ast.Expr):
             told.add(node.value)
+        elif isinstance(node, ast.Call) and getattr(node.func, "id", "") == "trc":
+            told.add(node.args[0])  # a context is said to translators
         elif isinstance(node, ast.JoinedStr):
             parts = [part for part in node.values if isinstance(part, ast.Constant)]
             told.update(parts)
             yield " … ".join(str(part.value) for part in parts)
         elif isinstance(node, ast.Constant) and isinstance(node.value, str) and node not in told:
-            yield node.value
+            yield " … ".join(filter(None, PLACE.split(node.value)))
 
 
 def runs(text: str) -> set[Run]:
