@@ -10,13 +10,14 @@ from core.dashboard.api.answers import BadRequest, body_of
 from core.dashboard.api.faults import person
 from core.dashboard.found import cluster_named
 from core.engine.clock import WallClock
+from core.language import retold, tr
 from core.models import Cluster
 
 
 def every(request: HttpRequest, name: str) -> JsonResponse:
     """In the order in which they are asked."""
     cluster = cluster_named(name)
-    plugins = [{"name": one.name, "on": is_on(cluster, one), "purpose": purpose(one)} for one in PLUGINS]
+    plugins = [{"name": one.name, "on": is_on(cluster, one), "purpose": retold(purpose(one))} for one in PLUGINS]
     return JsonResponse({"plugins": plugins})
 
 
@@ -30,5 +31,5 @@ def switch_plugin(cluster: Cluster, body: dict[str, Any], *, by: str) -> str:
     """Switch `plugin` as `on` says, both of the `body`; what was done. Raises REFUSALS."""
     plugin, on = body.get("plugin"), body.get("on")
     if not isinstance(plugin, str) or not isinstance(on, bool):
-        raise BadRequest("plugin is a name, and on is true or false")
-    return switch(cluster, plugin, on, by=by, now=WallClock().now)
+        raise BadRequest(tr("plugin is a name, and on is true or false"))
+    return retold(switch(cluster, plugin, on, by=by, now=WallClock().now))

@@ -18,6 +18,7 @@ from core.faults import NothingToDo, UnknownTarget
 from core.faults.programmes.parsing import BadProgramme
 from core.kube import nesting
 from core.kube.errors import ApiError
+from core.language import retold, tr
 from core.models import Cluster
 from core.processes.oracle import NoForecast
 from core.why.subjects import UnknownSubject
@@ -62,30 +63,29 @@ REFUSALS = (
 
 def refusal(error: Exception) -> tuple[str, int, dict[str, Any]]:
     """What a command that was refused is answered: a sentence, the status, and what else there is to say."""
+    text = retold(str(error))
     match error:
         case UnknownCluster():
-            return str(error), 404, {"clusters": error.names}
+            return text, 404, {"clusters": error.names}
         case UnknownTarget():
-            return str(error), 404, {"targets": error.valid}
+            return text, 404, {"targets": error.valid}
         case UnknownPlugin():
-            return str(error), 404, {"plugins": error.names}
-        case NothingToDo() | NothingKept() | NotNow() | NotSwitched():
-            return str(error), 409, {"changed": False}
+            return text, 404, {"plugins": error.names}
+        case NothingToDo() | NothingKept() | NotNow() | NotSwitched() | NoForecast():
+            return text, 409, {"changed": False}
         case Cluster.DoesNotExist():
-            return "the cluster was deleted meanwhile", 404, {}
+            return tr("the cluster was deleted meanwhile"), 404, {}
         case ApiError():
             return error.message, error.code, {}
-        case UnknownAction() | UnknownSubject() | NothingThere():
-            return str(error), 404, {}
+        case UnknownAction() | UnknownSubject() | NothingThere() | NotKept():
+            return text, 404, {}
         case BadProgramme():
-            return str(error), 400, {"problems": [{"line": line, "error": text} for line, text in error.problems]}
-        case NotKept():
-            return str(error), 404, {}
-        case NoForecast():
-            return str(error), 409, {"changed": False}
+            problems = [{"line": line, "error": retold(what)} for line, what in error.problems]
+            lines = (tr("line {line}: {message}", line=one["line"], message=one["error"]) for one in problems)
+            return "; ".join(lines), 400, {"problems": problems}
         case BadSpeed():
-            return str(error), 400, {"changed": False}
-    return str(error), 400, {}
+            return text, 400, {"changed": False}
+    return text, 400, {}
 
 
 def problem(text: str, status: int, **more: Any) -> JsonResponse:
@@ -101,7 +101,9 @@ def resource(methods: Mapping[str, Handler]) -> View:
         handler = methods.get((request.method or "").lower())
         if handler is None:
             allowed = ", ".join(map(str.upper, methods))
-            return problem(f"{request.method} is not possible here; there are: {allowed}", 405)
+            return problem(
+                tr("{method} is not possible here; there are: {allowed}", method=request.method, allowed=allowed), 405
+            )
         try:
             return handler(request, *args, **kwargs)
         except REFUSALS as error:
@@ -116,7 +118,7 @@ def body_of(request: HttpRequest) -> dict[str, Any]:
     try:
         body = nesting.loads(request.body or b"{}")
     except ValueError as error:
-        raise BadRequest(f"the body is not JSON: {error}") from None
+        raise BadRequest(tr("the body is not JSON: {error}", error=error)) from None
     if not isinstance(body, dict):
-        raise BadRequest("the body is not a JSON object")
+        raise BadRequest(tr("the body is not a JSON object"))
     return body

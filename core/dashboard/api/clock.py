@@ -9,6 +9,7 @@ from core.dashboard.api.answers import BadSpeed, NotNow, UnknownAction, body_of
 from core.dashboard.api.faults import person
 from core.dashboard.found import cluster_named
 from core.engine import control
+from core.language import retold, tr
 from core.models import Cluster
 
 
@@ -23,26 +24,28 @@ def turn(request: HttpRequest, name: str, action: str) -> JsonResponse:
 def turn_clock(cluster: Cluster, action: str, body: dict[str, Any], *, by: str) -> str:
     """Do one of ACTIONS; what was done. Raises REFUSALS."""
     if action not in ACTIONS:
-        raise UnknownAction(f"the clock cannot {action}; it can: {', '.join(ACTIONS)}")
+        raise UnknownAction(
+            tr("the clock cannot {action}; it can: {actions}", action=action, actions=", ".join(ACTIONS))
+        )
     return ACTIONS[action](cluster, body, by)
 
 
 def pause(cluster: Cluster, body: dict[str, Any], by: str) -> str:
     """Components rest, the API answers."""
     control.pause(cluster, by=by)
-    return "the clock stands still; the API still answers"
+    return tr("the clock stands still; the API still answers")
 
 
 def resume(cluster: Cluster, body: dict[str, Any], by: str) -> str:
     """From where it stood."""
     control.resume(cluster, by=by)
-    return "the clock runs again"
+    return tr("the clock runs again")
 
 
 def step(cluster: Cluster, body: dict[str, Any], by: str) -> str:
     """One deed of one component. Raises NotNow while the clock runs."""
     try:
-        return control.step(cluster, by=by)
+        return retold(control.step(cluster, by=by))
     except ValueError as error:
         raise NotNow(str(error)) from None
 
@@ -51,12 +54,12 @@ def speed(cluster: Cluster, body: dict[str, Any], by: str) -> str:
     """`speed` in the body: virtual seconds a second. Raises BadSpeed."""
     wanted = body.get("speed")
     if isinstance(wanted, bool) or not isinstance(wanted, int | float):
-        raise BadSpeed("speed is a number of virtual seconds a second")
+        raise BadSpeed(tr("speed is a number of virtual seconds a second"))
     try:
         control.set_speed(cluster, float(wanted), by=by)
     except (ValueError, OverflowError) as error:
         raise BadSpeed(str(error)) from None
-    return f"the clock runs at {wanted:g}×"
+    return tr("the clock runs at {speed:g}×", speed=wanted)
 
 
 ACTIONS: dict[str, Callable[[Cluster, dict[str, Any], str], str]] = {

@@ -13,11 +13,12 @@ from core.engine import clusters
 from core.engine.hiding import status_shown
 from core.engine.kubeconfigs import export_line
 from core.engine.servers import forget
+from core.language import marked, tr
 from core.models import Cluster
 
 WISH = {"name": "", "members": 3, "workers": 3, "profile": "classroom", "seed": 0}
 """What can be said of a new cluster, and what it is when nothing is."""
-BAD_NUMBER = "members, workers and seed are whole numbers"
+BAD_NUMBER = marked("members, workers and seed are whole numbers")
 
 
 def every(request: HttpRequest) -> JsonResponse:
@@ -29,7 +30,13 @@ def make(request: HttpRequest) -> JsonResponse:
     """What is not said of it is as in WISH."""
     wish = WISH | body_of(request)
     if unknown := wish.keys() - WISH.keys():
-        raise BadRequest(f"unknown fields: {', '.join(sorted(unknown))}; there are: {', '.join(WISH)}")
+        raise BadRequest(
+            tr(
+                "unknown fields: {unknown}; there are: {fields}",
+                unknown=", ".join(sorted(unknown)),
+                fields=", ".join(WISH),
+            )
+        )
     return JsonResponse(summary(create(wish)), status=201)
 
 
@@ -41,7 +48,7 @@ def one(request: HttpRequest, name: str) -> JsonResponse:
 def remove(request: HttpRequest, name: str) -> JsonResponse:
     """With everything in it."""
     delete(cluster_named(name))
-    return JsonResponse({"message": f"cluster {name} was deleted"})
+    return JsonResponse({"message": tr("cluster {name} was deleted", name=name)})
 
 
 def status(request: HttpRequest, name: str) -> JsonResponse:
@@ -54,7 +61,7 @@ def create(wish: dict[str, Any]) -> Cluster:
     try:
         members, workers, seed = (int(wish[field] or 0) for field in ("members", "workers", "seed"))
     except (TypeError, ValueError, OverflowError):
-        raise clusters.BadCluster(BAD_NUMBER) from None
+        raise clusters.BadCluster(tr(BAD_NUMBER)) from None
     return clusters.create(wish["name"], members=members, workers=workers, profile=str(wish["profile"]), seed=seed)
 
 

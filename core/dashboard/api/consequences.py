@@ -6,6 +6,7 @@ from core.dashboard.api.answers import problem
 from core.dashboard.found import cluster_named
 from core.dashboard.inspect.follow import facts, otlp
 from core.dashboard.inspect.moment import Moment, NothingThere
+from core.language import retold
 
 
 def trace(request: HttpRequest, name: str, revision: int) -> JsonResponse:
@@ -14,5 +15,5 @@ def trace(request: HttpRequest, name: str, revision: int) -> JsonResponse:
     try:
         found = facts.read(Moment.of(cluster), str(revision))
     except NothingThere as error:
-        return problem(str(error), 404)
+        return problem(retold(str(error)), 404)
     return JsonResponse(otlp.export(cluster, found))

@@ -9,6 +9,7 @@ from core.dashboard.found import cluster_named
 from core.dashboard.inspect.spoken import clock
 from core.engine import copies
 from core.engine.clusterfile import SUFFIX
+from core.language import tr
 from core.models import Cluster
 
 PACKED = "application/gzip"
@@ -19,7 +20,7 @@ def fork(request: HttpRequest, name: str) -> JsonResponse:
     cluster, wish = cluster_named(name), body_of(request)
     at = wish.get("at")
     if at is not None and (isinstance(at, bool) or not isinstance(at, int | float)):
-        raise BadRequest("at is a number of seconds since the cluster began")
+        raise BadRequest(tr("at is a number of seconds since the cluster began"))
     copy = copies.fork(cluster, wish.get("name", ""), at=moment(cluster, at), by=person(request))
     return JsonResponse(summary(copy), status=201)
 
@@ -32,7 +33,11 @@ def reset(request: HttpRequest, name: str) -> JsonResponse:
 def put_back(cluster: Cluster, to: int | None, *, by: str) -> str:
     """Go back to a kept moment, or to the first; what was done. Raises REFUSALS."""
     kept = copies.go_back(cluster, to, by=by)
-    return f"{cluster.name} is as it was at {clock(kept.time - cluster.started)}; what was a moment ago is kept, too"
+    return tr(
+        "{cluster} is as it was at {time}; what was a moment ago is kept, too",
+        cluster=cluster.name,
+        time=clock(kept.time - cluster.started),
+    )
 
 
 def moment(cluster: Cluster, at: float | None) -> float | None:

@@ -7,9 +7,11 @@ from django.shortcuts import render
 
 from core.dashboard.api.clock import ACTIONS
 from core.dashboard.api.operations import OPERATIONS, Operation, Schema, fields, text
+from core.language import marked, tr
 
-ERROR = fields("error", error=text("what is wrong, and what there is instead"))
+ERROR = fields("error", error=text(marked("what is wrong, and what there is instead")))
 ERRORS_FROM = 400
+PROSE = ("title", "summary", "description")  # what of a document is for people
 PARAMETERS = {
     "name": {"type": "string"},
     "action": {"type": "string", "enum": list(ACTIONS)},
@@ -17,18 +19,24 @@ PARAMETERS = {
     "subject": text("pod/NAMESPACE/NAME, deployment/NAME, node/NAME, etcd …"),
     "revision": {"type": "integer", "minimum": 1},
 }
-ABOUT = "Clusters, faults and clocks, out of band: it answers while a cluster's own API does not."
+ABOUT = marked("Clusters, faults and clocks, out of band: it answers while a cluster's own API does not.")
 
 
 def document() -> dict[str, Any]:
     """OpenAPI 3.1."""
+    paths = {
+        path: {method: described(path, operation) for method, operation in methods.items()}
+        for path, methods in OPERATIONS.items()
+    }
+    info = {"title": marked("cluster-viz control API"), "version": "1", "description": ABOUT}
+    return translated({"openapi": "3.1.0", "info": info, "paths": paths})
+
+
+def translated(part: Schema) -> Schema:
+    """With its prose, which the table has `marked`, in the reader's language."""
     return {
-        "openapi": "3.1.0",
-        "info": {"title": "cluster-viz control API", "version": "1", "description": ABOUT},
-        "paths": {
-            path: {method: described(path, operation) for method, operation in methods.items()}
-            for path, methods in OPERATIONS.items()
-        },
+        key: translated(value) if isinstance(value, dict) else tr(value) if key in PROSE else value
+        for key, value in part.items()
     }
 
 

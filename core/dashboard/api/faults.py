@@ -13,6 +13,7 @@ from core.engine.hiding import hidden_in, is_told
 from core.faults import NothingToDo, UnknownTarget, targets
 from core.journal.events import Intervened
 from core.journal.reading import newest
+from core.language import retold, tr
 from core.models import Cluster, Fault
 
 DONE_MAX = 30  # deeds that are named, the newest first
@@ -43,8 +44,8 @@ def break_or_heal(cluster: Cluster, body: dict[str, Any], *, by: str) -> str:
     if not target:
         raise UnknownTarget(target, targets(cluster))
     if verb == "partition" and not peer:
-        raise BadRequest("partition needs two ends: target and peer")
-    return acting.do(cluster, verb, target, peer, by=by)
+        raise BadRequest(tr("partition needs two ends: target and peer"))
+    return retold(acting.do(cluster, verb, target, peer, by=by))
 
 
 def deed_on(cluster: Cluster, body: dict[str, Any]) -> tuple[str, str, str]:
@@ -53,7 +54,7 @@ def deed_on(cluster: Cluster, body: dict[str, Any]) -> tuple[str, str, str]:
     hidden = hidden_in(cluster.pk)
     for end in (target, peer):
         if why := hidden.get(end):
-            raise NothingToDo(f"{end} is {why}")
+            raise NothingToDo(tr("{part} is {under_fog}", part=end, under_fog=retold(why)))
     return verb, target, peer
 
 
@@ -61,9 +62,9 @@ def deed_of(body: dict[str, Any]) -> tuple[str, str, str]:
     """Verb, target and peer that were sent. Raises BadRequest."""
     verb, target, peer = (body.get(key, "") for key in ("verb", "target", "peer"))
     if verb not in VERBS:
-        raise BadRequest(f"there is no verb {verb!r}; there are: {', '.join(VERBS)}")
+        raise BadRequest(tr("there is no verb {verb!r}; there are: {verbs}", verb=verb, verbs=", ".join(VERBS)))
     if not isinstance(target, str) or not isinstance(peer, str):
-        raise BadRequest("target and peer are names")
+        raise BadRequest(tr("target and peer are names"))
     return verb, target, peer
 
 

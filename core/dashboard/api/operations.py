@@ -31,6 +31,7 @@ from core.engine.clock import SPEEDS
 from core.engine.clusters import MEMBERS, NAME_MAX, SEEDS, WORKERS
 from core.faults.programmes import SHIPPED
 from core.faults.programmes.parsing import TEXT_MAX
+from core.language import marked
 from core.models import Cluster
 
 Schema = dict[str, Any]
@@ -74,71 +75,84 @@ def fields(*required: str, **properties: Schema) -> Schema:
 
 NEW_CLUSTER = fields(
     "name",
-    name=text("lower-case letters, digits and dashes", maxLength=NAME_MAX),
-    members=number("etcd members", MEMBERS, default=WISH["members"]),
-    workers=number("worker nodes", WORKERS, default=WISH["workers"]),
-    profile=text("how long things take", enum=list(Cluster.Profile.values), default=WISH["profile"]),
-    seed=number("what chance is drawn from", SEEDS, default=WISH["seed"]),
+    name=text(marked("lower-case letters, digits and dashes"), maxLength=NAME_MAX),
+    members=number(marked("etcd members"), MEMBERS, default=WISH["members"]),
+    workers=number(marked("worker nodes"), WORKERS, default=WISH["workers"]),
+    profile=text(marked("how long things take"), enum=list(Cluster.Profile.values), default=WISH["profile"]),
+    seed=number(marked("what chance is drawn from"), SEEDS, default=WISH["seed"]),
 )
 FAULT = fields(
     "verb",
     "target",
-    verb=text("what to do", enum=list(VERBS)),
+    verb=text(marked("what to do"), enum=list(VERBS)),
     target=text(
-        "etcd-0, node/worker-1, apiserver, kubelet/worker-1, pod/NAMESPACE/NAME …; a new name for what is added"
+        marked("etcd-0, node/worker-1, apiserver, kubelet/worker-1, pod/NAMESPACE/NAME …; a new name for what is added")
     ),
     peer=text(
-        "the other end, for partition and heal; heal without one joins all wires of the target. For drop the resource of "
-        "which the next event is lost, as pods; without one that of any"
+        marked(
+            "the other end, for partition and heal; heal without one joins all wires of the target. For drop the "
+            "resource of which the next event is lost, as pods; without one that of any"
+        )
     ),
 )
 PROGRAMME = fields(
-    target=text("one that ships", enum=list(SHIPPED)),
-    text=text("one of your own, as docs/faults.md says", maxLength=TEXT_MAX),
+    target=text(marked("one that ships"), enum=list(SHIPPED)),
+    text=text(marked("one of your own, as docs/faults.md says"), maxLength=TEXT_MAX),
 )
 PLUGIN = fields(
     "plugin",
     "on",
-    plugin=text("its name", enum=[plugin.name for plugin in PLUGINS]),
-    on={"type": "boolean", "description": "whether it is asked from now on"},
+    plugin=text(marked("its name"), enum=[plugin.name for plugin in PLUGINS]),
+    on={"type": "boolean", "description": marked("whether it is asked from now on")},
 )
 COPY = fields(
     "name",
-    name=text("of the new one: lower-case letters, digits and dashes", maxLength=NAME_MAX),
-    at={"type": "number", "description": "from which moment on, in seconds since the cluster began; without it, now"},
+    name=text(marked("of the new one: lower-case letters, digits and dashes"), maxLength=NAME_MAX),
+    at={
+        "type": "number",
+        "description": marked("from which moment on, in seconds since the cluster began; without it, now"),
+    },
 )
-SPEED = fields(speed=number("virtual seconds a second", SPEEDS, type="number"))
+SPEED = fields(speed=number(marked("virtual seconds a second"), SPEEDS, type="number"))
 
-UNKNOWN = "names those there are"
+UNKNOWN = marked("names those there are")
 
 OPERATIONS: dict[str, dict[str, Operation]] = {
     CLUSTERS: {
-        "get": Operation(clusters.every, "List the clusters", {200: "their names and clocks"}),
+        "get": Operation(clusters.every, marked("List the clusters"), {200: marked("their names and clocks")}),
         "post": Operation(
             clusters.make,
-            "Make a cluster",
-            {201: "made", 400: "why it cannot be"},
+            marked("Make a cluster"),
+            {201: marked("made"), 400: marked("why it cannot be")},
             NEW_CLUSTER,
             '{"name": "lab", "members": 5}',
         ),
     },
     CLUSTER: {
-        "get": Operation(clusters.one, "One cluster", {200: "its clock and links", 404: UNKNOWN}),
-        "delete": Operation(clusters.remove, "Delete a cluster", {200: "deleted", 404: UNKNOWN}),
+        "get": Operation(clusters.one, marked("One cluster"), {200: marked("its clock and links"), 404: UNKNOWN}),
+        "delete": Operation(clusters.remove, marked("Delete a cluster"), {200: marked("deleted"), 404: UNKNOWN}),
     },
     STATUS: {
         "get": Operation(
-            clusters.status, "Clock, etcd, components, nodes at one glance", {200: "as `status --json`", 404: UNKNOWN}
+            clusters.status,
+            marked("Clock, etcd, components, nodes at one glance"),
+            {200: marked("as `status --json`"), 404: UNKNOWN},
         ),
     },
     FAULTS: {
         "get": Operation(
-            faults.every, "What is broken now, and what can be", {200: "broken, verbs, targets", 404: UNKNOWN}
+            faults.every,
+            marked("What is broken now, and what can be"),
+            {200: marked("broken, verbs, targets"), 404: UNKNOWN},
         ),
         "post": Operation(
             faults.do,
-            "Break or heal something, or let a member or a node join or leave",
-            {200: "what was done", 404: "names the valid targets", 409: "it is so already: nothing changed"},
+            marked("Break or heal something, or let a member or a node join or leave"),
+            {
+                200: marked("what was done"),
+                404: marked("names the valid targets"),
+                409: marked("it is so already: nothing changed"),
+            },
             FAULT,
             '{"verb": "kill", "target": "etcd-0"}',
         ),
@@ -146,42 +160,62 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
     COST: {
         "get": Operation(
             trials.cost,
-            "What one fault cost: who noticed when, what was missing until when, which pods moved, what failed",
-            {200: "the bill; times are virtual seconds after the fault", 404: "it is forgotten, or there was none"},
+            marked("What one fault cost: who noticed when, what was missing until when, which pods moved, what failed"),
+            {
+                200: marked("the bill; times are virtual seconds after the fault"),
+                404: marked("it is forgotten, or there was none"),
+            },
         ),
     },
     PREDICTIONS: {
         "post": Operation(
             trials.predict,
-            "Run a copy of the cluster six virtual minutes ahead with a fault in it",
-            {200: "the bill that the fault would have", 409: "why it cannot be foretold; nothing changes in any case"},
+            marked("Run a copy of the cluster six virtual minutes ahead with a fault in it"),
+            {
+                200: marked("the bill that the fault would have"),
+                409: marked("why it cannot be foretold; nothing changes in any case"),
+            },
             FAULT,
             '{"verb": "kill", "target": "node/worker-1"}',
         ),
     },
     PROGRAMMES: {
         "get": Operation(
-            trials.every, "The chaos programme that runs, and those that ship", {200: "their names", 404: UNKNOWN}
+            trials.every,
+            marked("The chaos programme that runs, and those that ship"),
+            {200: marked("their names"), 404: UNKNOWN},
         ),
         "post": Operation(
             trials.start,
-            "Start a chaos programme",
-            {201: "it runs", 400: "what is wrong with its text, line by line", 409: "another runs"},
+            marked("Start a chaos programme"),
+            {
+                201: marked("it runs"),
+                400: marked("what is wrong with its text, line by line"),
+                409: marked("another runs"),
+            },
             PROGRAMME,
             '{"target": "rolling-members"}',
         ),
         "delete": Operation(
-            trials.stop, "Stop the programme that runs, and heal what it broke", {200: "stopped", 409: "none runs"}
+            trials.stop,
+            marked("Stop the programme that runs, and heal what it broke"),
+            {200: marked("stopped"), 409: marked("none runs")},
         ),
     },
     ADMISSION: {
         "get": Operation(
-            admission.every, "List the admission plugins, and which are on", {200: "their names", 404: UNKNOWN}
+            admission.every,
+            marked("List the admission plugins, and which are on"),
+            {200: marked("their names"), 404: UNKNOWN},
         ),
         "post": Operation(
             admission.do,
-            "Switch an admission plugin on or off",
-            {200: "switched", 404: "names the plugins there are", 409: "it is so already, or cannot be otherwise"},
+            marked("Switch an admission plugin on or off"),
+            {
+                200: marked("switched"),
+                404: marked("names the plugins there are"),
+                409: marked("it is so already, or cannot be otherwise"),
+            },
             PLUGIN,
             '{"plugin": "AlwaysPullImages", "on": true}',
         ),
@@ -189,15 +223,15 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
     WHY: {
         "get": Operation(
             why.one,
-            "Tell why something waits or fails, down to the root cause, and what happens next",
-            {200: "clauses with their proofs; none, if all is well", 404: "there is no such thing"},
+            marked("Tell why something waits or fails, down to the root cause, and what happens next"),
+            {200: marked("clauses with their proofs; none, if all is well"), 404: marked("there is no such thing")},
         ),
     },
     FORK: {
         "post": Operation(
             copies.fork,
-            "Make a second cluster that is as this one is, or was, and goes on on its own",
-            {201: "made", 400: "why it cannot be", 404: UNKNOWN},
+            marked("Make a second cluster that is as this one is, or was, and goes on on its own"),
+            {201: marked("made"), 400: marked("why it cannot be"), 404: UNKNOWN},
             COPY,
             '{"name": "other-ending"}',
         ),
@@ -205,36 +239,43 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
     FOLLOW: {
         "get": Operation(
             consequences.trace,
-            "All that a write caused, as an OpenTelemetry trace",
-            {200: "TracesData of OTLP in JSON, with virtual times", 404: "why nothing is known of the revision"},
+            marked("All that a write caused, as an OpenTelemetry trace"),
+            {
+                200: marked("TracesData of OTLP in JSON, with virtual times"),
+                404: marked("why nothing is known of the revision"),
+            },
         ),
     },
     RESET: {
         "post": Operation(
             copies.reset,
-            "Put a cluster back to where it began; what is left behind is kept",
-            {200: "what was done", 404: UNKNOWN, 409: "there is nothing to go back to yet"},
+            marked("Put a cluster back to where it began; what is left behind is kept"),
+            {200: marked("what was done"), 404: UNKNOWN, 409: marked("there is nothing to go back to yet")},
         ),
     },
     FILE: {
         "get": Operation(
             copies.download,
-            "A cluster with its whole history as a file",
-            {200: "the file", 404: UNKNOWN},
+            marked("A cluster with its whole history as a file"),
+            {200: marked("the file"), 404: UNKNOWN},
             gives=copies.PACKED,
         ),
         "post": Operation(
             copies.open_file,
-            "Make a cluster of such a file, sent as application/gzip; it goes on where that was left",
-            {201: "made", 400: "what is wrong with the file, or the name"},
+            marked("Make a cluster of such a file, sent as application/gzip; it goes on where that was left"),
+            {201: marked("made"), 400: marked("what is wrong with the file, or the name")},
             takes=copies.PACKED,
         ),
     },
     CLOCK: {
         "post": Operation(
             clock.turn,
-            "Pause, resume, step the clock, or set its speed",
-            {200: "the clock as it is now", 400: "no such speed", 409: "only a paused clock can be stepped"},
+            marked("Pause, resume, step the clock, or set its speed"),
+            {
+                200: marked("the clock as it is now"),
+                400: marked("no such speed"),
+                409: marked("only a paused clock can be stepped"),
+            },
             SPEED,
             '{"speed": 0.25}',
         ),

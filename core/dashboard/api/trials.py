@@ -13,6 +13,7 @@ from core.engine.clock import WallClock
 from core.engine.costs import cost_of
 from core.engine.forecast import Wish
 from core.faults.programmes import SHIPPED, shipped, text_of
+from core.language import retold, tr
 from core.models import Cluster
 from core.processes import oracle
 
@@ -33,7 +34,7 @@ def predict(request: HttpRequest, name: str) -> JsonResponse:
 
 def every(request: HttpRequest, name: str) -> JsonResponse:
     """The programme that runs, and those that ship."""
-    offers = {slug: {"title": plan.title, "about": plan.about} for slug, plan in shipped().items()}
+    offers = {slug: {"title": retold(plan.title), "about": retold(plan.about)} for slug, plan in shipped().items()}
     return JsonResponse({"running": programmes.shown(cluster_named(name).pk), "shipped": offers})
 
 
@@ -45,18 +46,20 @@ def start(request: HttpRequest, name: str) -> JsonResponse:
 
 def stop(request: HttpRequest, name: str) -> JsonResponse:
     """The one that runs."""
-    return JsonResponse({"message": programmes.stop(cluster_named(name), by=person(request)), "changed": True})
+    return JsonResponse({"message": retold(programmes.stop(cluster_named(name), by=person(request))), "changed": True})
 
 
 def turn_programme(cluster: Cluster, body: dict[str, Any], *, by: str) -> str:
     """Start one (`target` names one that ships, `text` is one's own), stop it, or guess. Raises REFUSALS."""
     verb, target, text = (body.get(key, "") for key in ("verb", "target", "text"))
     if verb not in TURNS or not isinstance(target, str) or not isinstance(text, str):
-        raise BadRequest(f"a programme can {', '.join(TURNS)}, with a name as target or with a text")
+        raise BadRequest(tr("a programme can {verbs}, with a name as target or with a text", verbs=", ".join(TURNS)))
     if verb == "stop":
-        return programmes.stop(cluster, by=by)
+        return retold(programmes.stop(cluster, by=by))
     if verb == "guess":
-        return programmes.guess(cluster, target)
+        return retold(programmes.guess(cluster, target))
     if target and target not in SHIPPED:
-        raise BadRequest(f"there is no programme {target!r}; there are: {', '.join(SHIPPED)}")
-    return programmes.start(cluster, text_of(target) if target else text, by=by)
+        raise BadRequest(
+            tr("there is no programme {name!r}; there are: {names}", name=target, names=", ".join(SHIPPED))
+        )
+    return retold(programmes.start(cluster, text_of(target) if target else text, by=by))

@@ -7,6 +7,7 @@ from core.dashboard.api import document
 from core.dashboard.api.answers import problem, resource
 from core.dashboard.api.operations import OPERATIONS
 from core.dashboard.api.paths import DOCS, DOCUMENT, route
+from core.language import tr
 
 METHODS = ("get", "post", "put", "patch", "delete")
 
@@ -27,4 +28,4 @@ def routes() -> list[URLPattern]:
 
 def nothing_here(request: HttpRequest, rest: str = "") -> JsonResponse:
     """For every method."""
-    return problem(f"there is nothing at /api/{rest}; see {DOCS}", 404)
+    return problem(tr("there is nothing at /api/{rest}; see {docs}", rest=rest, docs=DOCS), 404)

@@ -16,6 +16,7 @@ from core.kube.errors import BadRequest, Conflict, NotFound
 from core.kube.objects import Obj, annotations_of, controller_of, labels_of
 from core.kube.requests import PatchType
 from core.kube.times import timestamp
+from core.language import marked, tr
 
 RESTARTED = "kubectl.kubernetes.io/restartedAt"
 TRIES = 5  # of a step up or down that somebody else's comes before
@@ -24,10 +25,10 @@ DEPLOYMENTS = "deployments.apps"
 ROLLED_OUT = (DEPLOYMENTS, "daemonsets.apps", "statefulsets.apps")
 """Whose pods are replaced when their template changes."""
 
-NOT_SCALED = "{target} has no number of replicas to set"
-NO_NUMBER = "{to!r} is no number of replicas"
-NOT_ROLLED_OUT = "{target} is not rolled out: a Deployment, a DaemonSet and a StatefulSet are"
-PAUSED = "{target} is paused: resume its rollout first"
+NOT_SCALED = marked("{target} has no number of replicas to set")
+NO_NUMBER = marked("{to!r} is no number of replicas")
+NOT_ROLLED_OUT = marked("{target} is not rolled out: a Deployment, a DaemonSet and a StatefulSet are")
+PAUSED = marked("{target} is paused: resume its rollout first")
 NO_HISTORY = "no rollout history found for {target}"
 NO_REVISION = "unable to find specified revision {revision} in history"
 IS_SO = "{target} skipped rollback (current template already matches revision {revision})"
@@ -36,9 +37,9 @@ IS_SO = "{target} skipped rollback (current template already matches revision {r
 def scale(client: Client, target: Target, to: str) -> str:
     """`to` is a number, or a step from what it is now: +1, -1. Of two who step at the same time, both count."""
     if "scale" not in target.row.subresources:
-        raise BadRequest(NOT_SCALED.format(target=target))
+        raise BadRequest(tr(NOT_SCALED, target=target))
     if not to.lstrip("+-").isdecimal() or len(to) > 10:
-        raise BadRequest(NO_NUMBER.format(to=to))
+        raise BadRequest(tr(NO_NUMBER, to=to))
     for left in reversed(range(TRIES)):
         found = client.ask("get", *place(target), subresource="scale")
         now = found["spec"].get("replicas", 0)
@@ -57,7 +58,7 @@ def scale(client: Client, target: Target, to: str) -> str:
 def restart(client: Client, target: Target, to: str = "") -> str:
     """All its pods are replaced by new ones, a few at a time: its template gets the time as an annotation."""
     if rolled_out(client, target)["spec"].get("paused"):
-        raise BadRequest(PAUSED.format(target=target))
+        raise BadRequest(tr(PAUSED, target=target))
     template = {"metadata": {"annotations": {RESTARTED: timestamp(client.now)}}}
     change(client, target, {"spec": {"template": template}}, "kubectl-rollout")
     return f"{target} restarted"
@@ -117,7 +118,7 @@ def change(client: Client, target: Target, patch: Any, manager: str, kind: Patch
 def rolled_out(client: Client, target: Target) -> Obj:
     """The workload. Raises BadRequest for what is none whose pods follow its template."""
     if target.row.name not in ROLLED_OUT:
-        raise BadRequest(NOT_ROLLED_OUT.format(target=target))
+        raise BadRequest(tr(NOT_ROLLED_OUT, target=target))
     return client.ask("get", *place(target))
 
 

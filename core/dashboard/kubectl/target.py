@@ -5,8 +5,9 @@ from typing import NamedTuple
 from core.kube.errors import BadRequest
 from core.kube.objects import Key, Obj, key_of
 from core.kube.resources import REGISTRY, Resource
+from core.language import marked, tr
 
-NO_OBJECT = "{subject!r} names no object: it is RESOURCE/NAMESPACE/NAME, or RESOURCE/NAME"
+NO_OBJECT = marked("{subject!r} names no object: it is RESOURCE/NAMESPACE/NAME, or RESOURCE/NAME")
 
 
 class Target(NamedTuple):
@@ -22,7 +23,7 @@ class Target(NamedTuple):
         resource, *path = subject.split("/")
         row = REGISTRY.get(resource)
         if row is None or len(path) != 1 + row.namespaced or not all(path):
-            raise BadRequest(NO_OBJECT.format(subject=subject))
+            raise BadRequest(tr(NO_OBJECT, subject=subject))
         return cls(row, "" if not row.namespaced else path[0], path[-1])
 
     @classmethod

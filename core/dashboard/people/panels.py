@@ -7,12 +7,16 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.registry import COMMANDS
 from core.dashboard.inspect.veil import Veiled
 from core.dashboard.people.rights import LOOKS_ON, Act
+from core.language import marked, tr
 
 NOT_FOR_ALL: Mapping[str, tuple[Act, str]] = {
     **dict.fromkeys(COMMANDS, (Act.WORK, LOOKS_ON)),
-    "values": (Act.WORK, "what Secrets keep is shown to those alone who may change this cluster"),
-    "workers": (Act.WORK, "which processes of the machine drive the cluster is told to those alone who may change it"),
-    "sharing": (Act.KEEP, "this cluster is not yours to share"),
+    "values": (Act.WORK, marked("what Secrets keep is shown to those alone who may change this cluster")),
+    "workers": (
+        Act.WORK,
+        marked("which processes of the machine drive the cluster is told to those alone who may change it"),
+    ),
+    "sharing": (Act.KEEP, marked("this cluster is not yours to share")),
 }
 """Panels that not everybody may open who may look: what one needs to be allowed, and what others are told."""
 
@@ -20,7 +24,7 @@ NOT_FOR_ALL: Mapping[str, tuple[Act, str]] = {
 def why_not(kind: str, rights: frozenset[Act]) -> str:
     """Why a panel is not for who has these rights; nothing if it is."""
     needed, words = NOT_FOR_ALL.get(kind, (Act.LOOK, ""))
-    return "" if needed in rights else words
+    return "" if needed in rights else tr(words)
 
 
 def as_seen(moment: Moment, rights: frozenset[Act]) -> Moment:

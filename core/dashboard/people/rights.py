@@ -3,7 +3,9 @@
 from collections.abc import Mapping
 from enum import StrEnum
 
-LOOKS_ON = "you look on here: nothing can be changed by a link"
+from core.language import marked
+
+LOOKS_ON = marked("you look on here: nothing can be changed by a link")
 
 
 class Act(StrEnum):

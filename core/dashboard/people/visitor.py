@@ -12,6 +12,7 @@ from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 
 from core.dashboard.people.rights import MAY, Act, Role
+from core.language import trc
 from core.models import Cluster, Student, ViewLink
 
 STUDENT = "student"
@@ -77,7 +78,7 @@ class Visitor:
     def whose(self, cluster: Cluster) -> str:
         """Whoever else the cluster belongs to; empty for one's own, and for nobody's."""
         if getattr(cluster, "student", None) is not None:
-            return "" if self.student is not None else f"a {STUDENT}"
+            return "" if self.student is not None else trc("whose a cluster is", "a student")
         return cluster.owner.get_username() if cluster.owner is not None and cluster.owner != self.user else ""
 
 

@@ -11,6 +11,7 @@ from core.dashboard.terminal.line import Refused
 from core.kube.errors import ApiError, Invalid
 from core.kube.objects import Obj
 from core.kube.resources import TABLE, Resource
+from core.language import marked, tr
 
 Pieces = Iterator[str | None]
 """What a verb prints, piece by piece. None: there is no more to say until something changes in the cluster."""
@@ -18,7 +19,7 @@ Verb = Callable[["Asked"], Pieces]
 
 NO_KIND = 'error: the server doesn\'t have a resource type "{word}"'
 NO_NAME = "error: resource(s) were provided, but no name was specified"
-NEEDS_KIND = "error: you must say what: kubectl {verb} KIND NAME, or KIND/NAME"
+NEEDS_KIND = marked("error: you must say what: kubectl {verb} KIND NAME, or KIND/NAME")
 NOTHING = "No resources found in {namespace} namespace."
 NOWHERE = "No resources found"
 
@@ -52,7 +53,7 @@ class Asked:
         """What is asked for: `pods`, `pods web-1 web-2`, `pod/web-1 svc/web`, `deploy,svc`, `all`. Raises Failed."""
         words = self.command.names
         if not words:
-            raise Failed(NEEDS_KIND.format(verb=self.command.verb))
+            raise Failed(tr(NEEDS_KIND, verb=self.command.verb))
         if any("/" in word for word in words):
             return [(kind_of(kind), (name,)) for kind, _, name in (word.partition("/") for word in words)]
         return [(row, words[1:]) for kind in words[0].split(",") for row in kinds_of(kind)]

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from functools import cache
 
 from core.dashboard.terminal.line import Refused
+from core.language import marked, tr
 
 FLAG = re.compile(r"([a-z-]+)(?:/(\w))?(?:(=)|\?(\w+))?")
 
@@ -72,12 +73,12 @@ NAMELESS = ("apply", "replace", "cluster-info")
 KEYS = ("token",)
 """What `create` would make that lets whoever reads it into the cluster."""
 
-SIMULATED = (
+SIMULATED = marked(
     "the processes in containers are simulated, so there is none to talk to; a container's panel shows its inside"
 )
-ONE_CLUSTER = "this terminal leads into this cluster, as you, and nowhere else"
-NO_FILES = "there are no files here: `-f -` takes the text after <<EOF, or what stands in the editor"
-NO_PROGRAMS = "no program is started here but kubectl"
+ONE_CLUSTER = marked("this terminal leads into this cluster, as you, and nowhere else")
+NO_FILES = marked("there are no files here: `-f -` takes the text after <<EOF, or what stands in the editor")
+NO_PROGRAMS = marked("no program is started here but kubectl")
 WHY_NOT = {
     # verb or flag → why it is refused
     **dict.fromkeys(("exec", "attach", "debug", "cp", "port-forward"), SIMULATED),
@@ -86,19 +87,19 @@ WHY_NOT = {
     **dict.fromkeys(
         ("kustomize", "from-file", "from-env-file", "patch-file", "template", "output-directory"), NO_FILES
     ),
-    "diff": "the editor's dry run shows what would change",
+    "diff": marked("the editor's dry run shows what would change"),
 }
 LETTERS = {"k": "kustomize", "s": "server"}
 """Letters of refused flags."""
-NO_VERB = "kubectl {verb} is not done here"
-NO_FLAG = "kubectl {verb} has no {flag} here"
-NO_VALUE = "{flag} needs a value"
-NO_PART = "kubectl {verb} does one of these: {parts}"
-NO_NAMES = "kubectl {verb} takes no names here"
-NO_KEYS = "a token is a key that outlives this page: take the kubeconfig instead"
+NO_VERB = marked("kubectl {verb} is not done here")
+NO_FLAG = marked("kubectl {verb} has no {flag} here")
+NO_VALUE = marked("{flag} needs a value")
+NO_PART = marked("kubectl {verb} does one of these: {parts}")
+NO_NAMES = marked("kubectl {verb} takes no names here")
+NO_KEYS = marked("a token is a key that outlives this page: take the kubeconfig instead")
 FORMATS = ("wide", "yaml", "json", "name", "jsonpath", "jsonpath-as-json", "go-template", "custom-columns")
-BAD_FORMAT = f"-o is one of these here: {', '.join(FORMATS)}"
-BAD_PATH = "--raw is a path of the API server, as /readyz"
+BAD_FORMAT = marked("-o is one of these here: {formats}")
+BAD_PATH = marked("--raw is a path of the API server, as /readyz")
 
 CHECKS: dict[str, tuple[Callable[[str], bool], str]] = {
     # flag → what its value must be, and what is said otherwise
@@ -179,7 +180,7 @@ def understand(words: Sequence[str], text: str | None = None) -> Command:
 def known(verb: str) -> str:
     """Raises Refused for a verb that is not done here."""
     if verb not in VERBS:
-        raise Refused(reason(verb, NO_VERB.format(verb=verb)))
+        raise Refused(reason(verb, tr(NO_VERB, verb=verb)))
     return verb
 
 
@@ -191,7 +192,7 @@ def said(verb: str, word: str, left: Iterator[str]) -> Iterator[tuple[str, str]]
         name, has_value, value = word[2:].partition("=")
         flag = flags.get(name)
         if flag is None:
-            raise Refused(reason(name, NO_FLAG.format(verb=verb, flag=f"--{name}")))
+            raise Refused(reason(name, tr(NO_FLAG, verb=verb, flag=f"--{name}")))
         yield flag.name, value if has_value else flag.alone or next_of(left, word)
         return
     letters = word[1:]
@@ -199,7 +200,7 @@ def said(verb: str, word: str, left: Iterator[str]) -> Iterator[tuple[str, str]]
         letter, letters = letters[0], letters[1:]
         flag = flags.get(f"-{letter}")
         if flag is None:
-            raise Refused(reason(LETTERS.get(letter, ""), NO_FLAG.format(verb=verb, flag=f"-{letter}")))
+            raise Refused(reason(LETTERS.get(letter, ""), tr(NO_FLAG, verb=verb, flag=f"-{letter}")))
         if flag.alone is None or letters.startswith("="):
             yield flag.name, letters.removeprefix("=") or next_of(left, f"-{letter}")
             return
@@ -210,23 +211,23 @@ def next_of(left: Iterator[str], flag: str) -> str:
     """The word that is a flag's value. Raises Refused when there is none."""
     for word in left:
         return word
-    raise Refused(NO_VALUE.format(flag=flag))
+    raise Refused(tr(NO_VALUE, flag=flag))
 
 
 def reason(name: str, otherwise: str) -> str:
     """That a verb or flag is refused, and why, if there is more to say."""
-    return f"{otherwise}: {WHY_NOT[name]}" if name in WHY_NOT else otherwise
+    return f"{otherwise}: {tr(WHY_NOT[name])}" if name in WHY_NOT else otherwise
 
 
 def check(command: Command) -> None:
     """What follows a verb may be another verb, and what a flag says may be a file. Raises Refused."""
     first = command.names[0] if command.names else ""
     if (parts := PARTS.get(command.verb)) and first not in parts and not command.has("help"):
-        raise Refused(NO_PART.format(verb=command.verb, parts=", ".join(parts)))
+        raise Refused(tr(NO_PART, verb=command.verb, parts=", ".join(parts)))
     if command.names and command.verb in NAMELESS:
-        raise Refused(NO_NAMES.format(verb=command.verb))
+        raise Refused(tr(NO_NAMES, verb=command.verb))
     if command.verb == "create" and first in KEYS:
-        raise Refused(NO_KEYS)
+        raise Refused(tr(NO_KEYS))
     for name, (is_right, why) in CHECKS.items():
         if not all(map(is_right, command.flags.get(name, ()))):
-            raise Refused(why)
+            raise Refused(tr(why, formats=", ".join(FORMATS)))

@@ -5,17 +5,19 @@ import re
 import shlex
 from typing import NamedTuple
 
+from core.language import marked, tr
+
 HEREDOC = re.compile(r"\s*<<-?\s*(['\"]?)(\w+)\1\s*$")
 SIGNS = frozenset("();<>|&")
 WORDS_MAX = 200
 
-NO_SHELL = (
+NO_SHELL = marked(
     "there is no shell here, so no pipes, redirections and lists of commands: -l, -o and --field-selector choose what is"
     " shown, and <<EOF after `-f -` begins a text"
 )
-NO_END = "the text after <<{word} ends with a line that says {word}"
-OPEN_QUOTE = "a quotation mark is not closed"
-TOO_MANY = f"a command may have {WORDS_MAX} words"
+NO_END = marked("the text after <<{word} ends with a line that says {word}")
+OPEN_QUOTE = marked("a quotation mark is not closed")
+TOO_MANY = marked("a command may have {most} words")
 
 
 class Refused(ValueError):
@@ -36,10 +38,10 @@ def read(typed: str) -> Typed:
     if begins := HEREDOC.search(first):
         first, (text, end, after) = first[: begins.start()], f"\n{rest}\n".partition(f"\n{begins[2]}\n")
         if not end or after.strip():
-            raise Refused(NO_END.format(word=begins[2]) if not end else NO_SHELL)
+            raise Refused(tr(NO_END, word=begins[2]) if not end else tr(NO_SHELL))
         text = text.removeprefix("\n") + "\n"
     elif rest.strip():
-        raise Refused(NO_SHELL)
+        raise Refused(tr(NO_SHELL))
     return Typed(words_of(first), text)
 
 
@@ -50,9 +52,9 @@ def words_of(line: str) -> tuple[str, ...]:
     try:
         words = tuple(reader)
     except ValueError:
-        raise Refused(OPEN_QUOTE) from None
+        raise Refused(tr(OPEN_QUOTE)) from None
     if any(word and SIGNS.issuperset(word) for word in words):
-        raise Refused(NO_SHELL)
+        raise Refused(tr(NO_SHELL))
     if len(words) > WORDS_MAX:
-        raise Refused(TOO_MANY)
+        raise Refused(tr(TOO_MANY, most=WORDS_MAX))
     return words

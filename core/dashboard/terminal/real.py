@@ -25,6 +25,7 @@ from core.dashboard.terminal.line import Refused
 from core.engine.addresses import api_url
 from core.engine.clock import WallClock
 from core.kube.requests import User
+from core.language import marked, tr
 from core.models import Cluster
 
 RUNNING_MAX = 8  # at once, of all terminals of a process
@@ -36,7 +37,7 @@ LIMITS = {
     resource.RLIMIT_FSIZE: 32 << 20,  # of a file in its cache
     resource.RLIMIT_NOFILE: 128,
 }
-TOO_MANY = f"{RUNNING_MAX} commands run already: wait for one to end"
+TOO_MANY = marked("{most} commands run already: wait for one to end")
 
 _running: set[int] = set()
 """The ids of the processes that there are."""
@@ -69,7 +70,7 @@ class Cell:
 async def run(cell: Cell, command: Command) -> AsyncGenerator[str, None]:
     """What it prints, as it comes. Whoever stops listening (`aclose`) ends it. Raises Refused."""
     if len(_running) >= RUNNING_MAX:
-        raise Refused(TOO_MANY)
+        raise Refused(tr(TOO_MANY, most=RUNNING_MAX))
     process = await asyncio.create_subprocess_exec(
         settings.KUBECTL,
         *command.words,

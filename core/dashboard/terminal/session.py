@@ -18,6 +18,7 @@ from core.dashboard.terminal.line import Refused, read
 from core.dashboard.terminal.verbs.table import perform, verbs
 from core.journal.tail import POLL
 from core.kube.errors import ApiError
+from core.language import language, marked, speaking, tr
 from core.models import Cluster
 
 KUBECTL, BUILTIN, EDIT = ("kubectl", "k"), "builtin", "edit"
@@ -26,18 +27,20 @@ OUTPUT_MAX = 2 << 20  # characters of one command
 SECONDS, FOLLOWING_SECONDS = 60.0, 3600.0  # that a command may take; one that waits for things to happen
 WAITING = ("rollout", "wait", "drain", "delete")
 
-ONLY_KUBECTL = "{word}: here works kubectl alone, and no shell is behind it; `kubectl` says what it does"
-AS_YOU = "the page saves as you, and as nobody else"
-TOO_MUCH = "\n[ended: it printed too much]\n"
-TOO_LONG = "\n[ended: its time is over]\n"
-HELP = """kubectl works here as {user}, in the cluster {cluster} alone. It does:
+ONLY_KUBECTL = marked("{word}: here works kubectl alone, and no shell is behind it; `kubectl` says what it does")
+AS_YOU = marked("the page saves as you, and as nobody else")
+TOO_MUCH = marked("\n[ended: it printed too much]\n")
+TOO_LONG = marked("\n[ended: its time is over]\n")
+HELP = marked("""kubectl works here as {user}, in the cluster {cluster} alone. It does:
 
 {verbs}, edit
 
 `edit` opens the object in the page. There is no shell and no file: a manifest is typed after `kubectl apply -f - <<EOF`,
 or taken from the editor. Tab completes, the arrows bring back what was typed, Ctrl-C ends a command.
-"""
-BESIDE = "\nThis is {program} on the server; `builtin kubectl get pods` takes the one that is written in Python here.\n"
+""")
+BESIDE = marked(
+    "\nThis is {program} on the server; `builtin kubectl get pods` takes the one that is written in Python here.\n"
+)
 
 CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")
 PICTURES = 0x2400  # where Unicode has a picture of each control character
@@ -75,10 +78,10 @@ class Session:
                 while (piece := await within(end, pieces)) is not None:
                     yield piece if isinstance(piece, Opened) else printable(piece[:left])
                     if (left := left - len(piece)) < 0:
-                        yield TOO_MUCH
+                        yield tr(TOO_MUCH)
                         return
         except TimeoutError:
-            yield TOO_LONG
+            yield tr(TOO_LONG)
         except (Refused, Failed, ApiError) as error:
             yield f"{printable(told(error))}\n"
 
@@ -90,7 +93,7 @@ class Session:
             first, *words = words
             is_built_in = True
         if first not in KUBECTL:
-            raise Refused(ONLY_KUBECTL.format(word=first))
+            raise Refused(tr(ONLY_KUBECTL, word=first))
         if words in ([], ["help"], ["--help"]):
             return None, True
         if words[0] == EDIT:  # finds its object as `describe` does
@@ -106,9 +109,10 @@ class Session:
         client = await in_thread(partial(Client.of, self.cluster, self.login), _threads)
         tail = client.entry.server.tail
         pieces = edited(Asked(client, command)) if command.verb == EDIT else perform(client, command)
+        step = speaking(language())(partial(next, pieces, pieces))  # a thread of the pool knows no reader
         follower = tail.follow()
         try:
-            while (piece := await in_thread(partial(next, pieces, pieces), _threads)) is not pieces:
+            while (piece := await in_thread(step, _threads)) is not pieces:
                 if isinstance(piece, str):
                     yield piece
                 else:
@@ -134,8 +138,8 @@ class Session:
         """What can be said."""
         program = settings.KUBECTL
         known = ", ".join(VERBS if program else verbs())
-        said = HELP.format(user=self.user.name, cluster=self.cluster.name, verbs=known)
-        return said + BESIDE.format(program=program) if program else said
+        said = tr(HELP, user=self.user.name, cluster=self.cluster.name, verbs=known)
+        return said + tr(BESIDE, program=program) if program else said
 
 
 async def within(end: float, pieces: AsyncGenerator[str, None]) -> str | None:
@@ -153,7 +157,7 @@ def patience(command: Command) -> float:
 def edited(asked: Asked) -> Pieces:
     """The page opens it: there is no editor behind this terminal, and a better one beside it."""
     if asked.command.has("as"):
-        raise Refused(AS_YOU)
+        raise Refused(tr(AS_YOU))
     target, *_ = asked.targets()
     asked.get(target)
     yield Opened(f"edit/{target.subject}")

@@ -4,6 +4,7 @@ import pytest
 
 from core.dashboard.terminal.grammar import (
     BAD_FORMAT,
+    FORMATS,
     NO_FILES,
     NO_KEYS,
     ONE_CLUSTER,
@@ -46,7 +47,7 @@ REFUSED = {
     "get pods\nget nodes": NO_SHELL,
     "apply -f web.yaml": NO_FILES,
     "apply -k .": NO_FILES,
-    "get pods -o xml": BAD_FORMAT,
+    "get pods -o xml": BAD_FORMAT.format(formats=", ".join(FORMATS)),
     "exec -it web -- sh": SIMULATED,
     "config view --raw": ONE_CLUSTER,
     "create token default": NO_KEYS,

@@ -19,12 +19,15 @@ from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, revision_of
 from core.kube.requests import CREATED, DRY_RUN, PatchType, Request
 from core.kube.resources import resource
+from core.language import marked, tr
 
 STRICT = {"fieldValidation": "Strict"}
 OWNER = re.compile(r'conflict with "([^"]+)"(?: with subresource "([^"]+)")?')
 REFUSED, UNKNOWN = "refused", "not known"
 
-LATER = "a dry run stores nothing: not even the namespace that stands further up, so it cannot tell more of this one"
+LATER = marked(
+    "a dry run stores nothing: not even the namespace that stands further up, so it cannot tell more of this one"
+)
 
 
 class Owned(NamedTuple):
@@ -77,7 +80,7 @@ def apply(
 def later(refused: Outcome, namespace: str, before: Iterable[Outcome]) -> Outcome:
     """What becomes of a document whose namespace is made by one before it is not refused: nobody can know it yet."""
     is_made = any(one.target == Target(resource("namespaces"), "", namespace) for one in before)
-    return replace(refused, verdict=UNKNOWN, faults=(), warnings=(LATER,)) if is_made else refused
+    return replace(refused, verdict=UNKNOWN, faults=(), warnings=(tr(LATER),)) if is_made else refused
 
 
 def applied(client: Client, document: Document, *, is_try: bool, force: bool, home: str) -> Outcome:

@@ -10,13 +10,14 @@ from core.dashboard.kubectl.manifest.spots import Spot, spots
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.resources import Resource, find_by_kind
+from core.language import marked, tr
 
 DOCUMENTS_MAX = 200
 
-NOT_AN_OBJECT = "this is no object: it has no apiVersion and kind"
+NOT_AN_OBJECT = marked("this is no object: it has no apiVersion and kind")
 UNKNOWN_KIND = 'no matches for kind "{kind}" in version "{version}"'
-NOTHING = "there is nothing to apply yet: write an object, or begin with an example"
-TOO_MANY = f"a manifest may have {DOCUMENTS_MAX} documents"
+NOTHING = marked("there is nothing to apply yet: write an object, or begin with an example")
+TOO_MANY = marked("a manifest may have {most} documents")
 
 SEPARATOR = re.compile(r"---\s*(#.*)?$")
 LINE = re.compile(r"\byaml: line (\d+): ")
@@ -62,9 +63,9 @@ def read(text: str) -> list[Document]:
         except Unreadable as error:
             faults += error.faults
         if len(found) > DOCUMENTS_MAX:
-            raise Unreadable([Fault(before + 1, TOO_MANY)])
+            raise Unreadable([Fault(before + 1, tr(TOO_MANY, most=DOCUMENTS_MAX))])
     if not found and not faults:
-        faults = [Fault(1, NOTHING)]
+        faults = [Fault(1, tr(NOTHING))]
     if faults:
         raise Unreadable(faults)
     return found
@@ -107,7 +108,7 @@ def misread(before: int, piece: str, message: str) -> Fault:
 def row_of(obj: object, spot: Spot) -> Resource:
     """The resource it is an object of. Raises Unreadable."""
     if not isinstance(obj, dict) or not obj.get("kind") or not obj.get("apiVersion"):
-        raise Unreadable([Fault(spot.line, NOT_AN_OBJECT)])
+        raise Unreadable([Fault(spot.line, tr(NOT_AN_OBJECT))])
     kind, version = str(obj["kind"]), str(obj["apiVersion"])
     row = find_by_kind(version, kind)
     if row is None:

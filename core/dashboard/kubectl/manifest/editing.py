@@ -21,10 +21,11 @@ from core.dashboard.kubectl.manifest.written import Line, as_yaml, compared, edi
 from core.dashboard.kubectl.target import Target
 from core.kube.errors import ApiError, Conflict
 from core.kube.objects import Obj, revision_of
+from core.language import marked, tr
 from core.models import Revision
 
-ANOTHER = "this is {given}, and {wanted} is edited here: what a thing is called cannot be changed"
-ONE = "one object is edited here"
+ANOTHER = marked("this is {given}, and {wanted} is edited here: what a thing is called cannot be changed")
+ONE = marked("one object is edited here")
 VERSIONED = ("resourceVersion", "generation")
 TRIES = 3  # against changes that are none of ours
 
@@ -82,20 +83,20 @@ def save(client: Client, target: Target, text: str, original: str) -> Saved:
             return Saved(faults=tuple(faults_of(document, error)))
         else:
             return Saved(tuple(compared(target.row, current, after)))
-    raise Conflict("the object changes faster than it can be saved; try again")
+    raise Conflict(tr("the object changes faster than it can be saved; try again"))
 
 
 def only(target: Target, text: str) -> Document:
     """The one object of the text, which has to be the one that is edited. Raises Unreadable."""
     documents = read(text)
     if len(documents) != 1:
-        raise Unreadable([Fault(documents[1].line, ONE)])
+        raise Unreadable([Fault(documents[1].line, tr(ONE))])
     (document,) = documents
     meta = document.obj.get("metadata")
     given = (meta.get("namespace", ""), meta.get("name")) if isinstance(meta, dict) else ()
     if (document.row, *given) != target:
         name = f"{document.obj['kind']} {'/'.join(filter(None, map(str, given)))}"
-        raise Unreadable([Fault(document.spot.line_of("metadata.name"), ANOTHER.format(given=name, wanted=target))])
+        raise Unreadable([Fault(document.spot.line_of("metadata.name"), tr(ANOTHER, given=name, wanted=target))])
     return document
 
 

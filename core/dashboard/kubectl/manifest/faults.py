@@ -6,13 +6,14 @@ from difflib import get_close_matches
 from core.dashboard.kubectl.manifest.documents import Document, Fault
 from core.kube.definitions import definition_of, resolve
 from core.kube.errors import ApiError
+from core.language import marked, tr
 
 NO_FIELD = re.compile(r'unknown field "([^"]+)"|\.(\S+): field not declared in schema')
 MISTYPED = re.compile(r"cannot unmarshal (.+) into Go struct field \w+\.(\S+) of type (\S+)")
 """How an answer without causes names the field that it is about."""
-WRONG_TYPE = "{path} is {found}; it has to be of type {wanted}"
+WRONG_TYPE = marked("{path} is a {found}; it has to be of type {wanted}")
 UNKNOWN = 'unknown field "{path}"'
-CLOSEST = "{fault}: did you mean {name}?"
+CLOSEST = marked("{fault}: did you mean {name}?")
 
 
 def faults_of(document: Document, error: ApiError) -> list[Fault]:
@@ -22,7 +23,7 @@ def faults_of(document: Document, error: ApiError) -> list[Fault]:
         return [Fault(spot.line_of(each["field"]), f"{each['field']}: {each['message']}") for each in causes]
     if mistyped := MISTYPED.search(error.message):
         found, path, wanted = mistyped.groups()
-        return [Fault(spot.line_of(path), WRONG_TYPE.format(path=path, found=f"a {found}", wanted=wanted))]
+        return [Fault(spot.line_of(path), tr(WRONG_TYPE, path=path, found=found, wanted=wanted))]
     named = ["".join(found) for found in NO_FIELD.findall(error.message)]
     return [unknown(document, path) for path in named] or [Fault(document.line, error.message)]
 
@@ -36,4 +37,4 @@ def unknown(document: Document, path: str) -> Fault:
         schema = resolve(schema.get("items", schema))
     close = get_close_matches(name, schema.get("properties", {}), 1)
     fault = UNKNOWN.format(path=path)
-    return Fault(document.spot.line_of(path), CLOSEST.format(fault=fault, name=close[0]) if close else fault)
+    return Fault(document.spot.line_of(path), tr(CLOSEST, fault=fault, name=close[0]) if close else fault)

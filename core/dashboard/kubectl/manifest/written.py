@@ -9,11 +9,12 @@ from core.apiserver.http.negotiation import YAML, Form
 from core.apiserver.http.responses import encode
 from core.kube.objects import Obj
 from core.kube.resources import Resource
+from core.language import marked, tr
 
 UNWRITTEN = ("managedFields", "resourceVersion", "uid", "generation", "creationTimestamp")
 """What the server writes into metadata at every change: it would be in every difference."""
 LINES_MAX = 3_000  # of an object that is compared; the time it takes grows with their square
-TOO_LONG = "it is too long to be compared here"
+TOO_LONG = marked("it is too long to be compared here")
 GAP = "⋯"
 
 
@@ -40,7 +41,7 @@ def compared(row: Resource, before: Obj | None, after: Obj) -> list[Line]:
     """What has become of an object; all of it is new when there was none."""
     old, new = (wanted(row, obj) if obj else [] for obj in (before, after))
     if max(len(old), len(new)) > LINES_MAX:
-        return [Line(GAP, TOO_LONG)]
+        return [Line(GAP, tr(TOO_LONG))]
     return list(signed(unified_diff(old, new, n=2, lineterm="")))
 
 

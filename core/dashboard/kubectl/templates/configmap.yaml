@@ -1,4 +1,3 @@
-# Settings, apart from the image, and a pod that is given them.
 apiVersion: v1
 kind: ConfigMap
 metadata:

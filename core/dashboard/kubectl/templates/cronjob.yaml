@@ -1,4 +1,3 @@
-# Makes a Job every minute of the cluster's clock: set that to 60×.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -1,4 +1,3 @@
-# Three equal pods, kept up: kill one, and another comes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,3 @@
-# Runs until four pods have succeeded, two at a time.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,3 @@
-# One address for all pods with the label app=hello, whoever they are.
 apiVersion: v1
 kind: Service
 metadata:

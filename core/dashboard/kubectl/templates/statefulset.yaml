@@ -1,4 +1,3 @@
-# Pods with names and disks of their own, made one after the other.
 apiVersion: v1
 kind: Service
 metadata:

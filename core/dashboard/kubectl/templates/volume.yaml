@@ -1,4 +1,3 @@
-# A claim asks for a disk; the pod that uses it decides where that is made.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

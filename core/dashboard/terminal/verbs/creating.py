@@ -8,13 +8,14 @@ from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import DRY_RUN
 from core.kube.resources import Resource, find_by_kind
+from core.language import marked, tr
 
 ONE_NAME = "error: exactly one NAME is required, got {count}"
 TRIES = {"none": "", "server": " (server dry run)", "client": " (dry run)", "unchanged": " (dry run)"}
 """What is said of each kind of `--dry-run`; without a word it is the client's."""
 NO_TRY = 'error: Invalid dry-run value ({value}). Must be "none", "server", or "client".'
 FORMS = ("", "yaml", "json", "name")
-NO_FORM = f"error: -o {{form}} is not built in; there are: {', '.join(filter(None, FORMS))}"
+NO_FORM = marked("error: -o {form} is not built in; there are: {forms}")
 
 
 def create(kind: str, asked: Asked) -> Pieces:
@@ -53,7 +54,7 @@ def made(asked: Asked, manifest: Obj, did: str) -> str:
     if way not in TRIES:
         raise Failed(NO_TRY.format(value=way))
     if form not in FORMS:
-        raise Failed(NO_FORM.format(form=form.partition("=")[0]))
+        raise Failed(tr(NO_FORM, form=form.partition("=")[0], forms=", ".join(filter(None, FORMS))))
     if row.namespaced and "namespace" in asked.command.flags:
         manifest["metadata"]["namespace"] = asked.namespace
     if way in ("none", "server"):

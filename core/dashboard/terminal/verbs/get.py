@@ -13,10 +13,11 @@ from core.kube.events import about, happened_at
 from core.kube.objects import Obj, key_of
 from core.kube.requests import Request
 from core.kube.resources import Resource, resource
+from core.language import marked, tr
 
 EVENTS = "events"
 FORMATS = ("", "wide", "yaml", "json", "name")
-NO_FORMAT = f"error: -o {{form}} is not built in; there are: {', '.join(filter(None, FORMATS))}"
+NO_FORMAT = marked("error: -o {form} is not built in; there are: {forms}")
 
 
 def get(asked: Asked) -> Pieces:
@@ -24,7 +25,7 @@ def get(asked: Asked) -> Pieces:
     command, rows = asked.command, asked.rows()
     form = command.value("output")
     if form not in FORMATS:
-        raise Failed(NO_FORMAT.format(form=form.partition("=")[0]))
+        raise Failed(tr(NO_FORMAT, form=form.partition("=")[0], forms=", ".join(filter(None, FORMATS))))
     if form in ("yaml", "json", "name"):
         yield written(asked, form, [(row, obj) for row, names in rows for obj in found(asked, row, names)])
         return

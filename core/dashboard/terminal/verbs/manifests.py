@@ -2,21 +2,22 @@
 
 from core.dashboard.kubectl.deeds import delete as deleted
 from core.dashboard.kubectl.manifest.applying import REFUSED, STRICT, apply
-from core.dashboard.kubectl.manifest.documents import Document, Unreadable, read
+from core.dashboard.kubectl.manifest.documents import Document, Fault, Unreadable, read
 from core.dashboard.kubectl.target import Target
 from core.dashboard.terminal.asked import Asked, Failed, Pieces, told
 from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj
+from core.language import marked, tr
 
-NO_TEXT = "error: must specify -f -, with the text after <<EOF or in the editor"
+NO_TEXT = marked("error: must specify -f -, with the text after <<EOF or in the editor")
 TRIED = " (server dry run)"
-CONFLICT = "error: Apply failed: {field} belongs to {manager}; --force-conflicts takes it over"
+CONFLICT = marked("error: Apply failed: {field} belongs to {manager}; --force-conflicts takes it over")
 
 
 def text_of(asked: Asked) -> str:
     """The text that is meant. Raises Failed."""
     if not asked.command.value("filename") or asked.command.text is None:
-        raise Failed(NO_TEXT)
+        raise Failed(tr(NO_TEXT))
     return asked.command.text
 
 
@@ -32,8 +33,8 @@ def applied(asked: Asked) -> Pieces:
     for outcome in outcomes:
         if outcome.verdict != REFUSED:
             yield f"{outcome.target} {'serverside-applied' if is_server_side else outcome.verdict}{TRIED * is_try}\n"
-        yield from (f"line {fault.line}: {fault.message}\n" for fault in outcome.faults)
-        yield from (f"{CONFLICT.format(field=one.field, manager=one.manager)}\n" for one in outcome.conflicts)
+        yield from (f"{on_its_line(fault)}\n" for fault in outcome.faults)
+        yield from (f"{tr(CONFLICT, field=one.field, manager=one.manager)}\n" for one in outcome.conflicts)
 
 
 def create(asked: Asked) -> Pieces:
@@ -82,7 +83,12 @@ def documents(asked: Asked) -> list[Document]:
 
 def unread(error: Unreadable) -> str:
     """Why a text cannot be taken, line by line."""
-    return "\n".join(f"error: line {fault.line}: {fault.message}" for fault in error.faults)
+    return "\n".join(f"error: {on_its_line(fault)}" for fault in error.faults)
+
+
+def on_its_line(fault: Fault) -> str:
+    """`line 3: …`"""
+    return tr("line {line}: {message}", line=fault.line, message=fault.message)
 
 
 def meta_of(document: Document) -> Obj:

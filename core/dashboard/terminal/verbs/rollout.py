@@ -9,6 +9,7 @@ from core.dashboard.kubectl.deeds import DEPLOYMENTS, change, restart, rolled_ou
 from core.dashboard.kubectl.target import Target
 from core.dashboard.terminal.asked import Asked, Failed, Pieces, kind_of
 from core.kube.objects import Obj, condition
+from core.language import tr
 
 WHAT = "error: required resource not specified"
 UNSEEN = "Waiting for {kind} spec update to be observed...\n"
@@ -77,7 +78,7 @@ def history(asked: Asked, target: Target) -> Pieces:
 def paused(asked: Asked, target: Target, *, is_paused: bool) -> Pieces:
     """A paused Deployment does not act on a new template."""
     if target.row.name != DEPLOYMENTS:
-        raise Failed(f"error: {target} cannot be paused: only a deployment can")
+        raise Failed(tr("error: {target} cannot be paused: only a deployment can", target=target))
     change(asked.client, target, {"spec": {"paused": is_paused or None}}, "kubectl-rollout")
     yield f"{target} {'paused' if is_paused else 'resumed'}\n"
 

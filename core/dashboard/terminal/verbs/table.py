@@ -22,6 +22,7 @@ from core.dashboard.terminal.verbs import (
     tainting,
     top,
 )
+from core.language import marked, tr
 
 Row = tuple[Verb, str]
 
@@ -59,10 +60,10 @@ PARTS: dict[str, dict[str, Row]] = {
     "set": {"image": (patching.set_image, f"{CHOOSES} all")},
 }
 
-NOT_BUILT_IN = (
+NOT_BUILT_IN = marked(
     "kubectl {verb} is not built in; there are: {verbs}. With a real kubectl on the server's path there is more"
 )
-NO_SUCH_FLAG = "--{flag} of kubectl {verb} is not built in; a real kubectl on the server's path would know it"
+NO_SUCH_FLAG = marked("--{flag} of kubectl {verb} is not built in; a real kubectl on the server's path would know it")
 
 
 def perform(client: Client, command: Command) -> Pieces:
@@ -70,7 +71,7 @@ def perform(client: Client, command: Command) -> Pieces:
     verb, flags = row_of(command)
     for flag in command.flags:
         if flag not in f"{flags} {EVERYWHERE}".split():
-            raise Refused(NO_SUCH_FLAG.format(flag=flag, verb=command.verb))
+            raise Refused(tr(NO_SUCH_FLAG, flag=flag, verb=command.verb))
     client = replace(client, acting=command.value("as"), groups=command.flags.get("as-group", ()))
     return verb(Asked(client, command))
 
@@ -86,7 +87,7 @@ def row_of(command: Command) -> Row:
     if verb in BUILT_IN and not (parts and command.names):
         return BUILT_IN[verb]
     missing, there = (f"{verb} {first}", parts) if parts else (verb, verbs())
-    raise Refused(NOT_BUILT_IN.format(verb=missing, verbs=", ".join(there)))
+    raise Refused(tr(NOT_BUILT_IN, verb=missing, verbs=", ".join(there)))
 
 
 def verbs() -> list[str]:

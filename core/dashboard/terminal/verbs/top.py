@@ -5,12 +5,13 @@ from core.dashboard.terminal.tables import Printer
 from core.kube.consumption import METRICS
 from core.kube.objects import Obj, key_of
 from core.kube.quantities import milli, whole
+from core.language import marked, tr
 
 HEADS = {
     "nodes": ["NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)"],
     "pods": ["NAME", "CPU(cores)", "MEMORY(bytes)"],
 }
-WHAT = "error: kubectl top does one of these: node, pod"
+WHAT = marked("error: kubectl top does one of these: node, pod")
 NOTHING = "error: metrics not available yet"
 MEBI = 1 << 20
 
@@ -19,7 +20,7 @@ def top(asked: Asked) -> Pieces:
     """Of nodes also the share of what they have."""
     kind = kind_of(asked.command.names[0]).plural if asked.command.names else ""
     if kind not in HEADS:
-        raise Failed(WHAT)
+        raise Failed(tr(WHAT))
     home = asked.namespace if kind == "pods" else ""
     found = asked.client.ask("list", f"{kind}.{METRICS}", home, options=asked.selection)["items"]
     wanted = asked.command.names[1:]
