@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import polib
+import yaml
 from django.utils.translation.template import templatize
 
 from core.language import ENGLISH, LANGUAGES
@@ -65,7 +66,18 @@ def in_template(source: str) -> Iterator[Message]:
     return in_script(templatize(source))
 
 
-SOURCES = {"core/**/*.py": in_python, "static/js/**/*.js": in_script, "templates/**/*.html": in_template}
+def in_start(source: str) -> Iterator[Message]:
+    """Those of a starting point of the gallery: its card, and what to try."""
+    card = next(yaml.safe_load_all(source))
+    return map(Message, (card["title"], card["about"], *(one[part] for one in card["tries"] for part in ("do", "see"))))
+
+
+SOURCES = {
+    "core/**/*.py": in_python,
+    "core/dashboard/gallery/starts/*.yaml": in_start,
+    "static/js/**/*.js": in_script,
+    "templates/**/*.html": in_template,
+}
 
 
 def gathered() -> dict[Message, list[str]]:

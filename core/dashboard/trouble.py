@@ -13,6 +13,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
+from core.language import retold
 from core.models import Cluster
 from core.models.refusals import FULL, READ_ONLY, naming_refusals, refusal
 
@@ -39,7 +40,7 @@ class Unwritable:
         headers = {"Retry-After": str(RETRY_SECONDS)}
         if request.path.startswith("/api/"):
             return JsonResponse({"error": why}, status=503, headers=headers)
-        return HttpResponse(why, "text/plain", 503, headers=headers)
+        return HttpResponse(retold(why), "text/plain; charset=utf-8", 503, headers=headers)
 
 
 @require_GET

@@ -10,3 +10,14 @@ export function keepAsked(name, value) {
   const search = address.searchParams.toString().replaceAll('%2C', ',');
   history.replaceState(history.state, '', `${address.pathname}${search && `?${search}`}${address.hash}`);
 }
+
+/** Links to another language lead to what one sees by then. A browser remembers its language: an address that is passed on names none. */
+export function linkLanguages() {
+  if (asked('lang') !== null) keepAsked('lang', null);
+  const aim = ({ currentTarget: link }) => {
+    const address = new URL(location);
+    address.searchParams.set('lang', link.dataset.language);
+    link.href = address;
+  };
+  for (const link of document.querySelectorAll('a[data-language]')) for (const use of ['pointerdown', 'click']) link.addEventListener(use, aim);
+}

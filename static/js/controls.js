@@ -1,7 +1,7 @@
 // What a hand does on the stage: clicks and keys, each bound to what answers it.
 import { press } from './guide.js';
 import { listenEverywhere, listenInPicture } from './keys.js';
-import { asked, keepAsked } from './address.js';
+import { asked, keepAsked, linkLanguages } from './address.js';
 import { STEP, bindEdge } from './edge.js';
 
 const openMenus = () => [...document.querySelectorAll('.menu[open]')];
@@ -84,4 +84,5 @@ export function bind(page, play, inspector, zoom, room) {
     Escape: escape,
   });
   page.dataset.big = String(asked('big') !== null);
+  linkLanguages();
 }

@@ -2,7 +2,7 @@
 
 One YAML file a start in `starts/`. Its first document is the card: title, sentence, shape of the cluster, what to try,
 and the script of its recording; the documents after it are the objects that the cluster begins with. `STARTS` gives their
-order.
+order. Its texts are messages, translated where they are shown.
 
 The moving miniature on a card is no drawing: it is a recording of a run of that very start, made by the scenario tests
 (`make scenarios REWRITE=1`) and compared with a fresh run whenever they run. The page plays it. Start with:
@@ -23,6 +23,7 @@ from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import ADMIN, Request
 from core.kube.resources import Resource, find_by_kind
+from core.language import tr
 from core.models import Cluster
 
 STARTS = ("guestbook", "election", "quorum", "node", "rollout", "storage")
@@ -61,7 +62,9 @@ class UnknownStart(ValueError):
 def start_named(slug: str) -> Start:
     """Raises UnknownStart."""
     if slug not in (*STARTS, BLANK):
-        raise UnknownStart(f"there is no starting point {slug!r}; there are: {', '.join(STARTS)}")
+        raise UnknownStart(
+            tr("there is no starting point {name!r}; there are: {names}", name=slug, names=", ".join(STARTS))
+        )
     text = (files("core.dashboard.gallery") / "starts" / f"{slug}.yaml").read_text()
     card, *objects = yaml.safe_load_all(text)
     tries = tuple(Try(**entry) for entry in card.pop("tries"))
@@ -110,7 +113,7 @@ def begin(start: Beginning, name: str, seed: int = 1) -> Cluster:
         furnish(cluster, start.objects)
     except ApiError as error:
         clusters.delete(cluster)
-        raise clusters.BadCluster(f"what shall be in it is refused: {error.message}") from None
+        raise clusters.BadCluster(tr("what shall be in it is refused: {error}", error=error.message)) from None
     return cluster
 
 

@@ -33,6 +33,7 @@ from core.dashboard.views.home import cards
 from core.dashboard.views.inspector import panel_of
 from core.dashboard.views.text import twin
 from core.engine import copies, keeping
+from core.language import retold, tr
 from core.models import Cluster, SavedCheckpoint
 
 SAID = "said"  # the event: {message, tone}
@@ -53,7 +54,7 @@ def command(view: Callable[..., HttpResponse]) -> View:
             if isinstance(error, Http404) and not request.htmx:
                 raise  # a form without scripts gets the page about it
             problem, status, _ = refusal(error)
-            refused = reswap(HttpResponse(problem, "text/plain", status), "none")
+            refused = reswap(HttpResponse(retold(problem), "text/plain; charset=utf-8", status), "none")
             return said(refused, problem, "wait" if status == 409 else "bad")
 
     return commanded
@@ -61,7 +62,7 @@ def command(view: Callable[..., HttpResponse]) -> View:
 
 def said(response: HttpResponse, message: str, tone: str = "ok") -> HttpResponse:
     """The response, with the event that makes the page say `message`; `tone` is ok, wait or bad."""
-    return trigger_client_event(response, SAID, {"message": message, "tone": tone})
+    return trigger_client_event(response, SAID, {"message": retold(message), "tone": tone})
 
 
 @command
@@ -103,7 +104,7 @@ def keep(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Keep the present, to go back to."""
     cluster = cluster_named(name)
     keeping.keep(cluster, SavedCheckpoint.Why.ASKED)
-    return said(changed(request, cluster), "this moment is kept")
+    return said(changed(request, cluster), tr("this moment is kept"))
 
 
 @command
@@ -120,7 +121,7 @@ def deed(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Do something to an object, as kubectl would: `verb`, `target` and `to` are those of the button."""
     cluster, verb = cluster_named(name), request.POST.get("verb", "")
     if verb not in DEEDS:
-        raise BadRequest(f"there is no deed {verb!r}; there are: {', '.join(DEEDS)}")
+        raise BadRequest(tr("there is no deed {name!r}; there are: {names}", name=verb, names=", ".join(DEEDS)))
     target = Target.at(request.POST.get("target", ""))
     message = DEEDS[verb](Client.of(cluster, person(request)), target, request.POST.get("to", ""))
     return said(changed(request, cluster), message)
@@ -130,7 +131,7 @@ def deed(request: HtmxHttpRequest, name: str) -> HttpResponse:
 def delete(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """Delete a cluster, from its card; also without scripts."""
     clusters.delete(cluster_named(name))
-    message = f"cluster {name} was deleted"
+    message = tr("cluster {name} was deleted", name=name)
     if request.htmx:
         return said(cards(request), message)
     messages.info(request, message)

@@ -24,6 +24,7 @@ from core.engine.status import Status
 from core.journal.events import Continued
 from core.journal.reading import newest
 from core.journal.sentences import sentence
+from core.language import tr
 from core.models import Cluster, State
 
 SHOWN = 100  # things that differ; more are counted
@@ -39,7 +40,8 @@ class Side:
     @property
     def title(self) -> str:
         """Its name, and when."""
-        return self.cluster.name + (f" at {clock(self.at)}" if self.at is not None else "")
+        name = self.cluster.name
+        return name if self.at is None else tr("{cluster} at {time}", cluster=name, time=clock(self.at))
 
     @property
     def parted(self) -> str:

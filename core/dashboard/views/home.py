@@ -20,11 +20,11 @@ from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.cards import card_of
 from core.engine import clusters, copies
 from core.engine.store import SIZES
+from core.language import tr
 from core.models import Cluster
 
 OWN_NAME = "lab"
 NAME_CHARS = 50  # of a file's name; a number may come after it
-NO_FILE = "no file was chosen"
 
 
 @ensure_csrf_cookie
@@ -57,7 +57,7 @@ def open_file(request: HttpRequest) -> HttpResponse:
     """A cluster from a file, under its name there or the next that is free."""
     file, wish = request.FILES.get("file"), WISH | {"name": gallery.free_name(OWN_NAME)}
     if not isinstance(file, UploadedFile):
-        return page(request, wish, NO_FILE)
+        return page(request, wish, tr("no file was chosen"))
     try:
         cluster = copies.unpack(file, gallery.free_name(name_of(file.name or "")), by=person(request))
     except clusters.BadCluster as error:

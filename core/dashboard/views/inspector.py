@@ -14,6 +14,7 @@ from core.dashboard.people.panels import as_seen, why_not
 from core.dashboard.people.visitor import visitor_of
 from core.dashboard.security import HtmxHttpRequest
 from core.engine.past import Forgotten
+from core.language import retold, tr
 from core.models import Cluster
 
 TEMPLATES = "dashboard/inspect"
@@ -32,16 +33,18 @@ def inspect(request: HtmxHttpRequest, name: str, kind: str, subject: str = "") -
 def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) -> HttpResponse:
     """The panel about one thing, also when there is none: an address typed by hand goes into the panel like all others."""
     if kind not in PANELS:
-        message = f"there is nothing called {kind!r} to look into; there are: {', '.join(PANELS)}"
+        message = tr(
+            "there is nothing called {name!r} to look into; there are: {names}", name=kind, names=", ".join(PANELS)
+        )
         return gone(request, message, kind, status=404)
     if reason := why_not(kind, visitor_of(request).rights(cluster.name)):
         return gone(request, reason, subject or kind)
     try:
         moment = moment_asked(request, cluster)
         if moment.is_past and kind in ONLY_NOW:
-            return gone(request, ONLY_NOW[kind], subject or kind)
+            return gone(request, tr(ONLY_NOW[kind]), subject or kind)
         if why := fog_over(moment, kind, subject):
-            return gone(request, f"it is {why}", subject or kind, kick=UNDER_FOG)
+            return gone(request, tr("it is {hidden}", hidden=retold(why)), subject or kind, kick=tr(UNDER_FOG))
         panel = explained(moment, f"{kind}/{subject}", PANELS[kind](moment, subject))
     except (Forgotten, NothingThere) as error:
         return gone(request, str(error), subject or kind)
@@ -64,10 +67,10 @@ def moment_asked(request: HttpRequest, cluster: Cluster) -> Moment:
 @require_GET
 def misspelt(request: HttpRequest, rest: str) -> HttpResponse:
     """An address typed by hand that names no thing: it goes into the panel like all others, so it is a fragment too."""
-    return gone(request, "this address names nothing to look into", rest, status=404)
+    return gone(request, tr("this address names nothing to look into"), rest, status=404)
 
 
 def gone(request: HttpRequest, message: str, subject: str, status: int = 200, kick: str = "") -> HttpResponse:
     """A panel that only says that there is nothing, and why. `kick`: where it is, if it is not gone."""
-    context = {"message": message, "subject": subject, "kick": kick}
+    context = {"message": retold(message), "subject": subject, "kick": kick}
     return render(request, f"{TEMPLATES}/gone.html", context, status=status)

@@ -8,8 +8,9 @@ from django.views.decorators.http import require_GET
 
 from core.dashboard.found import cluster_named
 from core.engine import kubeconfigs
+from core.language import marked, tr
 
-NOT_HERE = (
+NOT_HERE = marked(
     "a kubeconfig holds a key to its whole cluster: it is given out on this machine only, to pages of this server"
 )
 
@@ -18,7 +19,7 @@ NOT_HERE = (
 def kubeconfig(request: HttpRequest, name: str) -> HttpResponse:
     """The file as it is in the data folder. It holds a token, so nobody else is to have it or keep it."""
     if not is_from_here(request.META.get("REMOTE_ADDR", "")) or is_from_elsewhere(request):
-        raise PermissionDenied(NOT_HERE)
+        raise PermissionDenied(tr(NOT_HERE))
     path = kubeconfigs.keep(cluster_named(name))
     headers = {"Content-Disposition": f'attachment; filename="{name}.yaml"', "Cache-Control": "no-store"}
     return HttpResponse(path.read_bytes(), "application/yaml", headers=headers)

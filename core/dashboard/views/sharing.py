@@ -7,8 +7,9 @@ from core.dashboard.found import cluster_named
 from core.dashboard.people import links
 from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.commands import changed, command, said
+from core.language import marked, tr
 
-SAID = {"begin": "whoever has the link looks on", "end": "the link leads nowhere any more"}
+SAID = {"begin": marked("whoever has the link looks on"), "end": marked("the link leads nowhere any more")}
 
 
 @command
@@ -16,6 +17,6 @@ def share(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """`verb` is that of the button: begin makes a link in place of the one before, end takes it back."""
     cluster, verb = cluster_named(name), request.POST.get("verb", "")
     if verb not in SAID:
-        raise BadRequest(f"a link can {', '.join(SAID)}")
+        raise BadRequest(tr("a link can {verbs}", verbs=", ".join(SAID)))
     (links.share if verb == "begin" else links.take_back)(cluster)
-    return said(changed(request, cluster), SAID[verb])
+    return said(changed(request, cluster), tr(SAID[verb]))
