@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.template.loader import render_to_string
 from django.test import Client
 
 from tests.dashboard.demo import working_world
@@ -115,5 +116,5 @@ def test_no_two_meanings_have_colours_that_look_alike(scheme: str) -> None:
 
 
 def test_the_legend_has_a_word_for_every_colour() -> None:
-    legend = (settings.BASE_DIR / "templates" / "dashboard" / "legend.html").read_text()
+    legend = render_to_string("dashboard/legend.html")
     assert re.findall(r'<li class="(\w+)">\w[^<]+</li>', legend) == MEANINGS

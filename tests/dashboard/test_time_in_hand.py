@@ -153,3 +153,15 @@ def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(p
     expect(panel.locator(".guessed")).to_contain_text("right", timeout=30_000)
     panel.get_by_role("button", name="Restart", exact=True).click()
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"), timeout=15_000)
+
+
+def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
+    page.get_by_role("slider", name="Moment shown").press("ArrowLeft")
+    expect(page.locator("#was")).to_be_visible(timeout=10_000)
+    page.locator('#picture [data-inspect="scheduler/"]').click()
+    expect(page).to_have_url(re.compile(r"\?at=.*#scheduler/"))
+    address = page.url
+    page.get_by_role("button", name="Keys").click()
+    page.locator("#help").get_by_role("link", name="Deutsch").click()
+    expect(page.locator("#was")).to_contain_text("RÜCKBLICK", timeout=10_000)
+    expect(page).to_have_url(address)

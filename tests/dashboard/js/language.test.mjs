@@ -1,0 +1,32 @@
+// The picture in German. The catalogue comes before any module, as on a page.
+import '../../../static/locale/de.js';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { width } from '../../../static/js/draw/letters.js';
+import { called, condition } from '../../../static/js/draw/nodes.js';
+import { DEEDS } from '../../../static/js/events.gen.js';
+import { told } from '../../../static/js/miniature.js';
+import { fromSnapshot } from '../../../static/js/model/state.js';
+import { brokenThings } from '../../../static/js/topbar.js';
+import { clock } from '../../../static/js/words.js';
+import { node, snapshot } from './pictures.mjs';
+
+test('the clock has a comma', () => assert.equal(clock(252.38), '00:04:12,3'));
+
+test('one and many', () => {
+  assert.equal(told({ m: 'L', n: '++', p: ['ok', 'bad'] }), '1 Mitglied, eines führt; 2 Nodes; laufende Pods: 1 von 2');
+});
+
+test('a condition gets shorter, and keeps the word that Kubernetes has for it', () => {
+  const dead = { node: node({ word: 'NotReady', since: 1 }), machine: 'stopped', beat: 9, cut: [], tone: 'bad', now: 10 };
+  assert.deepEqual(condition(dead), ['NotReady seit 9 s · Maschine gestoppt', 'NotReady seit 9 s, gestoppt', 'NotReady, gestoppt']);
+});
+
+test('what is read is German, what is sent is not', () => {
+  const state = fromSnapshot(snapshot({ broken: { scheduler: 'paused' } }), 0);
+  assert.deepEqual(brokenThings(state), [{ target: 'scheduler', how: 'angehalten', verb: 'resume', peer: '' }]);
+  assert.equal(DEEDS.kill, 'abgeschossen');
+  assert.equal(called({ call: 'PullImage', subject: 'nginx:1.28' }), 'lädt nginx:1.28');
+});
+
+test('dots make no letter wider', () => assert.equal(width('äöüÄÖÜ'), width('aouAOU')));
