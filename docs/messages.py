@@ -72,9 +72,34 @@ def in_start(source: str) -> Iterator[Message]:
     return map(Message, (card["title"], card["about"], *(one[part] for one in card["tries"] for part in ("do", "see"))))
 
 
+def _opening(source: str) -> str:
+    return " ".join((ast.get_docstring(ast.parse(source)) or "").split("\n\n")[0].split())
+
+
+def in_controller(source: str) -> Iterator[Message]:
+    """What it is for: its panel shows the first paragraph of its manual."""
+    if re.match(r"The [\w -]+(controller|manager|collector)\b[^.:]*: ", opening := _opening(source)):
+        yield Message(opening.replace("`", ""), NOTED)
+
+
+def in_plugin(source: str) -> Iterator[Message]:
+    """The same of an admission plugin, without its name."""
+    if "(Plugin):" in source:
+        yield Message(_opening(source).partition(": ")[2], NOTED)
+
+
+def in_programme(source: str) -> Iterator[Message]:
+    """What a chaos programme is called, and what it is about."""
+    return (Message(text, NOTED) for text in re.findall(r"^(?:title|about) +(.+)", source, re.MULTILINE))
+
+
 SOURCES = {
     "core/**/*.py": in_python,
     "core/dashboard/gallery/starts/*.yaml": in_start,
+    "core/controllers/**/*.py": in_controller,
+    "core/cloud/**/*.py": in_controller,
+    "core/apiserver/admission/*.py": in_plugin,
+    "core/faults/programmes/shipped/*.txt": in_programme,
     "static/js/**/*.js": in_script,
     "templates/**/*.html": in_template,
 }

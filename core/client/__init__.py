@@ -3,8 +3,8 @@
 `Client` has the typed verbs; its methods are coroutines that yield a `Call` to whoever runs them, so a component does no
 I/O of its own and the driver puts the calls of many reconciles into one batch. `Informer` is a list-watch cache with
 indexes and handlers, `WorkQueue` the deduplicating, delaying, rate-limited queue, `Recorder` writes Events, `Reconciler`
-is what a control loop is made of. The transport to the API server is plugged in. May import: `journal`, `kube`. Start with:
-`reconciler.py`.
+is what a control loop is made of. The transport to the API server is plugged in. May import: `journal`, `kube`, `language`.
+Start with: `reconciler.py`.
 """
 
 from core.client.agenda import Agenda

@@ -2,6 +2,8 @@
 
 from typing import NamedTuple
 
+from core.language import noted
+
 ELECTION = "leader-election"
 """The loop by which a process stands for all of itself."""
 
@@ -27,12 +29,17 @@ class LoopId(NamedTuple):
         return self.component if self.node else self.loop
 
     @property
+    def is_controller(self) -> bool:
+        """Whether it is one of the many loops of a controller manager."""
+        return self.component.endswith("controller-manager") and self.loop != ELECTION
+
+    @property
     def title(self) -> str:
         """As a sentence names it: `deployment controller`, `scheduler`, `kubelet on worker-1`."""
         if self.node:
-            return f"{self.component} on {self.node}"
-        if self.component.endswith("controller-manager") and self.loop != ELECTION:
-            return f"{self.loop} controller"
+            return noted("{component} on {node}", component=self.component, node=self.node)
+        if self.is_controller:
+            return noted("{loop} controller", loop=self.loop)
         return self.component.replace("-", " ")
 
     def __str__(self) -> str:

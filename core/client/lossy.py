@@ -11,13 +11,14 @@ from core.client.informer import Informers
 from core.client.transport import WatchEvent
 from core.kube.objects import Obj
 from core.kube.resources import CHATTER
+from core.language import noted
 
 
 class Mended(StrEnum):
     """What told of the state that was missed after all."""
 
-    CHANGE = "a later change"
-    LIST = "a list"
+    CHANGE = noted("a later change")
+    LIST = noted("a list")
 
 
 class LossyInformers(Informers):

@@ -3,7 +3,7 @@
 The cloud itself is small and simulated: `machines` is what it answers about its machines, `provider` gives addresses to
 load balancers. `node` introduces new Nodes, `nodelifecycle` removes those whose machine is gone, `route` brings packets
 to the pods of each, and `service` gives every Service of type LoadBalancer its address; `csi` makes, attaches and
-enlarges disks. Meets the rest only through the API server. May import: `client`, `kube`. Start with: `node.py`.
+enlarges disks. Meets the rest only through the API server. May import: `client`, `kube`, `language`. Start with: `node.py`.
 """
 
 from core.client import Reconciler

@@ -15,6 +15,7 @@ from core.cloud.machines import CloudContext, Machine, is_ours
 from core.kube.objects import Obj
 from core.kube.requests import PatchType, service_account
 from core.kube.taints import UNINITIALIZED, taints_of
+from core.language import noted
 
 SYNCED = ("Synced", "Node synced successfully")
 UNKNOWN = "failed to get instance metadata for node {name}: instance not found"
@@ -52,7 +53,7 @@ class CloudNodeController(Reconciler):
         status = {"status": {"addresses": addresses(machine)}}
         await self.client.patch("nodes", "", key, status, subresource="status", patch_type=PatchType.STRATEGIC)
         self.events.normal(node, *SYNCED)
-        return Result(note=f"found the machine {machine.provider_id}")
+        return Result(note=noted("found the machine {provider_id}", provider_id=machine.provider_id))
 
 
 def is_initialized(node: Obj) -> bool:

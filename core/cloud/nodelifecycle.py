@@ -13,6 +13,7 @@ from core.cloud.machines import CloudContext, is_ours
 from core.kube.objects import Obj, is_true
 from core.kube.requests import service_account
 from core.kube.taints import NO_SCHEDULE, SHUTDOWN, taints_of
+from core.language import noted
 
 PERIOD = 5.0  # seconds; --node-monitor-period
 DELETING = ("DeletingNode", "Deleting node {name} because it does not exist in the cloud provider")
@@ -50,7 +51,7 @@ class CloudNodeLifecycleController(Reconciler):
             reason, text = DELETING
             self.events.normal(node, reason, text.format(name=key))
             await self.client.delete("nodes", "", key, preconditions={"uid": node["metadata"]["uid"]})
-            return Result(note="its machine is gone: deleted the Node")
+            return Result(note=noted("its machine is gone: deleted the Node"))
         if machine.is_shut_down:
             await self._taint(node, is_shut_down=True)
         return again(PERIOD)

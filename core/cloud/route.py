@@ -15,6 +15,7 @@ from core.kube.conditions import new_condition
 from core.kube.objects import Obj, condition
 from core.kube.requests import PatchType, service_account
 from core.kube.times import timestamp
+from core.language import noted
 
 KIND = "NetworkUnavailable"
 CREATED = ("RouteCreated", "RouteController created a route")
@@ -45,7 +46,7 @@ class RouteController(Reconciler):
         entry = new_condition(KIND, "False", moment, *CREATED, lastHeartbeatTime=moment)
         patch = {"status": {"conditions": [entry]}}
         await self.client.patch("nodes", "", key, patch, subresource="status", patch_type=PatchType.STRATEGIC)
-        return Result(note=f"routed {node['spec']['podCIDR']} to {key}")
+        return Result(note=noted("routed {cidr} to {key}", cidr=node["spec"]["podCIDR"], key=key))
 
 
 def wants_route(node: Obj) -> bool:

@@ -16,6 +16,7 @@ from core.client import Context, Reconciler, Result, again
 from core.cloud.provider import DELAYS, ProviderError, allot
 from core.kube.objects import Obj, finalizers_of, is_deleting
 from core.kube.requests import service_account
+from core.language import noted
 
 FINALIZER = "service.kubernetes.io/load-balancer-cleanup"
 RETRY = 5.0  # seconds until the cloud is asked again after it refused
@@ -73,16 +74,16 @@ class ServiceController(Reconciler):
             except ProviderError as error:
                 reason, text = FAILED
                 self.events.warning(service, reason, text.format(why=error))
-                return again(RETRY, "the cloud refused")
+                return again(RETRY, noted("the cloud refused"))
             order = self.orders[key] = Order(self.now + self.delays.create, address)
         if not has_finalizer:
             service = await self._set_finalizers(service, [*finalizers_of(service), FINALIZER])
         if order.due > self.now:
-            return again(order.due - self.now, "the cloud is at work")
+            return again(order.due - self.now, noted("the cloud is at work"))
         await self._set_ingress(service, {"ingress": [{"ip": order.address, "ipMode": "VIP"}]})
         del self.orders[key]
         self.events.normal(service, *ENSURED)
-        return Result(note=f"got {order.address}")
+        return Result(note=noted("got {address}", address=order.address))
 
     async def _clean_up(self, key: str, service: Obj) -> Result | None:
         order = self.orders.get(key)
@@ -90,7 +91,7 @@ class ServiceController(Reconciler):
             self.events.normal(service, *DELETING)
             order = self.orders[key] = Order(self.now + self.delays.delete)
         if order.due > self.now:
-            return again(order.due - self.now, "the cloud is at work")
+            return again(order.due - self.now, noted("the cloud is at work"))
         if addresses_of(service) and not is_deleting(service):
             service = await self._set_ingress(service, {})
         await self._set_finalizers(service, [name for name in finalizers_of(service) if name != FINALIZER])

@@ -1,6 +1,5 @@
 """The controllers of kube-controller-manager, one file or folder each. `REGISTRY` is the one place to see what exists. They
-meet the rest only through the API server. May import: `client`, `kube`. Start with:
-`workloads/replicaset.py`.
+meet the rest only through the API server. May import: `client`, `kube`, `language`. Start with: `workloads/replicaset.py`.
 """
 
 from core.client import Reconciler

@@ -12,6 +12,7 @@ from core.faults import VERBS as FAULTS
 from core.faults import NothingToDo, act
 from core.journal.deeds import BREAKS, DEEDS
 from core.kube.errors import ApiError
+from core.language import noted
 from core.models import Cluster
 
 DRAIN, STOP, NODE = "drain", "stop", "node/"
@@ -27,8 +28,8 @@ def do(cluster: Cluster, verb: str, target: str, peer: str = "", *, by: str = ""
             keeping.keep(cluster, keeping.Why.FAULT, message.partition(":")[0], found=before)
         return message
     if not target.startswith(NODE):
-        raise NothingToDo(f"{target} cannot be drained: only a node can, as in node/worker-1")
+        raise NothingToDo(noted("{target} cannot be drained: only a node can, as in node/worker-1", target=target))
     try:
         return (give_up if peer == STOP else drain)(server_of(cluster.pk), target.removeprefix(NODE), by)
     except ApiError as error:
-        raise NothingToDo(f"{target} was not drained: {error.message}") from None
+        raise NothingToDo(noted("{target} was not drained: {why}", target=target, why=error.message)) from None

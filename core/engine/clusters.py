@@ -14,6 +14,7 @@ from core.etcd.members import MEMBERS_MAX, founders
 from core.journal import announce_end
 from core.kube.errors import ApiError
 from core.kube.requests import APISERVER, Request
+from core.language import noted
 from core.models import NODES_MAX, Cluster, Component, EtcdMember, maker
 
 CONTROL_PLANE = ("apiserver", "controller-manager", "scheduler", "cloud-controller-manager")
@@ -23,11 +24,11 @@ NAME_PATTERN, NAME_MAX = LABEL_PATTERN.replace("[-", r"[\-"), LABEL_MAX
 """A DNS label, as a namespace's name is: it becomes part of URLs, of a kubeconfig's contexts and of file names. The pattern
 is for browsers, whose `pattern` attribute wants the dash escaped."""
 
-BAD_NAME = (
+BAD_NAME = noted(
     "a cluster's name has lower-case letters, digits and dashes only, begins and ends with a letter or digit, and has at"
     " most {most} characters; {name!r} is none"
 )
-TAKEN = "cluster {name!r} exists already"
+TAKEN = noted("cluster {name!r} exists already")
 MEMBERS, WORKERS, SEEDS = (1, MEMBERS_MAX), (0, NODES_MAX), (-(2**63), 2**63 - 1)
 """The least and the most of each."""
 
@@ -89,16 +90,22 @@ def check(name: str, members: int, workers: int, profile: str, seed: int = 0) ->
 
 def check_shape(members: int, workers: int, profile: str, seed: int = 0) -> None:
     """Raise BadCluster when no cluster can be like this, whatever it is called."""
-    for number, (least, most), whole, parts in (
-        (members, MEMBERS, "an etcd group", "members"),
-        (workers, WORKERS, "a cluster", "workers"),
+    for number, (least, most), refusal in (
+        (members, MEMBERS, noted("an etcd group has {least} to {most} members, not {number}")),
+        (workers, WORKERS, noted("a cluster has {least} to {most} workers, not {number}")),
     ):
         if not least <= number <= most:
-            raise BadCluster(f"{whole} has {least} to {most} {parts}, not {number}")
+            raise BadCluster(refusal.format(least=least, most=most, number=number))
     if profile not in Cluster.Profile.values:
-        raise BadCluster(f"there is no profile {profile!r}; there are {', '.join(Cluster.Profile.values)}")
+        raise BadCluster(
+            noted(
+                "there is no profile {profile!r}; there are {names}",
+                profile=profile,
+                names=", ".join(Cluster.Profile.values),
+            )
+        )
     if not SEEDS[0] <= seed <= SEEDS[1]:
-        raise BadCluster(f"a seed is a whole number of 64 bits, not {seed}")
+        raise BadCluster(noted("a seed is a whole number of 64 bits, not {seed}", seed=seed))
 
 
 def check_name(name: str) -> None:

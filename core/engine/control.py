@@ -12,6 +12,7 @@ from core.engine.roles import ROLES
 from core.etcd import Group
 from core.journal import Announcement, announce, on_announcement
 from core.journal.events import Before, ClockSet
+from core.language import noted
 from core.models import Cluster, RoleState
 
 CLAIMS = 5  # times a step takes the roles back from workers that just finish
@@ -36,7 +37,11 @@ def set_speed(cluster: Cluster, speed: float, *, by: str = "") -> None:
     """Virtual seconds per wall second, 0.05 to 100. Raises ValueError outside."""
     low, high = SPEEDS
     if not low <= speed <= high:
-        raise ValueError(f"speed is {low:g} to {high:g} virtual seconds a second, not {speed:g}")
+        raise ValueError(
+            noted(
+                "speed is {low:g} to {high:g} virtual seconds a second, not {speed:g}", low=low, high=high, speed=speed
+            )
+        )
     _set_clock(cluster, lambda row: setattr(row, "speed", speed), by=by)
 
 
@@ -47,7 +52,7 @@ def step(cluster: Cluster, *, by: str = "") -> str:
     """
     cluster.refresh_from_db()
     if not cluster.paused:
-        raise ValueError(f"cluster {cluster.name} runs; pause it first, then step")
+        raise ValueError(noted("cluster {cluster} runs; pause it first, then step", cluster=cluster.name))
     driven, driver = _one_step(cluster)
     now = driver.host.now()
     passed = now - cluster.clock_base
@@ -65,8 +70,9 @@ def step(cluster: Cluster, *, by: str = "") -> str:
     driver.host.queues.note()
     _set_clock(cluster, lambda row: row.anchor(WallClock().wall(), now=now), told, driver.host.notes)
     if not driven.done:
-        return "nothing wants to change within the next hour"
-    return "; ".join(driven.done) + (f" (after {passed:.1f} s)" if passed >= 0.1 else "")
+        return noted("nothing wants to change within the next hour")
+    done = "; ".join(driven.done)
+    return noted("{verbatim} (after {seconds:.1f} s)", verbatim=done, seconds=passed) if passed >= 0.1 else done
 
 
 def _one_step(cluster: Cluster) -> tuple[Driven, Driver]:

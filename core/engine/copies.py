@@ -18,15 +18,16 @@ from core.etcd import Group
 from core.etcd.lock import turn
 from core.journal import announce
 from core.journal.events import Continued
+from core.language import noted
 from core.models import Cluster, SavedCheckpoint
 
 NO_DISKS = -1.0
-TOO_OLD = (
+TOO_OLD = noted(
     "what was then is not kept any more: the first moment one can go back to is {seconds:.0f} s after the beginning"
 )
-NOTHING_KEPT = "there is nothing to go back to yet: the first moment is kept when the cluster has come to rest"
-GONE = "this moment is not kept any more"
-CONTRADICTS = "the file contradicts itself: two of its rows have the same name or number"
+NOTHING_KEPT = noted("there is nothing to go back to yet: the first moment is kept when the cluster has come to rest")
+GONE = noted("this moment is not kept any more")
+CONTRADICTS = noted("the file contradicts itself: two of its rows have the same name or number")
 
 
 class NothingKept(LookupError):

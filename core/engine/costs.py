@@ -15,6 +15,7 @@ from core.journal.events import Before, ComponentTurned, Intervened
 from core.journal.reading import since
 from core.kube.objects import Key, Obj
 from core.kube.wellknown import NODE_LEASES
+from core.language import noted
 from core.models import Cluster, JournalEntry, Revision, State, cut_among
 
 SPAN_MAX = 3600.0  # virtual seconds after a fault that are looked at
@@ -36,7 +37,12 @@ def read_span(cluster: Cluster, seq: int, until: float) -> Span:
     """All that is known of the time since. Raises NotKept."""
     fault = JournalEntry.objects.filter(cluster=cluster, seq=seq, kind=Intervened.kind).first()
     if fault is None or fault.revision < cluster.forgotten or fault.data["target"] in hidden_in(cluster.pk):
-        raise NotKept(f"nothing is known of a fault at journal entry {seq}: it is too long ago, or there never was any")
+        raise NotKept(
+            noted(
+                "nothing is known of a fault at journal entry {seq}: it is too long ago, or there never was any",
+                seq=seq,
+            )
+        )
     until = min(until, fault.time + SPAN_MAX)
     first = first_entry(fault)
     entries = [one for one in since(cluster.pk, fault.time, until, TOLD, WRITES_MAX) if one.seq >= first]

@@ -22,16 +22,16 @@ from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of
 from core.kube.pods import is_finished, node_of
 from core.kube.requests import ADMIN, PatchType, Request
+from core.language import noted, noted_n
 from core.models import Cluster
 
 DRAIN = "cluster-viz.dev/drain"
 EVERY = 5.0  # virtual seconds, as kubectl has it
 
-CORDONED = "{node} takes no new pods"
-ASKED = "{count} of its pods {were} asked to go"
-EMPTY = "there are none on it that could go"
-GIVEN_UP = "nobody drains {node} any more; it still takes no new pods"
-NOT_DRAINED = "nobody drains {node}"
+CORDONED = noted("{node} takes no new pods")
+EMPTY = noted("there are none on it that could go")
+GIVEN_UP = noted("nobody drains {node} any more; it still takes no new pods")
+NOT_DRAINED = noted("nobody drains {node}")
 
 Execute = Callable[[Sequence[Request]], Sequence[Obj | ApiError]]
 
@@ -71,8 +71,8 @@ def drain(server: ApiServer, node: str, by: str = "") -> str:
         turned.append(held_up(node, stays))
     _tell(server, *turned)
     gone = len(wanted) - len(stays)
-    said = ASKED.format(count=gone, were="was" if gone == 1 else "were") if wanted else EMPTY
-    return "; ".join([CORDONED.format(node=node), said, *dict.fromkeys(stays.values())])
+    asked = noted_n("{count} of its pods was asked to go", "{count} of its pods were asked to go", gone)
+    return "; ".join([CORDONED.format(node=node), asked if wanted else EMPTY, *dict.fromkeys(stays.values())])
 
 
 def give_up(server: ApiServer, node: str, by: str = "") -> str:
@@ -182,8 +182,8 @@ def _tell(server: ApiServer, *turned: DrainTurned) -> None:
 
 def _note(execute: Execute, node: str, wish: Drain | None, **spec: Any) -> None:
     """Write into the Node what is wanted of it. Raises ApiError."""
-    noted = None if wish is None else orjson.dumps(wish._asdict()).decode()
-    body = {"metadata": {"annotations": {DRAIN: noted}}, **({"spec": spec} if spec else {})}
+    written = None if wish is None else orjson.dumps(wish._asdict()).decode()
+    body = {"metadata": {"annotations": {DRAIN: written}}, **({"spec": spec} if spec else {})}
     (answer,) = execute([Request("patch", "nodes", name=node, body=body, patch_type=PatchType.MERGE, user=ADMIN)])
     if isinstance(answer, ApiError):
         raise answer

@@ -16,6 +16,7 @@ from django.db.models import Model, Q, QuerySet
 from core.engine.status import Status, described
 from core.etcd import Change, group_status_then, kept_since
 from core.journal.reading import undone
+from core.language import noted
 from core.models import Cluster, Component, Failure, Fault, JournalEntry, Revision
 
 M = TypeVar("M", Component, Failure)
@@ -25,7 +26,7 @@ class Forgotten(LookupError):
     """The moment is not kept any more, or was before the cluster; `earliest` is the first that can be seen."""
 
     def __init__(self, earliest: float) -> None:
-        super().__init__("what was then is not kept any more")
+        super().__init__(noted("what was then is not kept any more"))
         self.earliest = earliest
 
 
@@ -51,10 +52,10 @@ def earliest(cluster: Cluster) -> float:
     times = revisions.values_list("time", flat=True)
     known = times.filter(revision__gt=cluster.forgotten).first() if cluster.forgotten else cluster.started
     entries = JournalEntry.objects.filter(cluster=cluster).order_by("seq")
-    seq, noted = entries.values_list("seq", "time").first() or (0, times.last())  # a copy may be without its journal
+    seq, written = entries.values_list("seq", "time").first() or (0, times.last())  # a copy may be without its journal
     is_whole = seq == 1 or not cluster.journal_seq
     return max(
-        cluster.started, known or cluster.clock_base, cluster.started if is_whole else noted or cluster.clock_base
+        cluster.started, known or cluster.clock_base, cluster.started if is_whole else written or cluster.clock_base
     )
 
 

@@ -21,14 +21,18 @@ from core.journal import announce
 from core.journal.events import ProgrammeTurned
 from core.kube.objects import labels_of
 from core.kube.wellknown import ZONE
+from core.language import noted, retold
 from core.models import Cluster, ClusterObject, Component, EtcdMember, Programme
 
-ONE_AT_A_TIME = "the programme “{title}” runs; stop it first"
-NONE_RUNS = "no programme runs in {cluster}"
-FOUND = "{target}: that is it. You were wrong {guesses} times before"
-FOUND_AT_ONCE = "{target}: that is it, at the first guess"
-NOT_FOUND = "{target} is not what was broken; look again"
-NOTHING_HIDDEN = "nothing is hidden in {cluster}"
+ONE_AT_A_TIME = noted("the programme “{title}” runs; stop it first")
+NONE_RUNS = noted("no programme runs in {cluster}")
+FOUND = noted("{target}: that is it. You were wrong {guesses} times before")
+FOUND_AT_ONCE = noted("{target}: that is it, at the first guess")
+NOT_FOUND = noted("{target} is not what was broken; look again")
+NOTHING_HIDDEN = noted("nothing is hidden in {cluster}")
+STOPPED = noted("“{title}” was stopped")
+STOPPED_AND_HEALED = noted("“{title}” was stopped, and {count} of its faults healed")
+HAD_BROKEN = noted("it had broken {targets}")
 
 NEXT_MAX = 4  # steps that are shown
 
@@ -45,7 +49,7 @@ def start(cluster: Cluster, text: str, *, by: str = "") -> str:
     with turn():
         Programme.objects.create(cluster=cluster, title=plan.title, text=text, began=now, agenda=begun(plan, 0, now))
     _tell(cluster, ProgrammeTurned(plan.title, runs=True, by=by), WallClock().now)
-    return f"“{plan.title}” began"
+    return noted("“{title}” began", title=plan.title)
 
 
 def stop(cluster: Cluster, *, by: str = "") -> str:
@@ -58,8 +62,8 @@ def stop(cluster: Cluster, *, by: str = "") -> str:
     _over(cluster, row, WallClock().now, by=by)
     for step in ends:
         _do(cluster, step, step.target, by, WallClock().now)
-    healed = f", and {len(ends)} of its faults healed" if ends else ""
-    return f"“{row.title}” was stopped{healed}" + (f"; it had broken {hidden}" if hidden else "")
+    said = (STOPPED_AND_HEALED if ends else STOPPED).format(title=row.title, count=len(ends))
+    return f"{said}; {HAD_BROKEN.format(targets=hidden)}" if hidden else said
 
 
 def guess(cluster: Cluster, target: str) -> str:
@@ -84,7 +88,7 @@ def shown(cluster_id: int) -> Status | None:
         return None
     is_blind = parse(row.text).is_blind
     steps = [] if is_blind else [(step.at, str(step)) for step in steps_of(row.agenda)[:NEXT_MAX]]
-    return {"title": row.title, "next": steps, "is_blind": is_blind, "guesses": row.guesses}
+    return {"title": retold(row.title), "next": steps, "is_blind": is_blind, "guesses": row.guesses}
 
 
 class Programmes:
@@ -125,7 +129,7 @@ def carry_out(cluster: Cluster, row: Programme, now: Now) -> None:
             row.hides += chosen
             _save(row, "hides")  # before anybody can see it
         for target in chosen:
-            by = "" if plan.is_blind else f"“{row.title}”"
+            by = "" if plan.is_blind else noted("“{title}”", title=row.title)
             if _do(cluster, step, target, by, now) and (end := end_of(plan, step, target, step.at)):
                 agenda.append(end)
         agenda.sort()

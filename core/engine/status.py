@@ -12,6 +12,7 @@ import orjson
 from core.etcd import group_status
 from core.kube.objects import is_true
 from core.kube.times import timestamp
+from core.language import marked, tr
 from core.models import Cluster, ClusterObject, Component, Failure, Fault, ProxyMode, State
 
 Status = dict[str, Any]
@@ -117,11 +118,19 @@ def failure_text(failure: Status) -> str:
     """Which loop fails, at what, since when, when it is tried again: one sentence for terminal and page."""
     where = "/".join(filter(None, (failure["component"], failure["node"])))
     if not failure["loop"]:
-        subject = f"nothing of the {where} runs"
-    elif failure["key"]:
-        more = f" and {failure['keys'] - 1} more" if failure["keys"] > 1 else ""
-        subject = f"{failure['loop']} ({where}) fails on {failure['key']}{more}"
+        said = marked("nothing of the {where} runs since {since}")
+    elif not failure["key"]:
+        said = marked("{loop} ({where}) does not run since {since}")
+    elif failure["keys"] > 1:
+        said = marked("{loop} ({where}) fails on {key} and {more} more since {since}")
     else:
-        subject = f"{failure['loop']} ({where}) does not run"
+        said = marked("{loop} ({where}) fails on {key} since {since}")
     since, again = timestamp(failure["since"]), timestamp(failure["next_try"])
-    return f"{subject} since {since}: {failure['error']}; tried {failure['tries']}×, next at {again}"
+    what = tr(said, loop=failure["loop"], where=where, key=failure["key"], more=failure["keys"] - 1, since=since)
+    return tr(
+        "{what}: {error}; tried {tries}×, next at {again}",
+        what=what,
+        error=failure["error"],
+        tries=failure["tries"],
+        again=again,
+    )

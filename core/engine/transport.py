@@ -8,6 +8,7 @@ from core.etcd import Section
 from core.kube.errors import ApiError, Unavailable
 from core.kube.objects import Obj
 from core.kube.requests import Request
+from core.language import noted
 
 
 class InProcess:
@@ -24,7 +25,7 @@ class InProcess:
         if not self.reachable:
             if also is not None:
                 self.server.execute((), also)  # node disks and the journal do not need an API server
-            return [Unavailable("the API server does not answer: connection refused") for _ in requests]
+            return [Unavailable(noted("the API server does not answer: connection refused")) for _ in requests]
         return self.server.execute(requests, also)
 
     def list_all(self, resource: str) -> tuple[list[Obj], int]:

@@ -4,7 +4,7 @@ One `Section` is one critical section on one cluster: it loads the members (`ros
 virtual time (`ticking`), proposes a batch, carries messages until nothing moves (`wires`), applies what a majority holds
 (`keyspace`, `mvcc`, `history`), and all of it commits together or not at all. `raft` is the consensus core, without I/O. Who
 may import this package is a contract of its own: the API server, the faults, from outside the cluster's world, and the
-engine's clockwork. May import: `journal`, `models`. Start with: `section.py`.
+engine's clockwork. May import: `journal`, `language`, `models`. Start with: `section.py`.
 """
 
 from core.etcd.group import Group

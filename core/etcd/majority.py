@@ -11,6 +11,7 @@ from itertools import combinations
 from typing import NamedTuple
 
 from core.etcd.raft.quorum import Standing, can_elect, followers, needed
+from core.language import noted, noted_n
 
 NOBODY: frozenset[int] = frozenset()
 
@@ -43,21 +44,25 @@ class Verdict(NamedTuple):
     @property
     def but(self) -> str:
         """Those that run and do not count: `, 1 cut off, 1 without a vote`, or nothing."""
-        counts = ((self.cut_off, "cut off"), (self.voteless, "without a vote"))
-        return "".join(f", {count} {words}" for count, words in counts if count)
+        counts = ((self.cut_off, noted("{count} cut off")), (self.voteless, noted("{count} without a vote")))
+        return "".join(f", {words.format(count=count)}" for count, words in counts if count)
 
     @property
     def say(self) -> str:
         """`2 of 3 alive: one more failure stops all writes`"""
-        return f"{self.alive} of {self.total} alive{self.but}: {self._next()}"
+        alive = noted("{alive:d} of {total:d} alive", alive=self.alive, total=self.total)
+        return f"{alive}{self.but}: {self._next()}"
 
     def _next(self) -> str:
         if not self.quorum:
-            return f"writes stop, {self.needed} are needed"
+            return noted("writes stop, {count} are needed", count=self.needed)
         if self.spare:
-            return f"{'one' if self.spare == 1 else self.spare} may fail"
-        failure = "a failure" if self.total == 1 else "one more failure"
-        return f"{failure} {'stops' if self.fatal else 'can stop'} all writes"
+            return noted_n("one may fail", "{count} may fail", self.spare)
+        if self.total == 1:
+            return noted("a failure stops all writes")
+        return (
+            noted("one more failure stops all writes") if self.fatal else noted("one more failure can stop all writes")
+        )
 
 
 def verdict(members: Mapping[int, Standing]) -> Verdict:

@@ -12,9 +12,10 @@ from core.etcd.raft.quorum import followers
 from core.etcd.roster import members_of, read_rows
 from core.etcd.waiting import hears_leader, timer_of
 from core.journal.reading import undone
+from core.language import noted
 from core.models import Revision
 
-GONE = "one that left"
+GONE = noted("one that left")
 TAIL = 12  # log entries shown of each member
 LEARNER = "learner"  # also how a member whose disk was replaced is shown until it is filled again
 

@@ -64,7 +64,7 @@ def _changed(act: Act, change: Callable[[], None]) -> str:
         change()
     except membership.Refused as refusal:
         raise act.refuse(str(refusal)) from None
-    return f"{act.target} {wordings.PAST[act.verb]}: {wordings.members_left(act.section.verdict())}"
+    return f"{wordings.PAST[act.verb].format(target=act.target)}: {wordings.members_left(act.section.verdict())}"
 
 
 # -- Worker nodes -----------------------------------------------------------------------------------------------------

@@ -20,6 +20,7 @@ from core.faults.watches import forget, list_anew, lose_event
 from core.journal import announce
 from core.journal.events import Before, ComponentTurned, Intervened
 from core.journal.reading import Rows
+from core.language import noted
 from core.models import (
     KILL_POD,
     NODE_DISK,
@@ -46,7 +47,9 @@ class UnknownTarget(LookupError):
     """There is no such target; `valid` names those there are."""
 
     def __init__(self, target: str, valid: list[str]) -> None:
-        super().__init__(f"there is no target {target!r}; there are: {', '.join(valid)}")
+        super().__init__(
+            noted("there is no target {target!r}; there are: {names}", target=target, names=", ".join(valid))
+        )
         self.valid = valid
 
 
@@ -82,7 +85,9 @@ def act(
         kind = MACHINE if verb == ADD else _kind(section.cluster, target)
         handler = TABLE[kind].get(verb)
         if handler is None:
-            raise NothingToDo(f"a {kind} cannot {verb}; it can: {', '.join(TABLE[kind])}")
+            raise NothingToDo(
+                noted("a {kind} cannot {verb}; it can: {verbs}", kind=kind, verb=verb, verbs=", ".join(TABLE[kind]))
+            )
         before = rows_about(section.cluster, target)
         message = handler(Act(section, verb, target, peer))
         if changed := differing(before, rows_about(section.cluster, target)):
@@ -161,7 +166,7 @@ def wipe_member(act: Act) -> str:
 
 def _said(act: Act) -> str:
     left = wordings.members_left(act.section.verdict())
-    return f"{act.target} {wordings.PAST[act.verb]}: {left}"
+    return f"{wordings.PAST[act.verb].format(target=act.target)}: {left}"
 
 
 # -- Components, nodes and pods -----------------------------------------------------------------------------------------
@@ -180,7 +185,7 @@ def turn_component(act: Act) -> str:
         forget(act, row)
     row.save(update_fields=["state", "since", "starts"])
     act.section.record(ComponentTurned(act.target, turn.result))
-    return f"{act.target} {wordings.PAST[act.verb]}"
+    return wordings.PAST[act.verb].format(target=act.target)
 
 
 def add_standby(act: Act) -> str:
@@ -255,7 +260,7 @@ def cut_wire(act: Act) -> str:
     if _cut(act).exists():
         raise act.refuse(wordings.CUT_ALREADY)
     Fault.objects.create(cluster=act.cluster, kind=PARTITION, target=act.target, peer=act.peer, since=act.section.now)
-    return _rewired(act, f"the wire between {act.target} and {act.peer} was cut")
+    return _rewired(act, noted("the wire between {target} and {peer} was cut", target=act.target, peer=act.peer))
 
 
 def join_wire(act: Act) -> str:
@@ -266,9 +271,9 @@ def join_wire(act: Act) -> str:
     if not found.update(healed=act.section.now):
         raise act.refuse(wordings.NOT_CUT if act.peer else wordings.NOTHING_CUT)
     whole = (
-        f"the wire between {act.target} and {act.peer} is whole again"
+        noted("the wire between {target} and {peer} is whole again", target=act.target, peer=act.peer)
         if act.peer
-        else f"all wires of {act.target} are whole again"
+        else noted("all wires of {target} are whole again", target=act.target)
     )
     return _rewired(act, whole)
 

@@ -1,84 +1,91 @@
 """What a person reads after a fault, next to what decides it: counts of members, and what follows from them."""
 
 from core.etcd.majority import Verdict
+from core.language import noted
 
 PAST = {
-    "kill": "was killed",
-    "restart": "was started",
-    "pause": "was paused",
-    "resume": "runs on",
-    "wipe": "has a new, empty disk",
-    "add": "was added as a learner",
-    "promote": "votes now",
-    "remove": "was removed",
+    "kill": noted("{target} was killed"),
+    "restart": noted("{target} was started"),
+    "pause": noted("{target} was paused"),
+    "resume": noted("{target} runs on"),
+    "wipe": noted("{target} has a new, empty disk"),
+    "add": noted("{target} was added as a learner"),
+    "promote": noted("{target} votes now"),
+    "remove": noted("{target} was removed"),
 }
 ALREADY = {
-    "kill": "{target} is stopped already",
-    "restart": "{target} runs; kill it first",
-    "pause": "{target} is not running, so it cannot be paused",
-    "resume": "{target} is not paused",
-    "wipe": "{target} still runs; kill it before its disk is replaced",
+    "kill": noted("{target} is stopped already"),
+    "restart": noted("{target} runs; kill it first"),
+    "pause": noted("{target} is not running, so it cannot be paused"),
+    "resume": noted("{target} is not paused"),
+    "wipe": noted("{target} still runs; kill it before its disk is replaced"),
 }
-STANDS_BY = "{name} was started: it does nothing while another process holds the Lease kube-{kind}"
-HAS_STANDBY = "there are two of the {kind} already; the second is {name}"
-TERMINATED = "the machine of {target} was terminated at the cloud, with its disk; its Node stays until that is noticed"
-MODES = "{target} can be switched to iptables, or to userspace, which Kubernetes 1.26 removed"
-MODE_ALREADY = "{target} is in {peer} mode already"
-SWITCHED = "{target} was started anew with --proxy-mode={peer}"
-SWITCHES = "{target} will be started with --proxy-mode={peer}"
-NO_PROCESSES = "{target} is on no node yet: there are no processes of it"
-ALREADY_KILLED = "{target} is being killed already"
-KILLS = "the processes of {pod} are killed now; its kubelet will notice"
-LAST_COPIES = (
+STANDS_BY = noted("{name} was started: it does nothing while another process holds the Lease kube-{kind}")
+HAS_STANDBY = noted("there are two of the {kind} already; the second is {name}")
+TERMINATED = noted(
+    "the machine of {target} was terminated at the cloud, with its disk; its Node stays until that is noticed"
+)
+MODES = noted("{target} can be switched to iptables, or to userspace, which Kubernetes 1.26 removed")
+MODE_ALREADY = noted("{target} is in {peer} mode already")
+SWITCHED = noted("{target} was started anew with --proxy-mode={peer}")
+SWITCHES = noted("{target} will be started with --proxy-mode={peer}")
+NO_PROCESSES = noted("{target} is on no node yet: there are no processes of it")
+ALREADY_KILLED = noted("{target} is being killed already")
+KILLS = noted("the processes of {pod} are killed now; its kubelet will notice")
+LAST_COPIES = noted(
     "{target} holds one of the last copies: without a majority of members that remember, nobody could lead again"
 )
-NO_NEW_NAME = (
+NO_NEW_NAME = noted(
     "nothing can be added by the name {target}: an etcd member is called etcd-3, a node node/worker-4, with a word and a "
     "number of its own"
 )
-THERE_ALREADY = "{target} is there already"
-ENOUGH_MEMBERS = "an etcd group has at most {most} members: each more makes every write slower"
-ENOUGH_NODES = "a cluster has at most {most} workers"
-NUMBER_TAKEN = "a node's addresses follow from its number, and {node} has the number {number}"
-NODE_ADDED = "{node} was added: its kubelet will register it"
-WATCHES_NOTHING = "{target} watches nothing, so it can miss nothing"
-WATCHES_NOT = "{target} is not running, so it watches nothing"
-UNKNOWN_RESOURCE = "there is no resource {peer!r}; they are named as in pods, deployments.apps"
-LOSES_ALREADY = "{target} has missed an event, or is about to; let it list anew first"
-LOSES = "{target} will not be told of the next change that concerns it"
-LOSES_OF = "{target} will not be told of the next change of {peer} that concerns it"
-LISTS = "the watches of {target} end as too old: it lists everything anew"
-CUT_ALREADY = "the wire between {target} and {peer} is cut already"
-NOT_CUT = "nothing is cut between {target} and {peer}"
-NOTHING_CUT = "nothing is cut at {target}"
-NO_PEER = "say what {target} is to be cut off from"
-NO_WIRE = (
+THERE_ALREADY = noted("{target} is there already")
+ENOUGH_MEMBERS = noted("an etcd group has at most {most} members: each more makes every write slower")
+ENOUGH_NODES = noted("a cluster has at most {most} workers")
+NUMBER_TAKEN = noted("a node's addresses follow from its number, and {node} has the number {number}")
+NODE_ADDED = noted("{node} was added: its kubelet will register it")
+WATCHES_NOTHING = noted("{target} watches nothing, so it can miss nothing")
+WATCHES_NOT = noted("{target} is not running, so it watches nothing")
+UNKNOWN_RESOURCE = noted("there is no resource {peer!r}; they are named as in pods, deployments.apps")
+LOSES_ALREADY = noted("{target} has missed an event, or is about to; let it list anew first")
+LOSES = noted("{target} will not be told of the next change that concerns it")
+LOSES_OF = noted("{target} will not be told of the next change of {peer} that concerns it")
+LISTS = noted("the watches of {target} end as too old: it lists everything anew")
+CUT_ALREADY = noted("the wire between {target} and {peer} is cut already")
+NOT_CUT = noted("nothing is cut between {target} and {peer}")
+NOTHING_CUT = noted("nothing is cut at {target}")
+NO_PEER = noted("say what {target} is to be cut off from")
+NO_WIRE = noted(
     "there is no wire between {target} and {peer}: etcd members talk to each other, nodes to nodes and the apiserver"
 )
 
-NO_NUMBER = "say how many requests a second are to come to {target}: a whole number from 1 to 1000000"
-LOADED = "{requests} simulated requests a second come to {service}: its pods share them"
-NOT_LOADED = "no requests are simulated for {target}"
-UNLOADED = "no more requests are simulated for {service}"
-NO_RESOURCE = "say what {target} is to run short of: memory, disk or pids"
-SHORT_ALREADY = "{target} is short of {peer} already"
+NO_NUMBER = noted("say how many requests a second are to come to {target}: a whole number from 1 to 1000000")
+LOADED = noted("{requests} simulated requests a second come to {service}: its pods share them")
+NOT_LOADED = noted("no requests are simulated for {target}")
+UNLOADED = noted("no more requests are simulated for {service}")
+NO_RESOURCE = noted("say what {target} is to run short of: memory, disk or pids")
+SHORT_ALREADY = noted("{target} is short of {peer} already")
 SHORT = {
-    "memory": "a process outside of any pod takes the memory of {node}: its kubelet will look for pods to evict",
-    "disk": "files outside of any pod fill the disk of {node}: its kubelet will delete images, then evict pods",
-    "pids": "processes outside of any pod fill the process table of {node}: its kubelet will look for pods to evict",
+    "memory": noted("a process outside of any pod takes the memory of {node}: its kubelet will look for pods to evict"),
+    "disk": noted("files outside of any pod fill the disk of {node}: its kubelet will delete images, then evict pods"),
+    "pids": noted(
+        "processes outside of any pod fill the process table of {node}: its kubelet will look for pods to evict"
+    ),
 }
-NOT_SHORT = "nothing outside of pods takes that of {target}"
-RELIEVED = "{node} has back what was taken from it; its kubelet reports pressure for five minutes more"
+NOT_SHORT = noted("nothing outside of pods takes that of {target}")
+RELIEVED = noted("{node} has back what was taken from it; its kubelet reports pressure for five minutes more")
 
 
 def members_left(found: Verdict) -> str:
     """`2 of 3 members run, a quorum needs 2: writes go on`."""
     if found.quorum:
-        outcome = "writes go on"
+        outcome = noted("writes go on")
     elif found.voteless:
-        outcome = "nothing can be written until more that remember return"
+        outcome = noted("nothing can be written until more that remember return")
     elif found.alive >= found.needed:
-        outcome = "but no majority can meet, so nothing can be written"
+        outcome = noted("but no majority can meet, so nothing can be written")
     else:
-        outcome = "nothing can be written until more return"
-    return f"{found.alive} of {found.total} members run{found.but}, a quorum needs {found.needed}: {outcome}"
+        outcome = noted("nothing can be written until more return")
+    run = noted("{alive:d} of {total:d} members run", alive=found.alive, total=found.total)
+    needed = noted("a quorum needs {count}", count=found.needed)
+    return f"{run}{found.but}, {needed}: {outcome}"

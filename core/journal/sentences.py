@@ -1,6 +1,7 @@
 """What happened, as one plain sentence: the story beside the picture, the marks on the time bar, the spoken log.
 
 One function a kind, in the table TOLD. A kind that is not there happens many times a second: it is drawn, but not told.
+All is said in the language that is spoken now. `{by}` in a message is ` by alice`, or nothing.
 """
 
 from collections.abc import Callable
@@ -29,201 +30,266 @@ from core.journal.events import (
     Written,
 )
 from core.journal.happening import Happening
+from core.language import marked, retold, tr, trc, trn
 
 ROLES = {
-    "leader": "{member} became leader of term {term}",
-    "candidate": "{member} stands for election in term {term}: it heard no leader in time",
-    "pre-candidate": "{member} asks whether it could win an election (pre-vote, term {term})",
-    "follower": "{member} is a follower in term {term}",
+    "leader": marked("{member} became leader of term {term}"),
+    "candidate": marked("{member} stands for election in term {term}: it heard no leader in time"),
+    "pre-candidate": marked("{member} asks whether it could win an election (pre-vote, term {term})"),
+    "follower": marked("{member} is a follower in term {term}"),
 }
-FOLLOWS = "{member} follows {leader} in term {term}"
+FOLLOWS = marked("{member} follows {leader} in term {term}")
+
+
+def _by(who: str) -> str:
+    return " " + trc("who did it", "by {who}", who=_doer(who)) if who else ""
+
+
+def _signed(said: str, who: str) -> str:
+    return tr("{what}, by {who}", what=said, who=_doer(who)) if who else said
+
+
+def _doer(who: str) -> str:
+    """One word is a name; more may be the title of a chaos programme."""
+    return retold(who) if " " in who else who
 
 
 def role(event: RoleChanged) -> str:
     """What a member thinks of itself, and why."""
     words = FOLLOWS if event.role == "follower" and event.leader else ROLES[event.role]
-    return words.format(member=event.member, term=event.term, leader=event.leader)
+    return tr(words, member=event.member, term=event.term, leader=event.leader)
 
 
 VOTES = {
-    (True, False): "voted",
-    (False, False): "refused its vote",
-    (True, True): "would vote",
-    (False, True): "would not vote",
+    (True, False): marked("{member} voted for {candidate} in term {term}"),
+    (False, False): marked("{member} refused its vote for {candidate} in term {term}"),
+    (True, True): marked("{member} would vote for {candidate} in term {term}"),
+    (False, True): marked("{member} would not vote for {candidate} in term {term}"),
 }
-"""(granted, pre) → verb"""
+"""(granted, pre) → sentence"""
 
 
 def vote(event: VoteCast) -> str:
     """Who gave its vote to whom."""
-    return f"{event.member} {VOTES[event.granted, event.pre]} for {event.candidate} in term {event.term}"
+    return tr(VOTES[event.granted, event.pre], member=event.member, candidate=event.candidate, term=event.term)
 
 
 def elected(event: Elected) -> str:
     """Who won, by how many votes, and how long nobody led."""
-    votes = f"{len(event.voters)} of {event.total} votes"
-    gap = f", {event.silence:.1f} s without a leader" if event.silence else ""  # the first is elected in no time
-    return f"{event.member} won term {event.term}, {votes}{gap}"
+    values = {"member": event.member, "term": event.term, "votes": len(event.voters), "total": event.total}
+    won = tr("{member} won term {term}, {votes} of {total} votes", **values)
+    if not event.silence:  # the first is elected in no time
+        return won
+    return tr("{won}, {seconds:.1f} s without a leader", won=won, seconds=float(event.silence))
 
 
 def first(event: Elected) -> str:
     """Why it was this one: `etcd-1 waited 1.0 s, etcd-2 would have waited 1.4 s`."""
     (winner, waited), *others = event.waits
-    said = f"{winner} waited {waited:.1f} s"
-    if not others:
-        return said
+    said = [tr("{member} waited {seconds:.1f} s", member=winner, seconds=waited)]
     if len(others) > 2:
-        return f"{said}, the others would have waited {others[0].seconds:.1f} to {others[-1].seconds:.1f} s"
-    return f"{said}, {', '.join(f'{name} would have waited {seconds:.1f} s' for name, seconds in others)}"
+        least, most = others[0].seconds, others[-1].seconds
+        said.append(tr("the others would have waited {least:.1f} to {most:.1f} s", least=least, most=most))
+    else:
+        said += [tr("{member} would have waited {seconds:.1f} s", **one._asdict()) for one in others]
+    return ", ".join(said)
 
 
 def quorum(event: QuorumChanged) -> str:
     """Whether etcd can write, and the count behind it."""
-    members = f"{event.alive} member{'' if event.alive == 1 else 's'}"
-    counts = f"{members} alive{event.but}, {event.needed} needed"
-    return f"etcd has its quorum again: {counts}" if event.has else f"etcd lost its quorum: {counts}; writes stop"
+    alive = trn("{count} member alive", "{count} members alive", event.alive)
+    alive += ", ".join(retold(some) for some in event.but.split(", "))
+    if event.has:
+        return tr("etcd has its quorum again: {alive}, {needed} needed", alive=alive, needed=event.needed)
+    return tr("etcd lost its quorum: {alive}, {needed} needed; writes stop", alive=alive, needed=event.needed)
+
+
+CHOSE = marked("the scheduler chose {node} for {pod}")
+CHOSE_IN_TURN = marked("the scheduler chose {node} for {pod}: it was its turn among {equals} equals")
+NO_NODE = marked("the scheduler found no node for {pod}")
+MAKES_ROOM = marked("the scheduler found no node for {pod}, and makes room on {node} by evicting {pods}")
 
 
 def decided(event: Decided) -> str:
     """A choice is not a binding yet: that is told when it is stored."""
     if event.winner:
-        turn = f": it was its turn among {event.equals} equals" if event.equals else ""
-        return f"the scheduler chose {event.winner} for {event.pod}{turn}"
-    room = f", and makes room on {event.promised} by evicting {', '.join(event.victims)}" if event.victims else ""
-    return f"the scheduler found no node for {event.pod}{room}: {event.message}".rstrip(": ")
+        return tr(CHOSE_IN_TURN if event.equals else CHOSE, node=event.winner, pod=event.pod, equals=event.equals)
+    said = tr(
+        MAKES_ROOM if event.victims else NO_NODE, pod=event.pod, node=event.promised, pods=", ".join(event.victims)
+    )
+    return _quoting(said, event.message.rstrip(": "))
+
+
+def _quoting(said: str, message: str) -> str:
+    return trc("before a cluster's own words", "{said}: {message}", said=said, message=message) if message else said
 
 
 def bound(event: Bound) -> str:
     """From now on the node's kubelet sees the pod."""
-    return f"{event.pod} was bound to {event.node}"
+    return tr("{pod} was bound to {node}", pod=event.pod, node=event.node)
 
 
-ALL_JOINED = "all wires of {target} were joined again"
+INSTEAD = {
+    ("heal", False): marked("all wires of {target} were joined again{by}"),
+    ("drop", True): marked("{target} was made to miss the next event {peer}{by}"),
+}
+"""(verb, whether it has a peer) → what is said in the place of its row in DEEDS"""
 POD = "pod/"
 
 
 def intervened(event: Intervened) -> str:
     """Who did what to whom. Of a pod, an object, only the processes can be killed."""
-    by = f" by {event.by}" if event.by else ""
-    past = DEEDS[event.verb].done
-    if not past:
-        return event.message + by
-    if event.verb == "heal" and not event.peer:
-        return ALL_JOINED.format(target=event.target) + by
-    target = f"the processes of {event.target.removeprefix(POD)}" if event.target.startswith(POD) else event.target
-    done = f"{'were' if event.target.startswith(POD) else 'was'} {past}"
-    return " ".join(filter(None, (target, done, event.peer))) + by
+    if event.target.startswith(POD):
+        return tr("the processes of {pod} were killed{by}", pod=event.target.removeprefix(POD), by=_by(event.by))
+    if done := INSTEAD.get((event.verb, bool(event.peer)), DEEDS[event.verb].done):
+        return tr(done, target=event.target, peer=event.peer, by=_by(event.by))
+    said = retold(event.message)
+    return tr("{what} by {who}", what=said, who=_doer(event.by)) if event.by else said
 
 
 def lost(event: EventLost) -> str:
     """From now on it acts on the past."""
-    return f"{event.target} was not told that {event.resource} {event.key} changed: its copy is old"
+    return tr(
+        "{target} was not told that {resource} {key} changed: its copy is old",
+        target=event.target,
+        resource=event.resource,
+        key=event.key,
+    )
 
 
 def mended(event: CopyMended) -> str:
     """And acts on what it finds."""
-    return f"{event.target} knows {event.resource} {event.key} as it is again, by {event.by}"
+    return tr(
+        "{target} knows {resource} {key} as it is again, by {means}",
+        target=event.target,
+        resource=event.resource,
+        key=event.key,
+        means=retold(event.by),
+    )
+
+
+TURNED = {
+    "running": marked("{target} is running"),
+    "stopped": marked("{target} is stopped"),
+    "paused": marked("{target} is paused"),
+}
 
 
 def turned(event: ComponentTurned) -> str:
     """The state a component is in from now on."""
-    return f"{event.target} is {event.state}"
+    return tr(TURNED.get(event.state, "{target} is {state}"), target=event.target, state=event.state)
 
 
 def loop(event: LoopTurned) -> str:
     """A fault of the simulator's own: told as loud as the cluster's."""
-    subject = f"the loop {event.loop} of {event.target}" if event.loop else f"the whole {event.target}"
+    named = marked("the loop {loop} of {target}") if event.loop else marked("the whole {target}")
+    subject = tr(named, loop=event.loop, target=event.target)
     if not event.fails:
-        return f"{subject} runs again"
-    return f"{subject} failed{' on ' + event.key if event.key else ''}: {event.error}"
+        return tr("{subject} runs again", subject=subject)
+    failed = marked("{subject} failed on {key}: {error}") if event.key else marked("{subject} failed: {error}")
+    return tr(failed, subject=subject, key=event.key, error=event.error)
 
 
 def programme(event: ProgrammeTurned) -> str:
     """From when on faults come by themselves, and until when."""
-    by = f" by {event.by}" if event.by else ""
-    return f"the chaos programme “{event.title}” {'began' if event.runs else 'is over'}{by}"
+    if event.runs:
+        return tr("the chaos programme “{title}” began{by}", title=retold(event.title), by=_by(event.by))
+    return tr("the chaos programme “{title}” is over{by}", title=retold(event.title), by=_by(event.by))
 
 
 DRAINS = {
     # how a drain turned → what is said of its node
-    "begun": "{node} is being drained",
-    "held up": "{node} cannot be drained yet: {pods} may not go. {why}",
-    "done": "{node} is drained: nothing runs there but what belongs to the node",
-    "given up": "nobody drains {node} any more",
+    "begun": marked("{node} is being drained"),
+    "held up": marked("{node} cannot be drained yet: {pods} may not go. {why}"),
+    "done": marked("{node} is drained: nothing runs there but what belongs to the node"),
+    "given up": marked("nobody drains {node} any more"),
 }
 
 
 def drained(event: DrainTurned) -> str:
     """How far a node has come on its way to being empty."""
-    by = f", by {event.by}" if event.by else ""
-    return DRAINS[event.how].format(node=event.node, pods=", ".join(event.pods), why=event.why) + by
+    return _signed(tr(DRAINS[event.how], node=event.node, pods=", ".join(event.pods), why=event.why), event.by)
 
 
 def switched(event: AdmissionSwitched) -> str:
     """From the next write on."""
-    by = f" by {event.by}" if event.by else ""
-    return f"the admission plugin {event.plugin} was switched {'on' if event.on else 'off'}{by}"
+    if event.on:
+        return tr("the admission plugin {plugin} was switched on{by}", plugin=event.plugin, by=_by(event.by))
+    return tr("the admission plugin {plugin} was switched off{by}", plugin=event.plugin, by=_by(event.by))
 
 
 SLEEP = {
-    True: "nobody was here any more: the cluster sleeps, and its time stands until somebody comes",
-    False: "somebody came: the cluster woke, and its time goes on from where it stood",
+    True: marked("nobody was here any more: the cluster sleeps, and its time stands until somebody comes"),
+    False: marked("somebody came: the cluster woke, and its time goes on from where it stood"),
 }
 
 
 def clock(event: ClockSet) -> str:
     """What somebody did to the cluster's time; of a step, what it brought."""
     if event.asleep is not None:
-        return SLEEP[event.asleep]
+        return tr(SLEEP[event.asleep])
     if event.stepped:
-        return event.did or "the clock was stepped"
-    by = f", by {event.by}" if event.by else ""
-    return ("the clock was paused" if event.paused else f"the clock runs at {event.speed:g}×") + by
+        return retold(event.did) or tr("the clock was stepped")
+    said = tr("the clock was paused") if event.paused else tr("the clock runs at {speed:g}×", speed=event.speed)
+    return _signed(said, event.by)
 
 
 CONTINUED = {
-    "reset": "the cluster was put back to this moment",
-    "fork": "from here on this is another ending of {of}",
-    "file": "from here on the cluster goes on where the file of {of} ended",
+    "reset": marked("the cluster was put back to this moment"),
+    "fork": marked("from here on this is another ending of {of}"),
+    "file": marked("from here on the cluster goes on where the file of {of} ended"),
 }
 
-AGAIN = (
-    ". Its objects, members, components and faults are to the letter; what lies on the nodes' disks is {seconds:.0f} s"
+AGAIN = marked(
+    "Its objects, members, components and faults are to the letter; what lies on the nodes' disks is {seconds:.0f} s"
     " older, and what containers did since is done again"
 )
-ANEW = ". Its objects, members, components and faults are to the letter; the nodes' disks are empty, and all is started anew"
+ANEW = marked(
+    "Its objects, members, components and faults are to the letter; the nodes' disks are empty, and all is started anew"
+)
 
 
 def continued(event: Continued) -> str:
     """What is told before it was so in another life, too."""
-    by = f", by {event.by}" if event.by else ""
     again = AGAIN if event.disks > 0 else ANEW if event.disks < 0 else ""
-    return CONTINUED[event.how].format(of=event.of) + by + again.format(seconds=event.disks)
+    said = _signed(tr(CONTINUED[event.how], of=event.of), event.by)
+    return f"{said}. {tr(again, seconds=event.disks)}" if again else said
 
 
 def dropped(event: Dropped) -> str:
     """Of Events only: without it, the counts beside it would be false. What is only drawn is not missed in the story."""
-    events = f"{event.count} more Event{'' if event.count == 1 else 's'}"
-    return f"{events}, in the panels of their objects" if event.of == Reported.kind else ""
+    if event.of != Reported.kind:
+        return ""
+    return trn(
+        "{count} more Event, in the panels of their objects",
+        "{count} more Events, in the panels of their objects",
+        event.count,
+    )
 
 
 DID = {0: "deleted", 1: "created"}
+WROTE = {
+    "created": marked("created {kind} {name}"),
+    "changed": marked("changed {kind} {name}"),
+    "deleted": marked("deleted {kind} {name}"),
+}
 
 
 def wrote(kind: str, name: str, version: int) -> str:
     """`created Deployment shop`: what was done to an object that is `version` changes old since; 0 is a deletion."""
-    return f"{DID.get(version, 'changed')} {kind} {name}"
+    return tr(WROTE[DID.get(version, "changed")], kind=kind, name=name)
 
 
 def written(event: Written) -> str:
     """`kubernetes-admin created Deployment shop`: a chapter of the story begins."""
-    return f"{event.actor} {event.did} {event.kind_} {event.name.removeprefix('default/')}"
+    did = tr(WROTE[event.did], kind=event.kind_, name=event.name.removeprefix("default/"))
+    return f"{event.actor} {did}"  # the story sets the author apart
 
 
 def reported(event: Reported) -> str:
     """A Kubernetes Event: `pod default/web-1: Started container nginx`."""
     subject = "/".join(filter(None, (event.namespace, event.name)))
-    return f"{event.kind_.lower()} {subject}: {event.message or event.reason}"
+    return _quoting(f"{event.kind_.lower()} {subject}", event.message or event.reason)
 
 
 TOLD: dict[type[Happening], Callable[[Any], str]] = {

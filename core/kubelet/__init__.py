@@ -3,7 +3,7 @@
 Two control loops a node: `podworker` (the pods) and `heartbeat` (the Node and its Lease). What is done for a pod is in
 `pod/`: a look, rules, actions, and their performance. Around it pure modules, one idea each: `admission` (does it fit),
 `backoff`, `prober`, `environment`, `node`; and what others ask of a kubelet, `serving` (logs) and `inspection`. May import:
-`client`, `journal`, `kube`, `network`, `runtime`. Start with: `podworker.py`.
+`client`, `journal`, `kube`, `language`, `network`, `runtime`. Start with: `podworker.py`.
 """
 
 from core.client import Reconciler

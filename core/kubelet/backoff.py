@@ -5,6 +5,7 @@ its table in memory and forgets it with the process; here each attempt's record 
 """
 
 from core.kube.backoff import backoff
+from core.language import noted
 
 BASE, MOST = 10.0, 300.0  # seconds; MaxContainerBackOff
 FORGIVEN_AFTER = 2 * MOST  # what ran this long starts with a clean record
@@ -29,7 +30,7 @@ def pull_delay(failures: int) -> float:
 
 def times(number: int) -> str:
     """How often, in a sentence."""
-    return {1: "once", 2: "twice"}.get(number, f"{number} times")
+    return {1: noted("once"), 2: noted("twice")}.get(number) or noted("{count} times", count=number)
 
 
 def spoken(seconds: float) -> str:

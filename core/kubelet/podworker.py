@@ -37,6 +37,7 @@ from core.kubelet.pod.plan import has_work, plan
 from core.kubelet.pod.rules.end import end_of
 from core.kubelet.pod.status import pod_status, rejected_status
 from core.kubelet.volumemanager import VolumeManager
+from core.language import noted
 from core.runtime import NodeContext
 from core.runtime.cri import Runtime
 from core.runtime.volumes import Content
@@ -100,7 +101,7 @@ class PodWorkers(Reconciler):
     async def reconcile(self, key: str) -> Result | None:
         """Bring one pod as far as it can get now. The node's own name stands for its housekeeping."""
         if not self.disk.serving:
-            return again(RETRY, "the container runtime does not answer")
+            return again(RETRY, noted("the container runtime does not answer"))
         if key == self.node:
             return self._keep_house()
         pod = self.pods.by_key(key)
@@ -112,7 +113,7 @@ class PodWorkers(Reconciler):
             return None
         if not self.addresses.can_serve(pod) and not self._is_known(pod):
             self.events.warning(pod, "NetworkNotReady", f"network is not ready: {NETWORK_DOWN}")
-            return Result(note="the node has no addresses for pods yet")
+            return Result(note=noted("the node has no addresses for pods yet"))
         try:
             return await self._sync(pod)
         except (Conflict, NotFound):

@@ -7,7 +7,7 @@ machine does not run though it should. `Sandbox`, `Container` and `Image` are a 
 cannot see; `VolumeContent` is what lies in volumes. `SavedCheckpoint` is all of a cluster at an earlier moment; `Programme`
 and `Prediction` are what people try on one. `limits.py` says what one cluster may take of the machine.
 
-May import: nothing. Start with: `cluster.py`.
+May import: `language`. Start with: `cluster.py`.
 """
 
 from core.models.access import ApiToken, ViewLink, maker

@@ -2,6 +2,7 @@
 
 from django.db import models
 
+from core.language import noted
 from core.models.cluster import Cluster
 
 
@@ -12,11 +13,11 @@ class SavedCheckpoint(models.Model):
     """
 
     class Why(models.TextChoices):
-        BEGUN = "begun", "where it began"
-        FAULT = "fault", "before something was broken"
-        ASKED = "asked", "kept by hand"
-        RESET = "reset", "before it was put back"
-        TIME = "time", "ten minutes had passed"
+        BEGUN = "begun", noted("where it began")
+        FAULT = "fault", noted("before something was broken")
+        ASKED = "asked", noted("kept by hand")
+        RESET = "reset", noted("before it was put back")
+        TIME = "time", noted("ten minutes had passed")
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="checkpoints")
     time = models.FloatField(help_text="virtual seconds")

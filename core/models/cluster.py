@@ -6,6 +6,7 @@ from typing import Any
 from django.conf import settings
 from django.db import connection, models
 
+from core.language import noted
 from core.models import limits
 
 
@@ -18,9 +19,9 @@ class Cluster(models.Model):
     """
 
     class Profile(models.TextChoices):
-        INSTANT = "instant", "instant: no latencies, for measurements"
-        CLASSROOM = "classroom", "classroom: slow enough to follow with the eye"
-        REALISTIC = "realistic", "realistic: latencies of a real cluster"
+        INSTANT = "instant", noted("instant: no latencies, for measurements")
+        CLASSROOM = "classroom", noted("classroom: slow enough to follow with the eye")
+        REALISTIC = "realistic", noted("realistic: latencies of a real cluster")
 
     name = models.SlugField(max_length=63, unique=True)
     owner = models.ForeignKey(
@@ -101,8 +102,10 @@ class Cluster(models.Model):
     def unknown(cls, name: str, *, tells_others: bool = True) -> str:
         """That there is no cluster called `name`, and which there are: a mistyped name is the likeliest cause."""
         if not tells_others:
-            return f"there is no cluster {name!r}"
-        return f"there is no cluster {name!r}; there are: {', '.join(cls.names()) or 'none'}"
+            return noted("there is no cluster {name!r}", name=name)
+        if names := ", ".join(cls.names()):
+            return noted("there is no cluster {name!r}; there are: {names}", name=name, names=names)
+        return noted("there is no cluster {name!r}; there are: none", name=name)
 
     def is_watched(self, wall: float) -> bool:
         """Whether somebody looks at the cluster at the wall time `wall`, so that fine detail is journaled."""

@@ -11,10 +11,12 @@ from contextlib import contextmanager
 
 from django.db import DatabaseError, OperationalError
 
+from core.language import noted
+
 logger = logging.getLogger(__name__)
 
-READ_ONLY = "the database can only be read, so nothing can be changed until it can be written again"
-FULL = "the disk of the database is full, so nothing can be changed until there is room again"
+READ_ONLY = noted("the database can only be read, so nothing can be changed until it can be written again")
+FULL = noted("the disk of the database is full, so nothing can be changed until there is room again")
 AGAIN = "the database takes writes again"
 SQLITE = {"SQLITE_READONLY": READ_ONLY, "SQLITE_FULL": FULL, "SQLITE_IOERR_WRITE": FULL, "SQLITE_IOERR_FSYNC": FULL}
 POSTGRES = {"25006": READ_ONLY, "53100": FULL}  # read_only_sql_transaction, disk_full

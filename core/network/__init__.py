@@ -2,5 +2,5 @@
 
 `addresses.py` gives pods addresses, `dump.py` reads `iptables-save` text into the tables of `rules.py`, `packet.py` walks
 a packet and its answer over them, past `places.py`; `snapshot.py` makes the network that it walks (`topology.py`) out of a
-cluster, `dns.py` resolves names. May import: `kube`. Start with: `packet.py`.
+cluster, `dns.py` resolves names. May import: `kube`, `language`. Start with: `packet.py`.
 """

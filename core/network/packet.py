@@ -14,13 +14,16 @@ import random
 import zlib
 from dataclasses import dataclass, replace
 
+from core.language import noted
 from core.network.addresses import gateway
 from core.network.places import Places, route
 from core.network.rules import Packet
 from core.network.topology import Network, Node, Pod, Portal, Verdict, Walk
 
-OUTSIDE = "the outside"
+OUTSIDE = noted("the outside")
 PROXY = "kube-proxy"
+IN_POD = noted("the containers of {name} share one network namespace, and its loopback: no rule of a Service is met")
+IN_NODE = noted("the processes of {name} share one network namespace, and its loopback: no rule of a Service is met")
 TRIES = 4  # endpoints that a userspace kube-proxy dials for one connection
 REWRITINGS_MAX = 8  # of one packet, from node to node; in life its time to live ends a circle
 
@@ -70,39 +73,41 @@ class _Walker(Places):
             self.leave_pod(pod, node, packet)
             return self._through(node, packet, "PREROUTING")
         if node.owns(packet.source):
-            self.hop(node.name, "process", "a process of the node itself sends; its packets start at OUTPUT", packet)
+            self.hop(
+                node.name, "process", noted("a process of the node itself sends; its packets start at OUTPUT"), packet
+            )
             return self._through(node, packet, "OUTPUT")
-        self.hop(node.name, "eth0", "comes in from outside the cluster", packet)
+        self.hop(node.name, "eth0", noted("comes in from outside the cluster"), packet)
         return self._through(node, packet, "PREROUTING")
 
     def _stay(self, home: Pod | Node, node: Node, packet: Packet) -> Verdict | None:
         """To itself: it never leaves the network namespace, which all containers of a pod share."""
         packet = replace(packet, source=packet.destination)
-        whose = (
-            f"the containers of {home.name} share" if isinstance(home, Pod) else f"the processes of {home.name} share"
-        )
-        self.hop(
-            node.name, "lo", f"{whose} one network namespace, and its loopback: no rule of a Service is met", packet
-        )
+        self.hop(node.name, "lo", (IN_POD if isinstance(home, Pod) else IN_NODE).format(name=home.name), packet)
         self.result.receiver, self.result.seen = home.name, packet
         if not home.listens(packet.protocol, packet.port):
-            self.hop(node.name, "lo", f"{home.name}: no process listens on port {packet.port}", packet)
+            self.hop(
+                node.name,
+                "lo",
+                noted("{receiver}: no process listens on port {port}", receiver=home.name, port=packet.port),
+                packet,
+            )
             return Verdict.REFUSED
-        self.hop(node.name, "lo", "the answer comes back the same way", packet.answer())
+        self.hop(node.name, "lo", noted("the answer comes back the same way"), packet.answer())
         return None
 
     def _through(self, node: Node, packet: Packet, place: str) -> Verdict | None:
         """Past a node's nat table, which may give it another destination, and on from there."""
         if len(self.tracked) > REWRITINGS_MAX:
-            self.hop(node.name, "routing", "lost: it goes in circles until its time to live is over", packet)
+            self.hop(node.name, "routing", noted("lost: it goes in circles until its time to live is over"), packet)
             return Verdict.TIMEOUT
         there = self.traverse(node, "nat", place, packet).packet
         if (there.destination, there.port) != (packet.destination, packet.port):
             remembered = f"{packet.destination}:{packet.port} → {there.destination}:{there.port}"
-            self.hop(node.name, "conntrack", f"remembers {remembered}", there)
+            self.hop(node.name, "conntrack", noted("remembers {verbatim}", verbatim=remembered), there)
         if node.owns(there.destination):
             self._track(node, packet, there)
-            self.hop(node.name, "routing", "the address is the node's own: to a local process", there)
+            self.hop(node.name, "routing", noted("the address is the node's own: to a local process"), there)
             return self.filtered(node, "INPUT", there) or self._arrive_at_node(node, there)
         return self._forward(node, packet, there, "OUTPUT" if place == "OUTPUT" else "FORWARD")
 
@@ -118,7 +123,10 @@ class _Walker(Places):
         if left.rewrites_source:
             packet = replace(packet, source=gateway(node.pod_cidr) if target is node else node.address)
             self.hop(
-                node.name, "conntrack", f"the sender becomes {packet.source}: the answer must come back here", packet
+                node.name,
+                "conntrack",
+                noted("the sender becomes {source}: the answer must come back here", source=packet.source),
+                packet,
             )
         self._track(node, before, packet)
         if target is None:
@@ -134,15 +142,30 @@ class _Walker(Places):
     def _deliver(self, node: Node, packet: Packet) -> Verdict | None:
         pod = self.network.pods.get(packet.destination)
         if pod is None:
-            self.hop(node.name, "cni0", f"nobody on this node has {packet.destination} any more", packet)
+            self.hop(
+                node.name,
+                "cni0",
+                noted("nobody on this node has {destination} any more", destination=packet.destination),
+                packet,
+            )
             return Verdict.UNREACHABLE
-        self.hop(node.name, "cni0", f"the bridge knows {packet.destination} behind the veth of {pod.name}", packet)
+        self.hop(
+            node.name,
+            "cni0",
+            noted(
+                "the bridge knows {destination} behind the veth of {pod}", destination=packet.destination, pod=pod.name
+            ),
+            packet,
+        )
         return self._receive(pod, node, "pod eth0", packet)
 
     def _arrive_at_node(self, node: Node, packet: Packet) -> Verdict | None:
         if packet.port in node.frozen:
             self.hop(
-                node.name, "process", "paused: the kernel takes the connection for it, and nobody reads it", packet
+                node.name,
+                "process",
+                noted("paused: the kernel takes the connection for it, and nobody reads it"),
+                packet,
             )
             return Verdict.TIMEOUT
         portal = node.portals.get(packet.port)
@@ -154,15 +177,29 @@ class _Walker(Places):
         self.result.receiver, self.result.seen = receiver.name, replace(packet, mark=0)
         pod = receiver.name if isinstance(receiver, Pod) else ""
         if not receiver.listens(packet.protocol, packet.port):
-            self.hop(node.name, place, f"{receiver.name}: no process listens on port {packet.port}", packet, pod=pod)
+            self.hop(
+                node.name,
+                place,
+                noted("{receiver}: no process listens on port {port}", receiver=receiver.name, port=packet.port),
+                packet,
+                pod=pod,
+            )
             return Verdict.REFUSED
-        self.hop(node.name, place, f"{receiver.name} receives it from {packet.source}", packet, pod=pod)
+        self.hop(
+            node.name,
+            place,
+            noted("{receiver} receives it from {source}", receiver=receiver.name, source=packet.source),
+            packet,
+            pod=pod,
+        )
         self.answer = packet.answer()
         return None
 
     def _relay(self, node: Node, portal: Portal, packet: Packet) -> Verdict | None:
         """kube-proxy in userspace mode takes the connection, and makes one of its own to the endpoint whose turn it is."""
-        self.hop(node.name, PROXY, "takes the connection itself, and makes a second one (userspace mode)", packet)
+        self.hop(
+            node.name, PROXY, noted("takes the connection itself, and makes a second one (userspace mode)"), packet
+        )
         count = len(portal.endpoints)
         first = zlib.crc32(packet.source.encode()) if portal.is_sticky else self.turn
         for number in range(min(count, TRIES)):
@@ -176,12 +213,20 @@ class _Walker(Places):
             if second.verdict is Verdict.ANSWERED:
                 self.result.receiver, self.result.seen = second.receiver, second.seen
                 self.hop(
-                    node.name, PROXY, "copies the answer from the second connection into the first", packet.answer()
+                    node.name,
+                    PROXY,
+                    noted("copies the answer from the second connection into the first"),
+                    packet.answer(),
                 )
                 self.answer = packet.answer()
                 return None
-            self.hop(node.name, PROXY, f"{second.verdict}: it goes on to the next endpoint, if there is one", own)
-        self.hop(node.name, PROXY, "has no endpoint that takes the connection, and closes the first one", packet)
+            self.hop(
+                node.name,
+                PROXY,
+                noted("{verdict}: it goes on to the next endpoint, if there is one", verdict=second.verdict),
+                own,
+            )
+        self.hop(node.name, PROXY, noted("has no endpoint that takes the connection, and closes the first one"), packet)
         return Verdict.CLOSED
 
     # And back.
@@ -197,11 +242,16 @@ class _Walker(Places):
                 if verdict is not None:
                     return verdict
             packet = connection.before.answer()
-            self.hop(origin.name, "conntrack", f"undone: the answer comes from {packet.source} again", packet)
+            self.hop(
+                origin.name,
+                "conntrack",
+                noted("undone: the answer comes from {source} again", source=packet.source),
+                packet,
+            )
             node = origin
         home = self.network.node_of(packet.destination)
         if home is None:
-            self.hop("", OUTSIDE, "the client has its answer", packet)
+            self.hop("", OUTSIDE, noted("the client has its answer"), packet)
             return None
         if home is not node:
             verdict = self.cross(node, home, packet)
@@ -209,5 +259,5 @@ class _Walker(Places):
                 return verdict
         pod = self.network.pods.get(packet.destination)
         place, name = ("pod eth0", pod.name) if pod else ("process", "")
-        self.hop(home.name, place, f"{name or home.name} has its answer", packet, pod=name)
+        self.hop(home.name, place, noted("{home} has its answer", home=name or home.name), packet, pod=name)
         return None

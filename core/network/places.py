@@ -3,9 +3,13 @@
 import random
 from typing import Any
 
+from core.language import noted
 from core.network.addresses import gateway
 from core.network.rules import DROP, REJECT, Kernel, Outcome, Packet, Table, evaluate
 from core.network.topology import Hop, Network, Node, Pod, Verdict, Walk
+
+CUT = noted("lost: the wire to {node} is cut")
+DOWN = noted("lost: the wire to {node} has nobody at its end: {node} is down")
 
 
 class Places:
@@ -21,21 +25,27 @@ class Places:
         self.hop(
             node.name,
             "pod eth0",
-            f"{pod.name} sends; its default route is {gateway(node.pod_cidr)}",
+            noted("{pod} sends; its default route is {gateway}", pod=pod.name, gateway=gateway(node.pod_cidr)),
             packet,
             pod=pod.name,
         )
-        self.hop(node.name, "veth", "out of the pod's network namespace, into the node's", packet)
-        self.hop(node.name, "cni0", "the bridge all pods of the node are plugged into; it is their gateway", packet)
+        self.hop(node.name, "veth", noted("out of the pod's network namespace, into the node's"), packet)
+        self.hop(
+            node.name, "cni0", noted("the bridge all pods of the node are plugged into; it is their gateway"), packet
+        )
 
     def cross(self, origin: Node, target: Node, packet: Packet) -> Verdict | None:
         """Over the wire between two nodes, if it is whole and somebody is there."""
         self.result.wires.append(frozenset((origin.name, target.name)))
         if not target.is_up or self.network.is_cut(origin.name, target.name):
-            why = "is cut" if target.is_up else f"has nobody at its end: {target.name} is down"
-            self.hop(origin.name, "wire", f"lost: the wire to {target.name} {why}", packet)
+            self.hop(origin.name, "wire", (CUT if target.is_up else DOWN).format(node=target.name), packet)
             return Verdict.TIMEOUT
-        self.hop(target.name, "eth0", f"over the wire from {origin.name} to {target.name}", packet)
+        self.hop(
+            target.name,
+            "eth0",
+            noted("over the wire from {origin} to {target}", origin=origin.name, target=target.name),
+            packet,
+        )
         return None
 
     def filtered(self, node: Node, chain: str, packet: Packet) -> Verdict | None:
@@ -68,17 +78,17 @@ class Places:
 def route(node: Node, target: Node | None, destination: str) -> str:
     """The line of the node's routing table that applies."""
     if target is None:
-        return f"no route to {destination} but the default one, out of the cluster"
+        return noted("no route to {destination} but the default one, out of the cluster", destination=destination)
     if target is node:
-        return f"{node.pod_cidr} is this node's own range: to cni0"
+        return noted("{cidr} is this node's own range: to cni0", cidr=node.pod_cidr)
     if target.address == destination:
-        return f"{destination} is a neighbour: dev eth0"
+        return noted("{destination} is a neighbour: dev eth0", destination=destination)
     return f"{target.pod_cidr} via {target.address} dev eth0"
 
 
 def _told(outcome: Outcome) -> str:
     deciding = [rule for rule in outcome.matched if rule.target in ("DNAT", "REDIRECT", "MASQUERADE", DROP, REJECT)]
     if not deciding:
-        return "no rule changes it"
+        return noted("no rule changes it")
     rule = deciding[-1]
     return f"{rule.chain}: {' '.join((rule.target, *rule.options))}"

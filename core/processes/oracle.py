@@ -20,6 +20,7 @@ from django.conf import settings
 from core.cost.telling import Bill
 from core.engine import checkpoint
 from core.engine.forecast import AHEAD, Wish
+from core.language import noted
 from core.models import Cluster, JournalEntry
 from core.processes import seer
 
@@ -29,9 +30,9 @@ LOOK_EVERY = 0.25  # whether anybody still waits
 AT_ONCE = 2  # questions; there are not more cores for them
 HISTORY_MAX = 60_000  # rows of a cluster; the copy of a larger one would take longer than the look ahead
 
-BUSY = "others are looking ahead just now; ask again in a moment"
-TOO_LARGE = "this cluster is too large to be copied for a look ahead: {rows} rows"
-SILENT = "the look ahead ended without an answer; the log says why"
+BUSY = noted("others are looking ahead just now; ask again in a moment")
+TOO_LARGE = noted("this cluster is too large to be copied for a look ahead: {rows} rows")
+SILENT = noted("the look ahead ended without an answer; the log says why")
 
 _places = threading.BoundedSemaphore(AT_ONCE)
 _lock = threading.Lock()

@@ -1,5 +1,5 @@
-"""kube-proxy: watches Services and EndpointSlices and writes iptables rules. May import: `client`, `kube`, `runtime`. Start
-with: `iptables.py`, which says what the rules mean; `kubeproxy.py` is the control loop.
+"""kube-proxy: watches Services and EndpointSlices and writes iptables rules. May import: `client`, `kube`, `language`,
+`runtime`. Start with: `iptables.py`, which says what the rules mean; `kubeproxy.py` is the control loop.
 """
 
 from core.client import Reconciler

@@ -12,6 +12,7 @@ process: what it then holds in memory (`Portals`) is kept beside the rules, for 
 from core.client import DONE, Reconciler, Result, again
 from core.kube.nodes import address_of
 from core.kube.requests import component
+from core.language import noted, noted_n
 from core.proxy import userspace
 from core.proxy.iptables import count_rules
 from core.proxy.rulebook import Rulebook, Table
@@ -48,7 +49,7 @@ class KubeProxy(Reconciler):
         """Write the whole table if it differs from what the kernel has; `iptables-restore` is atomic."""
         self.next_sync = self.now + SYNC_PERIOD_MIN
         if self.in_userspace and not self._address():
-            return again(SYNC_PERIOD_MIN, "waits for the node's address")
+            return again(SYNC_PERIOD_MIN, noted("waits for the node's address"))
         table, portals = (
             self._proxied() if self.in_userspace else (self.book.table(self.node, self.id.target), NO_PORTALS)
         )
@@ -59,7 +60,14 @@ class KubeProxy(Reconciler):
         if known is not None and known.boot == disk.boot and known.text == table.text:
             return DONE
         disk.notes.put(Rules(table.text, table.rules, table.services, disk.boot, self.now))
-        return Result(note=f"wrote {table.rules} rules for {table.services} services")
+        return Result(
+            note=noted_n(
+                "wrote {rules} rules for {count} services",
+                "wrote {rules} rules for {count} services",
+                table.services,
+                rules=table.rules,
+            )
+        )
 
     def _proxied(self) -> tuple[Table, Portals]:
         """In userspace mode: rules that lead to this process, and where it passes connections on to."""

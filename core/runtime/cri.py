@@ -9,6 +9,7 @@ import hashlib
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
+from core.language import noted
 from core.runtime.disk import Disk
 from core.runtime.images import full_name, resolve
 from core.runtime.latencies import PROFILES
@@ -131,7 +132,7 @@ class Runtime:
             heard = max(heard, container.started_at + played_by(container, heard).busy_until)
         if does.stop_code is not None and grace > 0 and heard + self.latencies.stop <= ends:
             ends, code = heard + self.latencies.stop, does.stop_code
-        self._note("StopContainer", container, f"grace {grace:g} s", max(0.0, ends - now))
+        self._note("StopContainer", container, noted("grace {grace:g} s", grace=grace), max(0.0, ends - now))
         started = ends if container.started_at is None else min(container.started_at, ends)
         if container.exits_at is not None and container.exits_at <= ends:
             return self._put(container, now)
@@ -183,7 +184,12 @@ class Runtime:
             elif self.latencies.bandwidth:
                 done += layer.size / self.latencies.bandwidth
             layers.append(there or StoredLayer(layer.digest, layer.size, done))
-        self.note("PullImage", wanted.name, f"{len(layers)} layers, {wanted.size} bytes", done - now)
+        self.note(
+            "PullImage",
+            wanted.name,
+            noted("{count} layers, {size} bytes", count=len(layers), size=wanted.size),
+            done - now,
+        )
         return self.disk.images.put(StoredImage(wanted.name, wanted.id, wanted.size, now, done, tuple(layers)))
 
     def remove_image(self, image: StoredImage) -> None:

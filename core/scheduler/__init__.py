@@ -1,7 +1,7 @@
 """kube-scheduler: a queue, a cache, and a framework of plugins, one file each.
 
-May import: `client`, `journal`, `kube`. Start with: `scheduling.py`, which reads as one cycle: filter, score, select; then
-`scheduler.py`, which carries the decision out.
+May import: `client`, `journal`, `kube`, `language`. Start with: `scheduling.py`, which reads as one cycle: filter, score,
+select; then `scheduler.py`, which carries the decision out.
 """
 
 from core.client import Reconciler

@@ -22,6 +22,7 @@ from core.kube.requests import PatchType, component
 from core.kube.resources import REGISTRY as RESOURCES
 from core.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, CSI_NODES, VOLUMES
 from core.kube.times import timestamp
+from core.language import noted
 from core.scheduler.cache import Cache
 from core.scheduler.events import ASSIGNED_POD, Action, ClusterEvent
 from core.scheduler.framework import Nomination
@@ -134,7 +135,7 @@ class Scheduler(Reconciler):
         for post_bind in self.profile.post_binds:
             post_bind.post_bind(state, pod, node)
         self.series.did(pod.pod, "Scheduled", "Binding", SCHEDULED.format(pod=pod.key, node=node))
-        return Result(note=f"bound to {node}")
+        return Result(note=noted("bound to {name}", name=node))
 
     async def _promise(self, pod: PodInfo, node: str) -> None:
         """What the pod waits for was ordered for this node: keep room for it there (KEP-5278)."""

@@ -5,6 +5,7 @@ Off by default, as in the real server. Reference: plugin/pkg/admission/alwayspul
 
 from core.apiserver.admission.base import PODS, Attempt, Plugin
 from core.apiserver.section.batch import Batch
+from core.language import noted
 
 
 class AlwaysPullImages(Plugin):
@@ -21,4 +22,4 @@ class AlwaysPullImages(Plugin):
         spec = attempt.obj["spec"]
         for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
             container["imagePullPolicy"] = "Always"
-        return "set imagePullPolicy Always"
+        return noted("set imagePullPolicy Always")

@@ -15,6 +15,7 @@ from core.apiserver.section.batch import Batch
 from core.kube.objects import Obj
 from core.kube.requests import MASTERS
 from core.kube.wellknown import API_CLIENT
+from core.language import noted
 
 GROUP = "certificates.k8s.io"
 REQUESTS = frozenset({f"certificatesigningrequests.{GROUP}"})
@@ -28,7 +29,7 @@ def check_signer(attempt: Attempt, batch: Batch, verb: str) -> str:
     signer = attempt.old["spec"]["signerName"]
     for name in (signer, f"{signer.partition('/')[0]}/*"):
         if batch.authorizer.decide(attempt.user, Attributes(verb, GROUP, "signers", name=name)).allowed:
-            return f"may {verb} for {name}"
+            return noted("may {verb} for {name}", verb=verb, name=name)
     raise attempt.forbidden(NOT_PERMITTED.format(what=verb, signer=signer))
 
 

@@ -8,8 +8,9 @@ from core.apiserver.admission.registry import PLUGINS
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.trace import Stage
 from core.kube.errors import ApiError
+from core.language import noted
 
-NO_OBJECTION = "admitted"
+NO_OBJECTION = noted("admitted")
 
 
 class Asked(NamedTuple):

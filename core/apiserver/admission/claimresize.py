@@ -7,6 +7,7 @@ from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.quantities import compare
 from core.kube.storage import CLAIMS, CLASSES, class_of
+from core.language import noted
 
 NOT_RESIZABLE = (
     "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize"
@@ -30,4 +31,4 @@ class PersistentVolumeClaimResize(Plugin):
         found = batch.find(CLASSES, "", class_of(attempt.old))
         if found is None or not found.get("allowVolumeExpansion"):
             raise attempt.forbidden(NOT_RESIZABLE)
-        return f"storage class {found['metadata']['name']} lets it grow"
+        return noted("storage class {name} lets it grow", name=found["metadata"]["name"])

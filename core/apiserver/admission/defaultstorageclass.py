@@ -6,6 +6,7 @@ Reference: plugin/pkg/admission/storage/storageclass/setdefault/admission.go.
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.storage import CLAIMS, CLASSES, default_class, names_no_class
+from core.language import noted
 
 
 class DefaultStorageClass(Plugin):
@@ -23,4 +24,4 @@ class DefaultStorageClass(Plugin):
         if not (name := default_class(batch.all(CLASSES))):
             return None
         spec["storageClassName"] = name
-        return f"storage class {name}"
+        return noted("storage class {name}", name=name)

@@ -8,6 +8,7 @@ from typing import Any
 from core.apiserver.admission.base import PODS, Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.taints import NO_EXECUTE, NOT_READY, UNREACHABLE
+from core.language import noted
 
 SECONDS = 300
 TAINTS = (NOT_READY, UNREACHABLE)
@@ -32,7 +33,7 @@ class DefaultTolerationSeconds(Plugin):
             {"key": key, "operator": "Exists", "effect": NO_EXECUTE, "tolerationSeconds": SECONDS} for key in missing
         ]
         spec["tolerations"] = tolerations
-        return f"tolerates {', '.join(missing)} for {SECONDS} s"
+        return noted("tolerates {names} for {seconds} s", names=", ".join(missing), seconds=SECONDS)
 
 
 def _covers(toleration: dict[str, Any], key: str) -> bool:

@@ -22,6 +22,7 @@ from core.apiserver.access.authorization import (
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.requests import MASTERS
+from core.language import noted
 
 NOT_HELD = 'user "{user}" (groups=[{groups}]) is attempting to grant RBAC permissions not currently held:\n{rules}'
 SHOWN = (
@@ -47,7 +48,7 @@ class RbacEscalation(Plugin):
         obj, old, user = attempt.obj, attempt.old, attempt.user
         assert obj is not None
         if MASTERS in user.groups:
-            return "system:masters may grant anything"
+            return noted("system:masters may grant anything")
         content = ("rules", "aggregationRule", "roleRef", "subjects")
         if old is not None and all(obj.get(name) == old.get(name) for name in content):
             return None
@@ -64,14 +65,14 @@ class RbacEscalation(Plugin):
             right = Attributes("bind", GROUP, plural, "", attempt.namespace, str(role.get("name", "")))
             granted = authorizer.role_rules(role, attempt.namespace)
         if authorizer.decide(user, right).allowed:
-            return f"may {right.verb}"
+            return noted("may {verb}", verb=right.verb)
         held = list(authorizer.rules(user, attempt.namespace))
         missing = [rule for rule in granted if not _is_covered(rule, held)]
         if missing:
             groups = " ".join(f'"{group}"' for group in user.groups)
             rules = "\n".join(_shown(rule) for rule in missing)
             raise attempt.forbidden(NOT_HELD.format(user=user.name, groups=groups, rules=rules))
-        return "grants nothing new"
+        return noted("grants nothing new")
 
 
 def _is_covered(rule: Rule, held: Iterable[Rule]) -> bool:

@@ -12,6 +12,7 @@ from core.apiserver.section.batch import Batch
 from core.kube.objects import Obj
 from core.kube.pods import containers_of, resources_of
 from core.kube.quantities import amounts, parse, write
+from core.language import noted
 
 ANNOTATION = "kubernetes.io/limit-ranger"
 SET = "LimitRanger plugin set: "
@@ -41,7 +42,7 @@ class LimitRanger(Plugin):
         text = SET + "; ".join(said)
         meta = attempt.obj["metadata"]
         meta["annotations"] = (meta.get("annotations") or {}) | {ANNOTATION: text}
-        return text.removeprefix("LimitRanger plugin ")
+        return noted("set: {verbatim}", verbatim=text.removeprefix(SET))
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
         """Name everything that is outside of the limits."""
@@ -52,7 +53,7 @@ class LimitRanger(Plugin):
             wrong += _violations(attempt, limit_range)
         if wrong:
             raise attempt.forbidden(wrong[0] if len(wrong) == 1 else f"[{', '.join(wrong)}]")
-        return "within limits" if asked else None
+        return noted("within limits") if asked else None
 
 
 def _items(limit_range: Obj, kind: str) -> Iterator[Mapping[str, Any]]:

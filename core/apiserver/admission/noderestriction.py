@@ -8,6 +8,7 @@ from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.requests import NODE, NODES
 from core.kube.wellknown import NODE_LEASES
+from core.language import noted
 
 OTHER_NODE = 'node "{node}" is not allowed to modify node "{name}"'
 OTHER_PODS = 'node "{node}" can only {what} with spec.nodeName set to itself'
@@ -41,7 +42,7 @@ class NodeRestriction(Plugin):
                 raise attempt.forbidden(OTHER_CSI_NODE)
         elif attempt.namespace == NODE_LEASES and attempt.name != node:
             raise attempt.forbidden(OTHER_LEASE)
-        return f"is node {node}'s own"
+        return noted("is node {node}'s own", node=node)
 
 
 def _what(attempt: Attempt) -> str:

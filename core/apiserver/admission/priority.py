@@ -5,6 +5,7 @@ Reference: plugin/pkg/admission/priority/admission.go.
 
 from core.apiserver.admission.base import PODS, Attempt, Plugin
 from core.apiserver.section.batch import Batch
+from core.language import noted
 
 CLASSES = "priorityclasses.scheduling.k8s.io"
 DEFAULT_POLICY = "PreemptLowerPriority"
@@ -39,4 +40,4 @@ class Priority(Plugin):
             raise attempt.forbidden(NOT_YOURS.format(given=spec["priority"], computed=value))
         spec["priority"] = value
         spec.setdefault("preemptionPolicy", policy)
-        return f"priority {value}"
+        return noted("priority {value}", value=value)

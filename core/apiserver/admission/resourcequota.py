@@ -16,6 +16,7 @@ from core.kube.quantities import Amounts, parse, write_like
 from core.kube.quota import counted_by, in_scope, total, usage
 from core.kube.requests import Request
 from core.kube.resources import REGISTRY
+from core.language import noted
 
 QUOTAS = "resourcequotas"
 EXCEEDED = "exceeded quota: {quota}, requested: {requested}, used: {used}, limited: {limited}"
@@ -38,7 +39,7 @@ class ResourceQuota(Plugin):
                 continue
             if self._charge(quota, attempt, batch):
                 charged.append(quota["metadata"]["name"])
-        return f"charged to {', '.join(charged)}" if charged else None
+        return noted("charged to {names}", names=", ".join(charged)) if charged else None
 
     def _charge(self, quota: Obj, attempt: Attempt, batch: Batch) -> bool:
         """Add what the write takes to the quota's status; whether it takes anything. Raises Forbidden."""

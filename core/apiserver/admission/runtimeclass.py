@@ -7,6 +7,7 @@ from core.apiserver.admission.base import PODS, Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.objects import Obj
 from core.kube.quantities import parse
+from core.language import noted
 
 CLASSES = "runtimeclasses.node.k8s.io"
 NO_CLASS = 'pod rejected: RuntimeClass "{name}" not found'
@@ -37,7 +38,7 @@ class RuntimeClass(Plugin):
         _place(attempt, spec, scheduling.get("nodeSelector") or {})
         if scheduling.get("tolerations"):
             spec["tolerations"] = merged([*(spec.get("tolerations") or ()), *scheduling["tolerations"]])
-        return f"runs under runtime class {name}"
+        return noted("runs under runtime class {name}", name=name)
 
 
 def _charge(attempt: Attempt, spec: Obj, fixed: Obj | None) -> None:

@@ -10,6 +10,7 @@ from core.apiserver.admission.base import PODS, Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.names import suffix
 from core.kube.wellknown import MIRROR
+from core.language import noted
 
 DEFAULT = "default"
 MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"
@@ -41,7 +42,7 @@ class ServiceAccount(Plugin):
             spec["imagePullSecrets"] = [dict(secret) for secret in account["imagePullSecrets"]]
         if spec.get("automountServiceAccountToken", account.get("automountServiceAccountToken", True)):
             self._mount(spec, batch)
-        return f"runs as service account {name}"
+        return noted("runs as service account {name}", name=name)
 
     def _mount(self, spec: dict[str, Any], batch: Batch) -> None:
         """Give the pod the volume, and each container that mounts nothing there a mount of it."""

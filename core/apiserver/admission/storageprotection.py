@@ -8,6 +8,7 @@ from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.objects import finalizers_of
 from core.kube.storage import CLAIM_PROTECTION, CLAIMS, VOLUME_PROTECTION, VOLUMES
+from core.language import noted
 
 FINALIZERS = {CLAIMS: CLAIM_PROTECTION, VOLUMES: VOLUME_PROTECTION}
 
@@ -25,4 +26,4 @@ class StorageObjectInUseProtection(Plugin):
         if finalizer in known:
             return None
         attempt.obj["metadata"]["finalizers"] = [*known, finalizer]
-        return f"finalizer {finalizer}"
+        return noted("finalizer {finalizer}", finalizer=finalizer)

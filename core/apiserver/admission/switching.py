@@ -12,13 +12,14 @@ from core.apiserver.admission.registry import PLUGINS
 from core.etcd import Group
 from core.journal import announce
 from core.journal.events import AdmissionSwitched, Before
+from core.language import noted
 from core.models import Cluster
 
-BUILT_IN = "{name} cannot be switched off: it is part of how a real API server stores roles, not a plugin there"
-ALREADY = {True: "{name} is on already", False: "{name} is off already"}
+BUILT_IN = noted("{name} cannot be switched off: it is part of how a real API server stores roles, not a plugin there")
+ALREADY = {True: noted("{name} is on already"), False: noted("{name} is off already")}
 SWITCHED = {
-    True: "{name} is on: it sees every write from now on",
-    False: "{name} is off: what it did before stays as it is",
+    True: noted("{name} is on: it sees every write from now on"),
+    False: noted("{name} is off: what it did before stays as it is"),
 }
 
 
@@ -27,7 +28,9 @@ class UnknownPlugin(LookupError):
 
     def __init__(self, name: str) -> None:
         self.names = [plugin.name for plugin in PLUGINS]
-        super().__init__(f"there is no admission plugin {name!r}; there are: {', '.join(self.names)}")
+        super().__init__(
+            noted("there is no admission plugin {name!r}; there are: {names}", name=name, names=", ".join(self.names))
+        )
 
 
 class NotSwitched(ValueError):

@@ -7,6 +7,7 @@ Reference: plugin/pkg/admission/nodetaint/admission.go.
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.taints import NO_SCHEDULE, NOT_READY
+from core.language import noted
 
 TAINT = {"key": NOT_READY, "effect": NO_SCHEDULE}
 
@@ -26,4 +27,4 @@ class TaintNodesByCondition(Plugin):
         if TAINT in taints:
             return None
         spec["taints"] = [*taints, dict(TAINT)]
-        return f"tainted {NOT_READY}:{NO_SCHEDULE}"
+        return noted("tainted {taint}", taint=f"{NOT_READY}:{NO_SCHEDULE}")

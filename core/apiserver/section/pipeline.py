@@ -22,6 +22,7 @@ from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotFound
 from core.kube.objects import Obj
 from core.kube.requests import ANONYMOUS, CREATED, OK, Credential, Request
 from core.kube.resources import MEASURED, REGISTRY, Resource
+from core.language import noted
 
 logger = logging.getLogger(__name__)
 
@@ -29,6 +30,7 @@ Handler = Callable[[Resource, Request, Any], Obj]
 
 TOO_DEEP = "the object is nested too deeply"
 INTERNAL = "Internal error occurred: {kind}"
+ALLOWED = noted("allowed")
 
 READS: dict[str, Handler] = {"get": reading.get, "list": reading.list_objects}
 WRITES: dict[str, Handler] = {
@@ -67,7 +69,7 @@ def admit(request: Request, view: Batch | View) -> Resource:
     known_by = Credential.NONE if request.user == ANONYMOUS else request.credential
     view.trace.note(Stage.AUTHENTICATION, known_by, request.user.name)
     decision = authorize(view.authorizer, request.user, attributes_of(request))
-    view.trace.note(Stage.AUTHORIZATION, "allowed", decision.reason)
+    view.trace.note(Stage.AUTHORIZATION, ALLOWED, decision.reason)
     return row
 
 

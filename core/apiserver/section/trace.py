@@ -13,11 +13,12 @@ from core.journal.events import Line, RequestAnswered
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import Credential, Request
+from core.language import noted
 
 Stopwatch = Callable[[], int]  # nanoseconds from any origin
 
 COUNTS_MAX = 10_000  # more than there are verbs, resources and codes; who is refused may have made up his own
-REFUSED = "refused: {message}"
+REFUSED = noted("refused: {message}")
 MESSAGE_MAX = 2_000  # characters of an answer's message that are kept: some repeat what a client sent
 
 

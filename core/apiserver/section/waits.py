@@ -12,6 +12,7 @@ from core.journal.events import RequestAnswered
 from core.kube.errors import ApiError, StoreTimeout
 from core.kube.objects import Obj
 from core.kube.requests import Request, Waiting
+from core.language import noted
 
 PREMATURE = 1.0  # wall seconds for what a controller is about to make; admission tries ten times, every 100 ms
 KEPT = 500  # requests of components that wait; beyond, the oldest are forgotten
@@ -23,7 +24,7 @@ def awaited(answer: Obj | ApiError) -> str:
     """What a request with this answer waits for, if it may wait: etcd, or a controller; nothing: the answer is final."""
     if isinstance(answer, StoreTimeout):
         return "etcd"
-    return "a controller" if isinstance(answer, ApiError) and answer.premature else ""
+    return noted("a controller") if isinstance(answer, ApiError) and answer.premature else ""
 
 
 class Waits:

@@ -9,9 +9,10 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from core.kube.objects import Obj
+from core.language import noted
 
-WHOLE = "{kind} is stored, without effect here: {why}"
-FIELD = "{path} is stored, without effect here: {why}"
+WHOLE = noted("{kind} is stored, without effect here: {why}")
+FIELD = noted("{path} is stored, without effect here: {why}")
 
 
 class Silent(NamedTuple):
@@ -22,13 +23,13 @@ class Silent(NamedTuple):
     why: str
 
 
-NO_CONTROLLER = "no controller here acts on it yet"
-NOT_CALLED = "no webhook is called"
-NOT_EVALUATED = "no admission policy is evaluated"
-NO_FILES = "of volumes of this kind nobody knows what lies in them"
-NO_MOUNTS = "nothing is mounted inside of a simulated container"
-NO_HOST = "a simulated node has no such part"
-NO_DNS = "the simulated resolver knows the cluster's names only"
+NO_CONTROLLER = noted("no controller here acts on it yet")
+NOT_CALLED = noted("no webhook is called")
+NOT_EVALUATED = noted("no admission policy is evaluated")
+NO_FILES = noted("of volumes of this kind nobody knows what lies in them")
+NO_MOUNTS = noted("nothing is mounted inside of a simulated container")
+NO_HOST = noted("a simulated node has no such part")
+NO_DNS = noted("the simulated resolver knows the cluster's names only")
 
 FOREIGN_VOLUMES = (
     *("awsElasticBlockStore", "azureDisk", "azureFile", "cephfs", "cinder", "csi", "fc", "flexVolume", "flocker"),
@@ -39,15 +40,15 @@ FOREIGN_VOLUMES = (
 KINDS = tuple(
     Silent(resource, (), why)
     for resource, why in (
-        ("networkpolicies.networking.k8s.io", "no packet is filtered by policies"),
-        ("ingresses.networking.k8s.io", "no ingress controller runs in the cluster"),
-        ("ingressclasses.networking.k8s.io", "no ingress controller runs in the cluster"),
+        ("networkpolicies.networking.k8s.io", noted("no packet is filtered by policies")),
+        ("ingresses.networking.k8s.io", noted("no ingress controller runs in the cluster")),
+        ("ingressclasses.networking.k8s.io", noted("no ingress controller runs in the cluster")),
         ("mutatingwebhookconfigurations.admissionregistration.k8s.io", NOT_CALLED),
         ("validatingwebhookconfigurations.admissionregistration.k8s.io", NOT_CALLED),
         ("validatingadmissionpolicies.admissionregistration.k8s.io", NOT_EVALUATED),
         ("validatingadmissionpolicybindings.admissionregistration.k8s.io", NOT_EVALUATED),
-        ("csistoragecapacities.storage.k8s.io", "there is always room for another disk"),
-        ("volumeattributesclasses.storage.k8s.io", "simulated disks have no attributes to change"),
+        ("csistoragecapacities.storage.k8s.io", noted("there is always room for another disk")),
+        ("volumeattributesclasses.storage.k8s.io", noted("simulated disks have no attributes to change")),
     )
 )
 
@@ -60,14 +61,17 @@ POD = tuple(
         (NO_DNS, ("dnsConfig", "hostAliases", "setHostnameAsFQDN", "hostnameOverride")),
         (NO_HOST, ("securityContext.sysctls", "securityContext.windowsOptions", "hostUsers")),
         (NO_HOST, ("containers.*.securityContext.windowsOptions", "containers.*.securityContext.procMount")),
-        ("no device is simulated", ("resourceClaims",)),
-        ("pods are not scheduled in groups", ("schedulingGroup",)),
-        ("files have no owners yet", ("securityContext.fsGroupChangePolicy", "securityContext.seLinuxChangePolicy")),
-        ("nobody attaches to a simulated container", ("containers.*.stdinOnce",)),
-        ("containers end as their image does", ("containers.*.lifecycle.stopSignal",)),
-        ("exit codes are not looked at one by one", ("containers.*.restartPolicyRules",)),
-        ("nobody asks others before a pod is evicted", ("evictionResponders",)),
-        ("files of environments are not read", ("containers.*.env.*.valueFrom.fileKeyRef",)),
+        (noted("no device is simulated"), ("resourceClaims",)),
+        (noted("pods are not scheduled in groups"), ("schedulingGroup",)),
+        (
+            noted("files have no owners yet"),
+            ("securityContext.fsGroupChangePolicy", "securityContext.seLinuxChangePolicy"),
+        ),
+        (noted("nobody attaches to a simulated container"), ("containers.*.stdinOnce",)),
+        (noted("containers end as their image does"), ("containers.*.lifecycle.stopSignal",)),
+        (noted("exit codes are not looked at one by one"), ("containers.*.restartPolicyRules",)),
+        (noted("nobody asks others before a pod is evicted"), ("evictionResponders",)),
+        (noted("files of environments are not read"), ("containers.*.env.*.valueFrom.fileKeyRef",)),
         (NO_FILES, tuple(f"volumes.*.{kind}" for kind in FOREIGN_VOLUMES)),
     )
     for listed in paths
@@ -76,19 +80,25 @@ POD = tuple(
 
 STORAGE = (
     *(
-        Silent("persistentvolumes", ("spec", kind), "storage of this kind is taken to be there")
+        Silent("persistentvolumes", ("spec", kind), noted("storage of this kind is taken to be there"))
         for kind in FOREIGN_VOLUMES
         if kind not in ("csi", "gitRepo")
     ),
     *(
-        Silent("persistentvolumes", ("spec", "csi", name), "simulated disks take no settings and ask for no secrets")
+        Silent(
+            "persistentvolumes", ("spec", "csi", name), noted("simulated disks take no settings and ask for no secrets")
+        )
         for name in (
             *("controllerExpandSecretRef", "controllerPublishSecretRef", "nodeExpandSecretRef", "nodePublishSecretRef"),
             *("nodeStageSecretRef", "volumeAttributes"),
         )
     ),
     *(
-        Silent("csidrivers.storage.k8s.io", ("spec", name), "of a driver only `attachRequired` matters to anybody here")
+        Silent(
+            "csidrivers.storage.k8s.io",
+            ("spec", name),
+            noted("of a driver only `attachRequired` matters to anybody here"),
+        )
         for name in (
             *("fsGroupPolicy", "nodeAllocatableUpdatePeriodSeconds", "preventPodSchedulingIfMissing"),
             *("requiresRepublish", "seLinuxMount", "serviceAccountTokenInSecrets", "storageCapacity", "tokenRequests"),
@@ -97,22 +107,22 @@ STORAGE = (
     Silent(
         "volumeattachments.storage.k8s.io",
         ("spec", "source", "inlineVolumeSpec"),
-        "only volumes with a name are attached",
+        noted("only volumes with a name are attached"),
     ),
 )
 
 OTHERS = (
-    Silent("services", ("spec", "loadBalancerSourceRanges"), "the simulated balancer lets every source through"),
-    Silent("services", ("spec", "trafficDistribution"), "every endpoint is as near as every other"),
-    Silent("jobs.batch", ("spec", "scheduling"), "pods are not scheduled in groups"),
-    Silent("cronjobs.batch", ("spec", "jobTemplate", "spec", "scheduling"), "pods are not scheduled in groups"),
-    Silent("nodes", ("spec", "configSource"), "kubelets have no configuration of their own"),
+    Silent("services", ("spec", "loadBalancerSourceRanges"), noted("the simulated balancer lets every source through")),
+    Silent("services", ("spec", "trafficDistribution"), noted("every endpoint is as near as every other")),
+    Silent("jobs.batch", ("spec", "scheduling"), noted("pods are not scheduled in groups")),
+    Silent("cronjobs.batch", ("spec", "jobTemplate", "spec", "scheduling"), noted("pods are not scheduled in groups")),
+    Silent("nodes", ("spec", "configSource"), noted("kubelets have no configuration of their own")),
     Silent("nodes", ("spec", "podPreemptionPolicy"), NO_CONTROLLER),
     *(
         Silent(
             "namespaces",
             ("metadata", "labels", f"pod-security.kubernetes.io/{mode}"),
-            "pods are not held to a standard yet",
+            noted("pods are not held to a standard yet"),
         )
         for mode in ("enforce", "audit", "warn")
     ),

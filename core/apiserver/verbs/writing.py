@@ -30,11 +30,13 @@ from core.kube.objects import Obj, clone, take_over
 from core.kube.requests import CREATED, PatchType, Request
 from core.kube.resources import Resource
 from core.kube.times import timestamp
+from core.language import noted
 
 GENERATE_TRIES = 8
 
 VERSION_ON_CREATE = "resourceVersion should not be set on objects to be created"
 VERSION_ON_UPDATE = "must be specified for an update"
+DONE, VALID = noted("done"), noted("valid")
 UID_PRECONDITION = (
     "StorageError: invalid object, Code: 4, Key: {key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed:"
     " UID in precondition: {given}, UID in object meta: {actual}"
@@ -72,7 +74,7 @@ def _create(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
     )
     admission.mutate(attempt, batch)
     apply_defaults(row, obj)
-    batch.trace.note(Stage.DEFAULTING, "done")
+    batch.trace.note(Stage.DEFAULTING, DONE)
     strategy = strategy_of(row.name)
     strategy.prepare_create(obj, batch)
     _validate(row, obj, validate_create(row, obj), batch)
@@ -127,14 +129,14 @@ def _create_by_apply(row: Resource, request: Request, batch: Batch) -> Obj:
     authorize(batch.authorizer, request.user, attributes_of(request)._replace(verb="create"))
     obj = ownership.applied(row, request, None, batch)
     _warn(row, request, obj, None)
-    batch.trace.note(Stage.DECODE, "applied: is a new " + row.kind)
+    batch.trace.note(Stage.DECODE, noted("applied: is a new {kind}", kind=row.kind))
     return _create(row, request, batch, obj)
 
 
 def decoded(row: Resource, request: Request, batch: Batch) -> Obj:
     """The object in the request's body."""
     obj = decoding.decode(row, request)
-    batch.trace.note(Stage.DECODE, "is a " + row.kind)
+    batch.trace.note(Stage.DECODE, noted("is a {kind}", kind=row.kind))
     return obj
 
 
@@ -142,7 +144,7 @@ def patched(row: Resource, request: Request, current: Obj, batch: Batch) -> Obj:
     """A new object: `current` with the request's patch applied."""
     batch.trace.at = Stage.DECODE
     new = _patched(row, request, current, batch)
-    batch.trace.note(Stage.DECODE, f"patched: {request.patch_type}")
+    batch.trace.note(Stage.DECODE, noted("patched: {patch_type}", patch_type=request.patch_type))
     return new
 
 
@@ -239,7 +241,7 @@ def _validate(row: Resource, obj: Obj, causes: list[Cause], batch: Batch) -> Non
         error = invalid(row, obj["metadata"].get("name", ""), causes)
         batch.trace.refuse(Stage.VALIDATION, error.message)
         raise error
-    batch.trace.note(Stage.VALIDATION, "valid")
+    batch.trace.note(Stage.VALIDATION, VALID)
 
 
 def _generate(row: Resource, request: Request, batch: Batch, prefix: str) -> str:

@@ -10,6 +10,7 @@ from core.cloud.csi.driver import DriverLoop
 from core.kube.objects import Obj, finalizers_of, is_deleting
 from core.kube.storage import ATTACHMENTS, DISK_DRIVER
 from core.kube.times import timestamp
+from core.language import noted
 
 RETRY = 5.0  # seconds until the cloud is asked again after it refused
 TAKEN = "rpc error: code = FailedPrecondition desc = the disk is attached to {node}"
@@ -40,9 +41,9 @@ class DiskAttacher(DriverLoop):
         if FINALIZER not in finalizers_of(attachment):
             attachment = await self._set_finalizers(attachment, [*finalizers_of(attachment), FINALIZER])
         if left := self.left(attachment["metadata"]["uid"], self.delays.attach):
-            return again(left, "the cloud attaches a disk")
+            return again(left, noted("the cloud attaches a disk"))
         await self.client.update_status(ATTACHMENTS, {**attachment, "status": {"attached": True}})
-        return Result(note=f"attached to {attachment['spec']['nodeName']}")
+        return Result(note=noted("attached to {node}", node=attachment["spec"]["nodeName"]))
 
     def _holder(self, attachment: Obj) -> str:
         """The other machine that has the disk, whoever believes that it can be attached here too; '' without one."""
@@ -70,9 +71,9 @@ class DiskAttacher(DriverLoop):
         if FINALIZER not in finalizers_of(attachment):
             return None
         if left := self.left(f"{attachment['metadata']['uid']} off", self.delays.detach):
-            return again(left, "the cloud detaches a disk")
+            return again(left, noted("the cloud detaches a disk"))
         await self._set_finalizers(attachment, [name for name in finalizers_of(attachment) if name != FINALIZER])
-        return Result(note=f"detached from {attachment['spec']['nodeName']}")
+        return Result(note=noted("detached from {node}", node=attachment["spec"]["nodeName"]))
 
     async def _set_finalizers(self, attachment: Obj, finalizers: list[str]) -> Obj:
         patch = {"metadata": {"finalizers": finalizers or None}}

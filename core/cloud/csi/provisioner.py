@@ -32,6 +32,7 @@ from core.kube.storage import (
     class_of,
 )
 from core.kube.wellknown import HOSTNAME, ZONE
+from core.language import noted
 
 FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer"
 PROVISIONING = 'External provisioner is provisioning volume for claim "{claim}"'
@@ -85,11 +86,11 @@ class DiskProvisioner(DriverLoop):
         if not self.is_ordered(name):
             self.events.normal(claim, "Provisioning", PROVISIONING.format(claim=key_of(claim)))
         if left := self.left(name, self.delays.create):
-            return again(left, "the cloud makes a disk")
+            return again(left, noted("the cloud makes a disk"))
         with suppress(AlreadyExists):
             await self.client.create(VOLUMES, new_volume(name, claim, found, node))
         self.events.normal(claim, "ProvisioningSucceeded", PROVISIONED.format(volume=name))
-        return Result(note=f"made {name}")
+        return Result(note=noted("made {name}", name=name))
 
     async def _send_back(self, claim: Obj, storage_class: Obj, node: str) -> Result:
         """The node that was chosen is gone: let the scheduler choose another."""
@@ -99,7 +100,7 @@ class DiskProvisioner(DriverLoop):
         await self.client.patch(
             CLAIMS, meta["namespace"], meta["name"], {"metadata": {"annotations": {SELECTED_NODE: None}}}
         )
-        return Result(note=f"{node} is gone")
+        return Result(note=noted("{node} is gone", node=node))
 
     async def _delete(self, volume: Obj) -> Result | None:
         """The disk first, then the object: the finalizer keeps anybody from forgetting a disk that still costs money."""
@@ -116,7 +117,7 @@ class DiskProvisioner(DriverLoop):
                 volume = await self.client.delete(VOLUMES, "", name)
             finalizers = [each for each in finalizers_of(volume) if each != FINALIZER]
             await self.client.patch(VOLUMES, "", name, {"metadata": {"finalizers": finalizers or None}})
-        return Result(note=f"deleted {name}")
+        return Result(note=noted("deleted {name}", name=name))
 
 
 def is_ours_to_make(claim: Obj) -> bool:

@@ -13,6 +13,7 @@ from core.kube.objects import Obj, is_true
 from core.kube.quantities import compare
 from core.kube.storage import CLAIMS, DISK_DRIVER, RESIZE_PENDING, VOLUMES, driver_of, wants_more
 from core.kube.times import timestamp
+from core.language import noted
 
 RESIZING = "Resizing"
 IS_RESIZING = "External resizer is resizing volume {volume}"
@@ -47,13 +48,13 @@ class DiskResizer(DriverLoop):
                 self.events.normal(claim, RESIZING, IS_RESIZING.format(volume=name))
                 claim = await self._tell(claim, RESIZING, "ControllerResizeInProgress")
             if left := self.left(name, self.delays.resize):
-                return again(left, "the cloud enlarges a disk")
+                return again(left, noted("the cloud enlarges a disk"))
             await self.client.patch(VOLUMES, "", name, {"spec": {"capacity": {"storage": wanted}}})
         elif is_true(claim, RESIZE_PENDING):
             return None
         await self._tell(claim, RESIZE_PENDING, "NodeResizePending", WAITS_FOR_POD)
         self.events.normal(claim, "FileSystemResizeRequired", NEEDS_NODE)
-        return Result(note=f"{name} has {wanted}")
+        return Result(note=noted("{name} has {wanted}", name=name, wanted=wanted))
 
     async def _tell(self, claim: Obj, condition: str, state: str, message: str = "") -> Obj:
         """How far it is: one of the two conditions, and the state beside the size that was asked for."""

@@ -10,6 +10,7 @@ from core.controllers.batch.job import finished_at, is_finished
 from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, is_deleting
 from core.kube.requests import service_account
+from core.language import noted
 
 
 class TTLAfterFinishedController(Reconciler):
@@ -38,4 +39,4 @@ class TTLAfterFinishedController(Reconciler):
         (answer,) = await self.client.batch([deletion("jobs.batch", meta["namespace"], meta["name"], **options)])
         if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
             raise answer
-        return Result(note="its time to live is over")
+        return Result(note=noted("its time to live is over"))

@@ -8,6 +8,7 @@ from core.client import Reconciler, Result, again
 from core.client.transport import WatchEvent
 from core.kube.bootstraptokens import NAMESPACE, TYPE, token_in
 from core.kube.requests import service_account
+from core.language import noted
 
 
 class TokenCleanerController(Reconciler):
@@ -35,4 +36,4 @@ class TokenCleanerController(Reconciler):
             return again(token.expires - self.now)
         meta = secret["metadata"]
         await self.client.delete("secrets", NAMESPACE, meta["name"], preconditions={"uid": meta["uid"]})
-        return Result(note="its time was over")
+        return Result(note=noted("its time was over"))

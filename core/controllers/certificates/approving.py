@@ -15,6 +15,7 @@ from core.kube.objects import Obj
 from core.kube.requests import service_account
 from core.kube.times import timestamp
 from core.kube.wellknown import KUBELET_CLIENT
+from core.language import noted
 
 REASON = "AutoApproved"
 
@@ -48,7 +49,7 @@ class ApprovingController(Reconciler):
         for found in recognized(request):
             if await self._is_allowed(request["spec"], found):
                 await self._approve(request, found)
-                return Result(note="approved a kubelet's certificate")
+                return Result(note=noted("approved a kubelet's certificate"))
         return None
 
     async def _is_allowed(self, spec: Obj, found: Recognized) -> bool:

@@ -10,6 +10,7 @@ from core.controllers.certificates.requests import RESOURCE, is_issued
 from core.kube.objects import Obj, condition
 from core.kube.requests import service_account
 from core.kube.times import parse_timestamp
+from core.language import noted
 
 DECIDED, PENDING = 3600.0, 86_400.0  # seconds
 
@@ -33,7 +34,7 @@ class CleanerController(Reconciler):
         if due > self.now:
             return again(due - self.now)
         await self.client.delete(RESOURCE, "", key)
-        return Result(note="was over")
+        return Result(note=noted("was over"))
 
 
 def ends_at(request: Obj) -> float | None:

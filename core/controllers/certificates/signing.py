@@ -17,6 +17,7 @@ from core.kube.errors import ApiError
 from core.kube.objects import Obj, condition
 from core.kube.requests import service_account
 from core.kube.times import timestamp
+from core.language import noted
 
 LONGEST = 365 * 86_400  # seconds; --cluster-signing-duration
 SHORTEST = 600
@@ -55,7 +56,7 @@ class SigningController(Reconciler):
             raise ApiError(UNREADABLE.format(name=key, why=error)) from None
         issued = {"certificate": base64.b64encode(certificate.encode()).decode()}
         await self.client.update_status(RESOURCE, {**request, "status": request["status"] | issued})
-        return Result(note="signed it")
+        return Result(note=noted("signed it"))
 
     async def _refuse(self, request: Obj, why: str) -> Result:
         moment = timestamp(self.now)

@@ -13,6 +13,7 @@ from core.client.transport import WatchEvent
 from core.kube.objects import Obj, labels_of
 from core.kube.requests import service_account
 from core.kube.selectors import object_selector
+from core.language import noted
 
 RESOURCE = "clusterroles.rbac.authorization.k8s.io"
 
@@ -41,7 +42,7 @@ class ClusterRoleAggregationController(Reconciler):
         if rules == (role.get("rules") or []):
             return None
         await self.client.update(RESOURCE, role | {"rules": rules})
-        return Result(note=f"added up {len(rules)} rules")
+        return Result(note=noted("added up {count} rules", count=len(rules)))
 
 
 def is_aggregated(role: Obj) -> list[str]:

@@ -24,6 +24,7 @@ from core.kube.objects import Key, Obj, is_deleting
 from core.kube.requests import PatchType, Request, service_account
 from core.kube.resources import REGISTRY, Resource
 from core.kube.wellknown import FOREGROUND, ORPHAN
+from core.language import noted
 
 IGNORED = frozenset({"events"})
 """Events have no owners, and there are many."""
@@ -116,7 +117,7 @@ class GarbageCollector(Reconciler):
         else:
             policy = "Foreground" if FOREGROUND in finalizers else "Background"
         await self._delete(resource, obj, policy)
-        return Result(note=f"deleted, its owner is gone ({policy})")
+        return Result(note=noted("deleted, its owner is gone ({policy})", policy=policy))
 
     # The graph.
 
@@ -213,7 +214,7 @@ class GarbageCollector(Reconciler):
             if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
                 raise answer
         await self._remove_finalizer(resource, owner, ORPHAN)
-        return Result(note=f"orphaned {len(requests)} dependents")
+        return Result(note=noted("orphaned {count} dependents", count=len(requests)))
 
     async def _delete_dependents(self, resource: str, owner: Obj) -> Result | None:
         """Set all dependents going; let the owner go when none is left that blocks it."""
@@ -222,7 +223,7 @@ class GarbageCollector(Reconciler):
         blocking = [pair for pair in dependents if _blocks(pair[1], uid)]
         if not blocking:
             await self._remove_finalizer(resource, owner, FOREGROUND)
-            return Result(note="its dependents are gone")
+            return Result(note=noted("its dependents are gone"))
         for name, dependent in blocking:
             if not is_deleting(dependent):
                 self._enqueue(name, dependent, 0)

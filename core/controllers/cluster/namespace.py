@@ -22,6 +22,7 @@ from core.kube.requests import Request, service_account
 from core.kube.resources import REGISTRY
 from core.kube.times import parse_timestamp, timestamp
 from core.kube.wellknown import KUBERNETES
+from core.language import noted
 
 COALESCE = 0.5  # seconds; removals within it are looked at together
 FINALIZER_ESTIMATE = 15.0  # seconds that what has finalizers is thought to stay
@@ -100,7 +101,7 @@ class NamespaceController(Reconciler):
             left = {PODS: left[PODS]}
         elif held := await self._sweep_events(key):
             left[EVENTS] = held
-        self.compare(key, ("objects in it", sum(map(len, left.values())), 0))
+        self.compare(key, (noted("objects in it"), sum(map(len, left.values())), 0))
         errors = await self._delete_contents(key, left)
         conditions = self._conditions(namespace, left, errors)
         if left and conditions != (namespace.get("status") or {}).get("conditions"):
@@ -110,13 +111,13 @@ class NamespaceController(Reconciler):
             raise errors[0]
         if left:
             wait = self._estimate(namespace, left) / 2 + 1
-            return again(wait, f"{sum(map(len, left.values()))} objects are left")
+            return again(wait, noted("{count} objects are left", count=sum(map(len, left.values()))))
         finalizers = [entry for entry in namespace["spec"]["finalizers"] if entry != KUBERNETES]
         try:
             await self.client.update("namespaces", {**namespace, "spec": {"finalizers": finalizers}}, "finalize")
         except NotFound:
             return None
-        return Result(note="empty, and gone")
+        return Result(note=noted("empty, and gone"))
 
     async def _sweep_events(self, namespace: str) -> list[Obj]:
         """Delete the Events of a namespace; answers those that stay, which somebody's finalizers hold."""

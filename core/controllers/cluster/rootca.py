@@ -14,6 +14,7 @@ from core.controllers.context import ManagerContext
 from core.kube.errors import AlreadyExists
 from core.kube.objects import Obj, clone, is_deleting
 from core.kube.requests import service_account
+from core.language import noted
 
 NAME, KEY = "kube-root-ca.crt", "ca.crt"
 DESCRIPTION = "kubernetes.io/description"
@@ -64,4 +65,4 @@ class RootCAPublisher(Reconciler):
         mended["data"] = data
         mended["metadata"]["annotations"] = annotations | {DESCRIPTION: DESCRIBED}
         await self.client.update("configmaps", mended)
-        return Result(note="put the certificate back")
+        return Result(note=noted("put the certificate back"))

@@ -33,6 +33,7 @@ from core.kube.pods import is_ready, node_of
 from core.kube.requests import Request, service_account
 from core.kube.times import timestamp
 from core.kube.wellknown import MANAGED_BY, SERVICE_NAME, ZONE
+from core.language import noted, noted_n
 
 RESOURCE = "endpointslices.discovery.k8s.io"
 MANAGER = "endpointslice-controller.k8s.io"
@@ -96,7 +97,7 @@ class EndpointSliceController(Reconciler):
                 text = FAILED.format(namespace=meta["namespace"], name=meta["name"], why=answer.message)
                 self.events.warning(service, "FailedToUpdateEndpointSlices", text)
                 raise answer
-        return Result(note=f"wrote {len(requests)} slice{'' if len(requests) == 1 else 's'}") if requests else None
+        return Result(note=noted_n("wrote {count} slice", "wrote {count} slices", len(requests))) if requests else None
 
     def _requests(self, service: Obj, existing: list[Obj]) -> list[Request]:
         labels = slice_labels(service)
@@ -106,7 +107,7 @@ class EndpointSliceController(Reconciler):
         there = [endpoint for entry in existing for endpoint in entry["endpoints"] or ()]
         wanted = [endpoint for endpoints in by_ports.values() for endpoint in endpoints]
         ready, ready_wanted = (sum(each["conditions"].get("ready", True) for each in of) for of in (there, wanted))
-        counted = ("endpoints", len(there), len(wanted)), ("of them ready", ready, ready_wanted)
+        counted = (noted("endpoints"), len(there), len(wanted)), (noted("of them ready"), ready, ready_wanted)
         self.compare(str(key_of(service)), *counted)
         slices: dict[tuple[PortOf, ...], list[Obj]] = {}
         for entry in existing:

@@ -16,6 +16,7 @@ from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
 from core.kube.requests import Request, service_account
 from core.kube.wellknown import LAST_APPLIED, MANAGED_BY, SERVICE_NAME, SKIP_MIRROR
+from core.language import noted_n
 
 RESOURCE = "endpointslices.discovery.k8s.io"
 MANAGER = "endpointslicemirroring-controller.k8s.io"
@@ -61,7 +62,11 @@ class EndpointSliceMirroringController(Reconciler):
         for answer in await self.client.batch(requests) if requests else ():
             if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
                 raise answer
-        return Result(note=f"mirrored {len(wanted)} subset{'' if len(wanted) == 1 else 's'}") if requests else None
+        return (
+            Result(note=noted_n("mirrored {count} subset", "mirrored {count} subsets", len(wanted)))
+            if requests
+            else None
+        )
 
     def _tell_skipped(self, endpoints: Obj) -> None:
         sizes = [len(_addresses(subset)) for subset in endpoints.get("subsets") or ()]

@@ -17,6 +17,7 @@ from core.kube.objects import Obj, is_deleting
 from core.kube.requests import service_account
 from core.kube.times import parse_timestamp, timestamp
 from core.kube.wellknown import IP_ADDRESSES, SERVICE_CIDRS
+from core.language import noted
 
 FINALIZER = "networking.k8s.io/service-cidr-finalizer"
 GRACE = 10.0  # seconds for whoever gives addresses to hear that this range is going
@@ -73,7 +74,7 @@ class ServiceCIDRsController(Reconciler):
         if left > 0:
             return again(left)
         await self._set_finalizers(found, [name for name in finalizers if name != FINALIZER])
-        return Result(note="nobody has an address of it any more")
+        return Result(note=noted("nobody has an address of it any more"))
 
     def _is_needed(self, going: Obj) -> bool:
         """Whether a Service has an address that no other range holds."""

@@ -14,6 +14,7 @@ from core.client import Reconciler, Result, again
 from core.client.transport import WatchEvent
 from core.kube.objects import Obj
 from core.kube.requests import service_account
+from core.language import noted
 
 RANGES = 1 << 15  # of a /24 each in the pods' network, 10.128.0.0/9 (--cluster-cidr), counted from 10.244.0.0 and round
 FIRST = 1  # number 0 is for a control plane's node, as kubeadm leaves it
@@ -49,13 +50,13 @@ class NodeIPAMController(Reconciler):
         if not found:
             reason, text = NONE_LEFT
             self.events.normal(node, reason, text.format(name=key))
-            return again(RETRY, "no range is left")
+            return again(RETRY, noted("no range is left"))
         self.promised.add(found)
         try:
             await self.client.patch("nodes", "", key, {"spec": {"podCIDR": found, "podCIDRs": [found]}})
         finally:
             self.promised.discard(found)
-        return Result(note=f"gave it {found}")
+        return Result(note=noted("gave it {found}", found=found))
 
     def _free(self) -> str:
         for number in chain(range(self.lowest, RANGES), range(FIRST)):

@@ -20,6 +20,7 @@ from core.kube.pods import is_finished, node_of
 from core.kube.requests import service_account
 from core.kube.taints import tolerates
 from core.kube.times import parse_timestamp, timestamp
+from core.language import noted
 
 EVICTING = "Marking for deletion Pod {key}"
 CANCELLED = "Cancelling deletion of Pod {key}"
@@ -76,7 +77,7 @@ class TaintEvictionController(Reconciler):
         self.waiting.discard(key)
         self.events.normal(pod, "TaintManagerEviction", EVICTING.format(key=key))
         await self._evict(pod)
-        return Result(note="evicted")
+        return Result(note=noted("evicted"))
 
     async def _evict(self, pod: Obj) -> None:
         """Say why on the pod, then ask for its deletion."""

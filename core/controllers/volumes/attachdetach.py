@@ -34,6 +34,7 @@ from core.kube.storage import (
     unique_name,
 )
 from core.kube.times import parse_timestamp
+from core.language import noted
 
 ATTACH_WAIT = 120.0  # seconds an attacher has; then it is said that it does not answer
 NODE = "node/"
@@ -214,4 +215,4 @@ class AttachDetachController(Reconciler):
             text = ATTACHED.format(volume=volumes[fresh]["metadata"]["name"])
             for pod in self._users(volumes[fresh]).get(name, ()):
                 self.events.normal(pod, "SuccessfulAttachVolume", text)
-        return Result(note=f"{len(volumes)} attached to {name}")
+        return Result(note=noted("{count} attached to {name}", count=len(volumes), name=name))

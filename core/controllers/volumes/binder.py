@@ -47,6 +47,7 @@ from core.kube.storage import (
     names_no_class,
 )
 from core.kube.volumematching import best_match, is_reserved_for, mismatch
+from core.language import noted
 
 NO_CLASS = "no persistent volumes available for this claim and no storage class is set"
 UNKNOWN_CLASS = 'storageclass.storage.k8s.io "{name}" not found'
@@ -131,7 +132,7 @@ class PersistentVolumeController(Reconciler):
         """Any volume that does, or a new one."""
         if names_no_class(claim) and (default := default_class(self.classes)):
             await self.client.update(CLAIMS, {**claim, "spec": {**claim["spec"], "storageClassName": default}})
-            return Result(note=f"storage class {default}")  # it came after the claim
+            return Result(note=noted("storage class {name}", name=default))  # it came after the claim
         name = class_of(claim)
         found = self.classes.get("", name) if name else None
         waits = found is not None and found.get("volumeBindingMode") == WAITS_FOR_CONSUMER
@@ -139,7 +140,7 @@ class PersistentVolumeController(Reconciler):
         volume = best_match(self.volumes, claim, reserved_only=waits)
         if volume is not None:
             await bind(self.client, volume, claim)
-            return Result(note=f"bound to {volume['metadata']['name']}")
+            return Result(note=noted("bound to {name}", name=volume["metadata"]["name"]))
         if waits and not is_placed:
             self.events.normal(claim, *self._consumers(claim))
         elif found is not None:
@@ -179,7 +180,7 @@ class PersistentVolumeController(Reconciler):
                 self.events.warning(claim, "VolumeMismatch", CANNOT_BIND.format(volume=name, why=why))
             elif not volume["spec"].get("claimRef") or is_reserved_for(volume, claim):
                 await bind(self.client, volume, claim)
-                return Result(note=f"bound to {name}")
+                return Result(note=noted("bound to {name}", name=name))
         await set_claim_phase(self.client, claim, PENDING)
         return None
 
@@ -233,7 +234,7 @@ class PersistentVolumeController(Reconciler):
             await self.client.delete(VOLUMES, "", name)
         except NotFound:
             return None
-        return Result(note=f"deleted {name}")
+        return Result(note=noted("deleted {name}", name=name))
 
     async def _fail(self, volume: Obj, reason: str, why: str) -> Result | None:
         if (volume.get("status") or {}).get("phase") != FAILED:

@@ -7,6 +7,7 @@ from typing import ClassVar
 
 from core.client import Reconciler, Result
 from core.kube.objects import Obj, finalizers_of, is_deleting
+from core.language import noted
 
 
 class Protection(Reconciler):
@@ -34,4 +35,4 @@ class Protection(Reconciler):
         else:
             wanted = [*finalizers, self.finalizer]
         await self.client.update(self.resource, {**obj, "metadata": {**obj["metadata"], "finalizers": wanted}})
-        return Result(note="let it go" if has else "protects it")
+        return Result(note=noted("let it go") if has else noted("protects it"))

@@ -24,6 +24,7 @@ from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, is_deleting, labels_of
 from core.kube.pods import is_ready, phase_of
 from core.kube.requests import service_account
+from core.language import noted
 
 BURST = 250  # pods created or deleted in one go
 BACKOFF, BACKOFF_MAX = 1.0, 900.0  # seconds until a failed pod is replaced on the same node
@@ -74,7 +75,7 @@ class DaemonSetController(PodOwner):
         digest = history.hash_of(revision)
         placements = daemonpods.place(owner, self.nodes, found.kept)
         wanted = [bool(placement.pods) for placement in placements if placement.should_run]
-        self.compare(key, ("nodes with its pod", sum(wanted), len(wanted)))
+        self.compare(key, (noted("nodes with its pod"), sum(wanted), len(wanted)))
         plan = daemonpods.plan(owner, placements, digest, self._availability(owner))
         wait = await self._carry_out(key, owner, plan, digest)
         live = {digest, *map(history.hash_of, found.kept)}

@@ -24,6 +24,7 @@ from core.kube.errors import NAMESPACE_TERMINATING, ApiError, NotFound
 from core.kube.objects import Obj, condition, is_deleting, labels_of, owner_reference
 from core.kube.pods import is_ready
 from core.kube.times import timestamp
+from core.language import noted, noted_n
 
 BURST = 500  # pods created or deleted in one go
 SLOW_START = 1
@@ -59,15 +60,19 @@ class Replication(PodOwner):
         found = self.claimed(owner)
         if not found.is_settled:
             await settle(self.client, "pods", owner, found)
-            return Result(note=f"adopted {len(found.adopt)}, released {len(found.release)}")
+            return Result(
+                note=noted(
+                    "adopted {adopted:d}, released {released:d}", adopted=len(found.adopt), released=len(found.release)
+                )
+            )
         active = [pod for pod in found.kept if is_active(pod)]
         changed, failure = 0, None
         if not is_deleting(owner):
-            self.compare(key, ("pods", len(active), replicas_of(owner)))
+            self.compare(key, (noted("pods"), len(active), replicas_of(owner)))
             changed, failure = await self._manage(owner, active)
         if changed and failure is None:
             # The pods just written wake this loop again, and only then the numbers are worth a write.
-            return Result(note=f"{'created' if changed > 0 else 'deleted'} {abs(changed)} pods")
+            return Result(note=_made(changed))
         status, wait = self._status(owner, active, found.kept, failure)
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
@@ -169,3 +174,9 @@ def pod_from_template(owner: Obj) -> Obj:
         "ownerReferences": [owner_reference(owner)],
     }
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": template["spec"]}
+
+
+def _made(changed: int) -> str:
+    if changed > 0:
+        return noted_n("created {count} pods", "created {count} pods", changed)
+    return noted_n("deleted {count} pods", "deleted {count} pods", -changed)

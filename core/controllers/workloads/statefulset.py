@@ -27,6 +27,7 @@ from core.kube.objects import Obj, is_deleting
 from core.kube.pods import is_finished, is_ready
 from core.kube.requests import service_account
 from core.kube.storage import CLAIMS
+from core.language import noted
 
 POD_CREATED = "create Pod {pod} in StatefulSet {name} successful"
 POD_DELETED = "delete Pod {pod} in StatefulSet {name} successful"
@@ -80,11 +81,11 @@ class View:
     def aims(self) -> list[tuple[str, int, int]]:
         """How many pods there are and should be, and while they are replaced, how many of them with the newest template."""
         wanted, newest = replicas_of(self.owner), _name(self.update)
-        found = [("pods", len(self.pods), wanted)]
+        found = [(noted("pods"), len(self.pods), wanted)]
         if self.is_rolling:
             new = sum(history.hash_of(pod) == newest for pod in self.pods.values())
             kept = 0 if _name(self.current) == newest else min(wanted, max(0, self.partition - self.first))
-            found.append(("of the newest template", new, wanted - kept))
+            found.append((noted("of the newest template"), new, wanted - kept))
         return found
 
     def revision_for(self, ordinal: int) -> Obj:

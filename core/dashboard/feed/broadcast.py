@@ -1,4 +1,4 @@
-"""What the open pictures of one cluster are told: read once a process, and handed to every socket.
+"""What the open pictures of one cluster are told: read once a process and language, and handed to every socket.
 
 The broadcast follows the cluster's tail (`core.journal.tail`): when there is something to see it reads everything
 since its position in a thread of its own, and puts one serialised batch into each socket's queue, at most every 50
@@ -29,6 +29,7 @@ from core.engine.clock import WallClock
 from core.engine.sleeping import keep_awake
 from core.journal.tail import POLL
 from core.kube.errors import Expired
+from core.language import language, speaking
 from core.models import Cluster
 from core.models.refusals import NotWritable, naming_refusals
 
@@ -76,10 +77,11 @@ class Subscriber:
 
 
 class Broadcast:
-    """Tells the sockets of one event loop about one cluster, as long as there are any."""
+    """Tells the sockets of one event loop about one cluster, in the language it was made in, as long as there are any."""
 
     def __init__(self, server: ApiServer) -> None:
         self.server = server
+        self.language = language()
         self.subscribers: set[Subscriber] = set()
         self.number = 0
         self.at: Position | None = None
@@ -108,7 +110,7 @@ class Broadcast:
         """The socket was closed; with the last one the broadcast ends."""
         self.subscribers.discard(subscriber)
         if not self.subscribers:
-            broadcasts.pop((self._loop, self.server.cluster_id), None)
+            broadcasts.pop((self._loop, self.server.cluster_id, self.language), None)
             self.server.tail.leave(self._follower)
             self._task.cancel()
 
@@ -196,22 +198,24 @@ def mark_watched(cluster_id: int) -> None:
         Cluster.objects.filter(pk=cluster_id).update(watched_until=WallClock().wall() + WATCH_FOR)
 
 
-broadcasts: dict[tuple[asyncio.AbstractEventLoop, int], Broadcast] = {}
+broadcasts: dict[tuple[asyncio.AbstractEventLoop, int, str], Broadcast] = {}
 
 
 def broadcast_of(server: ApiServer) -> Broadcast:
-    """This event loop's broadcast of the server's cluster."""
-    key = (asyncio.get_running_loop(), server.cluster_id)
+    """This event loop's broadcast of the server's cluster, in the language that is spoken now."""
+    key = (asyncio.get_running_loop(), server.cluster_id, language())
     if key not in broadcasts:
         broadcasts[key] = Broadcast(server)
     return broadcasts[key]
 
 
 async def in_thread(function: Callable[[], T], threads: Executor = _threads) -> T:
-    """Run database work outside the event loop, on the feed's own threads or on others."""
+    """Run database work outside the event loop, on the feed's own threads or on others, in the caller's language."""
+    code = language()
 
     def run() -> T:
         close_old_connections()
-        return function()
+        with speaking(code):
+            return function()
 
     return await asyncio.get_running_loop().run_in_executor(threads, run)

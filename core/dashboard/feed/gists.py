@@ -2,37 +2,47 @@
 
 import re
 
+from core.language import marked, tr
+
 # (reason, what its message begins with, what it comes to): one reason has several messages, and only the message says what
-# happened; `{}` is what the message names. An Event with a message that is not here is told in its own words.
+# happened; `{name}` is what the message names. An Event with a message that is not here is told in its own words.
 GISTS = tuple(
     (reason, re.compile(begins), words)
     for reason, begins, words in (
-        ("Pulling", r'Pulling image "([^"]+)"', "pulls {}"),
-        ("Pulled", r"Successfully pulled image", "has its image"),
-        ("Pulled", r"Container image .* already present", "has its image"),
-        ("Created", r"(?:Container created|Created container)", "container created"),
-        ("Started", r"(?:Container started|Started container)", "container started"),
-        ("Killing", r"Stopping container", "container is stopped"),
-        ("Killing", r"Container \S+ failed (\w+) probe", "container failed its {} probe and is stopped"),
-        ("NodeNotReady", r"Node \S+ status is now: NodeNotReady", "is not ready"),
-        ("NodeNotReady", r"Node is not ready", "its node is not ready"),
-        ("NodeReady", r"Node \S+ status is now: NodeReady", "is ready"),
-        ("RegisteredNode", r"Node \S+ event: Registered Node", "is known to the node controller"),
-        ("TaintManagerEviction", r"Marking for deletion Pod", "is evicted"),
-        ("TaintManagerEviction", r"Cancelling deletion of Pod", "may stay: its eviction is called off"),
-        ("WaitForFirstConsumer", r"waiting for first consumer", "waits for a pod that uses it"),
-        ("WaitForPodScheduled", r"waiting for pod (\S+) to be scheduled", "waits until {} has a node"),
-        ("ExternalProvisioning", r"Waiting for a volume to be created", "waits for its volume to be made"),
-        ("ProvisioningSucceeded", r"Successfully provisioned volume", "has a new volume"),
-        ("SuccessfulAttachVolume", r"AttachVolume.Attach succeeded", "its volume is attached"),
-        ("FailedAttachVolume", r"Multi-Attach error", "cannot have its volume: another node has it"),
+        ("Pulling", r'Pulling image "([^"]+)"', marked("pulls {name}")),
+        ("Pulled", r"Successfully pulled image", marked("has its image")),
+        ("Pulled", r"Container image .* already present", marked("has its image")),
+        ("Created", r"(?:Container created|Created container)", marked("container created")),
+        ("Started", r"(?:Container started|Started container)", marked("container started")),
+        ("Killing", r"Stopping container", marked("container is stopped")),
+        ("Killing", r"Container \S+ failed (\w+) probe", marked("container failed its {name} probe and is stopped")),
+        ("NodeNotReady", r"Node \S+ status is now: NodeNotReady", marked("is not ready")),
+        ("NodeNotReady", r"Node is not ready", marked("its node is not ready")),
+        ("NodeReady", r"Node \S+ status is now: NodeReady", marked("is ready")),
+        ("RegisteredNode", r"Node \S+ event: Registered Node", marked("is known to the node controller")),
+        ("TaintManagerEviction", r"Marking for deletion Pod", marked("is evicted")),
+        ("TaintManagerEviction", r"Cancelling deletion of Pod", marked("may stay: its eviction is called off")),
+        ("WaitForFirstConsumer", r"waiting for first consumer", marked("waits for a pod that uses it")),
+        ("WaitForPodScheduled", r"waiting for pod (\S+) to be scheduled", marked("waits until {name} has a node")),
+        ("ExternalProvisioning", r"Waiting for a volume to be created", marked("waits for its volume to be made")),
+        ("ProvisioningSucceeded", r"Successfully provisioned volume", marked("has a new volume")),
+        ("SuccessfulAttachVolume", r"AttachVolume.Attach succeeded", marked("its volume is attached")),
+        ("FailedAttachVolume", r"Multi-Attach error", marked("cannot have its volume: another node has it")),
         (
             "FailedMount",
             r"Unable to attach or mount volumes: unmounted volumes=\[(.+?)\]",
-            "still waits for its volume {}",
+            marked("still waits for its volume {name}"),
         ),
-        ("FileSystemResizeSuccessful", r"MountVolume.NodeExpandVolume succeeded", "has more room on its volume"),
-        ("BackOff", r"Back-off restarting failed container (\S+)", "container {} failed again: its restart is put off"),
+        (
+            "FileSystemResizeSuccessful",
+            r"MountVolume.NodeExpandVolume succeeded",
+            marked("has more room on its volume"),
+        ),
+        (
+            "BackOff",
+            r"Back-off restarting failed container (\S+)",
+            marked("container {name} failed again: its restart is put off"),
+        ),
     )
 )
 # drawn, told by its own entry, or by another Event beside it
@@ -61,5 +71,5 @@ def gist(reason: str, message: str) -> str:
         return ""  # repeats in one word what the event before it said
     for known, begins, words in GISTS:
         if reason == known and (named := begins.match(message)):
-            return words.format(*named.groups())
+            return tr(words, name="".join(named.groups()))
     return message or reason

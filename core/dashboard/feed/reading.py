@@ -17,6 +17,7 @@ from core.engine.programmes import shown
 from core.engine.status import Status, etcd_status
 from core.journal import reading
 from core.kube.resources import CHATTER, REGISTRY
+from core.language import retold
 from core.models import Cluster, Revision
 
 ANEW_EVERY = 1.0  # wall seconds
@@ -114,6 +115,7 @@ def parts_of(status: Status) -> Status:
     """What of a status the picture shows. Of the past no chaos programme is known."""
     pace = {name: status["clock"][name] for name in ("speed", "paused", "asleep")}
     more = {"etcd": drawn(status["etcd"]), "programme": status.get("programme"), "clock": pace}
+    more["components"] = [row | {"fog": retold(row["fog"])} if "fog" in row else row for row in status["components"]]
     return {name: status[name] for name in PARTS} | more
 
 

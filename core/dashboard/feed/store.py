@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from core.language import retold
+
 MEMBER = ("name", "state", "role", "blank", "term", "commit", "last_index", "snapshot_index", "timer", "tally")
 LOG_SHOWN = 32  # entries: more than the widest room has places for
 
@@ -9,7 +11,10 @@ LOG_SHOWN = 32  # entries: more than the widest room has places for
 def drawn(etcd: dict[str, Any]) -> dict[str, Any]:
     """The verdict as it is; of each member its role, its time-out, and the end of its log."""
     newest = max((member["last_index"] for member in etcd["members"]), default=0)
-    return etcd | {"members": [_member(member, newest - LOG_SHOWN) for member in etcd["members"]]}
+    return etcd | {
+        "say": retold(etcd["say"]),
+        "members": [_member(member, newest - LOG_SHOWN) for member in etcd["members"]],
+    }
 
 
 def _member(member: dict[str, Any], before: int) -> dict[str, Any]:

@@ -9,13 +9,21 @@ from collections.abc import Iterable
 from typing import Any
 
 from core.dashboard.feed.lineage import Lineage
-from core.journal.events import Dropped, Reported, RequestAnswered
+from core.journal.events import ClockSet, Dropped, Reconciled, Reported, RequestAnswered, RuntimeCalled
 from core.journal.happening import Happening
 from core.journal.reading import Entry
 from core.journal.sentences import reason, sentence
+from core.language import retold
 
 FINE_MAX = 60  # of each fine kind, which are dots, in one batch: more than a small rollout has
 REPORTED_MAX = 40  # Kubernetes Events in one batch
+NOTES: dict[type[Happening], tuple[str, ...]] = {
+    ClockSet: ("did", "then"),
+    Reconciled: ("note",),
+    RequestAnswered: ("waits",),
+    RuntimeCalled: ("detail",),
+}
+"""The fields that the picture shows as they are, and that hold words of ours."""
 
 
 def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
@@ -24,6 +32,9 @@ def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
     event: Happening = entry.event
     wire = {name: value for name, value in event.to_wire().items() if name not in event.kept}
     made = {"k": event.kind, "s": entry.seq, "at": entry.time, "actor": event.who, **wire}
+    for name in NOTES.get(type(event), ()):
+        if made.get(name):
+            made[name] = retold(made[name])
     if root := lineage.root_of(entry):
         made["root"] = root
     if say := sentence(event):

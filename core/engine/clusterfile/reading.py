@@ -28,6 +28,7 @@ from core.engine.clusterfile.layout import (
 )
 from core.engine.clusterfile.writing import GZIP
 from core.engine.clusters import BadCluster
+from core.language import noted
 from core.models import Cluster
 
 PLAIN_MAX = 256 * 1024 * 1024  # bytes unpacked; as many as etcd takes of objects
@@ -39,13 +40,13 @@ CHUNK = 256 * 1024
 RANGES = BaseDatabaseOperations.integer_field_ranges
 """Of each type of whole numbers, as the strictest database has them."""
 
-NO_FILE = "this is no file of cluster-viz"
-DAMAGED = "the file is damaged: it cannot be unpacked"
-CUT_OFF = "the file is cut off: it ends in the middle"
-MORE = "the file is damaged: something follows after its end"
-TOO_LARGE = "the file is too large: unpacked it has more than {most} MiB"
-TOO_LONG = "line {number} is too long: more than {most} MiB"
-NEWER = "the file was made by a newer cluster-viz: its format is {found}, and this one reads up to {known}"
+NO_FILE = noted("this is no file of cluster-viz")
+DAMAGED = noted("the file is damaged: it cannot be unpacked")
+CUT_OFF = noted("the file is cut off: it ends in the middle")
+MORE = noted("the file is damaged: something follows after its end")
+TOO_LARGE = noted("the file is too large: unpacked it has more than {most} MiB")
+TOO_LONG = noted("line {number} is too long: more than {most} MiB")
+NEWER = noted("the file was made by a newer cluster-viz: its format is {found}, and this one reads up to {known}")
 
 
 class Source(Protocol):
@@ -59,8 +60,15 @@ class BadFile(BadCluster):
     """The file cannot be opened; the message says why."""
 
 
-class _Wrong(ValueError):
-    """A value is not what its field takes."""
+class _Wrong(Exception):
+    """A value is not what its field takes; who raises it does not know the name of the `{field}`."""
+
+    def __init__(self, message: str, **values: object) -> None:
+        super().__init__(message)
+        self.values = values
+
+    def of(self, field: str) -> str:
+        return noted(str(self), field=field, **self.values)
 
 
 Taken = Callable[[Any], Any]
@@ -88,11 +96,11 @@ class _Lines:
         try:
             return orjson.loads(line)
         except orjson.JSONDecodeError:
-            raise self.wrong("is not JSON") if self.number > 1 else BadFile(NO_FILE) from None
+            raise self.wrong(noted("is not JSON")) if self.number > 1 else BadFile(NO_FILE) from None
 
     def wrong(self, why: str) -> BadFile:
         """The error that tells the line."""
-        return BadFile(f"line {self.number}: {why}")
+        return BadFile(noted("line {number}: {text}", number=self.number, text=why))
 
 
 def read(file: Source) -> tuple[Header, Checkpoint]:
@@ -104,7 +112,7 @@ def read(file: Source) -> tuple[Header, Checkpoint]:
     while not lines.at_end:
         model, fields, count = _opening(lines, lines.next())
         if model in parts:
-            raise lines.wrong("this part was there before")
+            raise lines.wrong(noted("this part was there before"))
         parts[model] = _table(lines, model, fields, count)
     if len(parts) < len(PARTS):
         raise BadFile(CUT_OFF)
@@ -157,12 +165,12 @@ def _header(said: Any) -> tuple[Header, float, Mapping[str, Any]]:
         raise BadFile(NEWER.format(found=version, known=VERSION))
     name, about, time, cluster = (said.get(key) for key in ("name", "about", "time", "cluster"))
     if not all(isinstance(text, str) and len(text) <= TEXT_MAX for text in (name, about)):
-        raise BadFile(f"line 1: name and about are texts of at most {TEXT_MAX} characters")
+        raise BadFile(noted("line 1: name and about are texts of at most {most} characters", most=TEXT_MAX))
     if not isinstance(time, float) or not isinstance(cluster, dict):
-        raise BadFile("line 1: the header says no time, or nothing of the cluster")
+        raise BadFile(noted("line 1: the header says no time, or nothing of the cluster"))
     run = said.get("run")
     if not isinstance(run, dict | None):
-        raise BadFile("line 1: what is said of the run is no object")
+        raise BadFile(noted("line 1: what is said of the run is no object"))
     return Header(str(name), str(about), run), time, cluster
 
 
@@ -180,17 +188,19 @@ def _cluster(lines: _Lines, said: Mapping[str, Any], time: float) -> Table:
 def _opening(lines: _Lines, said: Any) -> tuple[type[Model], list[str], int]:
     """The line before a part: which it is, its fields, and how many rows follow."""
     if not isinstance(said, dict) or said.keys() != {"part", "fields", "rows"}:
-        raise lines.wrong("here a part should begin")
+        raise lines.wrong(noted("here a part should begin"))
     name, fields, count = said["part"], said["fields"], said["rows"]
     if not isinstance(name, str) or name not in PARTS:
-        raise lines.wrong(f"there is no part {str(name)[:40]!r}; there are: {', '.join(PARTS)}")
+        raise lines.wrong(
+            noted("there is no part {name!r}; there are: {names}", name=str(name)[:40], names=", ".join(PARTS))
+        )
     if not isinstance(fields, list) or not all(isinstance(field, str) for field in fields):
-        raise lines.wrong("the fields are no list of names")
+        raise lines.wrong(noted("the fields are no list of names"))
     if type(count) is not int or not 0 <= count <= ROWS_MAX:
-        raise lines.wrong(f"a part has 0 to {ROWS_MAX:,} rows")
+        raise lines.wrong(noted("a part has 0 to {most} rows", most=f"{ROWS_MAX:,}"))
     _check_fields(lines, dict.fromkeys(fields), fields_of(PARTS[name]))
     if len(set(fields)) != len(fields):
-        raise lines.wrong("a field is named twice")
+        raise lines.wrong(noted("a field is named twice"))
     return PARTS[name], fields, count
 
 
@@ -198,10 +208,12 @@ def _check_fields(lines: _Lines, found: Mapping[str, Any], known: "Mapping[str, 
     """None that nobody knows; none missing that was always there. One that came later has its default."""
     for name in found:
         if name not in known:
-            raise lines.wrong(f"there is no field {name[:40]!r}; there are: {', '.join(known)}")
+            raise lines.wrong(
+                noted("there is no field {name!r}; there are: {names}", name=name[:40], names=", ".join(known))
+            )
     for name, field in known.items():
         if name not in found and field.default is NOT_PROVIDED and not field.null:
-            raise lines.wrong(f"the field {name} is missing")
+            raise lines.wrong(noted("the field {name} is missing", name=name))
 
 
 def _table(lines: _Lines, model: type[Model], fields: list[str], count: int) -> Table:
@@ -213,7 +225,7 @@ def _table(lines: _Lines, model: type[Model], fields: list[str], count: int) -> 
     for _ in range(count):
         row = lines.next()
         if not isinstance(row, list) or len(row) != len(fields):
-            raise lines.wrong(f"a row has {len(fields)} values here")
+            raise lines.wrong(noted("a row has {count} values here", count=len(fields)))
         values = [_value(lines, name, take, value) for (name, take), value in zip(takers, row, strict=True)]
         rows.append((*values, *defaults))
     return Table((*fields, *lacking), tuple(rows))
@@ -226,7 +238,7 @@ def _value(lines: _Lines, name: str, take: Taken, value: Any) -> Any:
     try:
         return take(value)
     except _Wrong as error:
-        raise lines.wrong(f"{name} {error}") from None
+        raise lines.wrong(error.of(name)) from None
 
 
 def _default(field: "Field[Any, Any]") -> Any:
@@ -253,7 +265,7 @@ def taker(column: str, field: "Field[Any, Any]") -> Taken:
 
 def _object(value: Any) -> str:
     if not isinstance(value, dict):
-        raise _Wrong("is no object")
+        raise _Wrong(noted("{field} is no object"))
     return _json(value)
 
 
@@ -261,25 +273,25 @@ def _json(value: Any) -> str:
     try:
         return orjson.dumps(value).decode()
     except TypeError:
-        raise _Wrong("nests too deep") from None
+        raise _Wrong(noted("{field} nests too deep")) from None
 
 
 def _boolean(value: Any) -> bool:
     if not isinstance(value, bool):
-        raise _Wrong("is true or false")
+        raise _Wrong(noted("{field} is true or false"))
     return value
 
 
 def _number(value: Any) -> float:
     if type(value) not in (int, float) or not math.isfinite(value):
-        raise _Wrong("is a number")
+        raise _Wrong(noted("{field} is a number"))
     return float(value)
 
 
 def _whole(low: int, high: int) -> Taken:
     def take(value: Any) -> int:
         if type(value) is not int or not low <= value <= high:
-            raise _Wrong(f"is a whole number from {low} to {high}")
+            raise _Wrong(noted("{field} is a whole number from {low} to {high}"), low=low, high=high)
         return value
 
     return take
@@ -288,11 +300,11 @@ def _whole(low: int, high: int) -> Taken:
 def _text(longest: int | None, choices: list[Any]) -> Taken:
     def take(value: Any) -> str:
         if not isinstance(value, str) or "\0" in value:
-            raise _Wrong("is a text")
+            raise _Wrong(noted("{field} is a text"))
         if longest is not None and len(value) > longest:
-            raise _Wrong(f"has at most {longest} characters")
+            raise _Wrong(noted("{field} has at most {most} characters"), most=longest)
         if choices and value not in choices:
-            raise _Wrong(f"is one of {', '.join(map(str, choices))}")
+            raise _Wrong(noted("{field} is one of {names}"), names=", ".join(map(str, choices)))
         return value
 
     return take

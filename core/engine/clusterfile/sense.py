@@ -29,6 +29,7 @@ from core.faults.joining import NEW_MEMBER, NEW_NODE
 from core.journal import KINDS
 from core.kube.numbers import count
 from core.kube.resources import REGISTRY, resource_of_key
+from core.language import noted
 from core.models import (
     KILL_POD,
     LAPSES,
@@ -81,23 +82,29 @@ def examine(checkpoint: Checkpoint) -> None:
         or cluster["revision"] < 1
         or cluster["journal_seq"] < 0
     ):
-        raise BadFile("line 1: a cluster's revisions are not numbered like this")
+        raise BadFile(noted("line 1: a cluster's revisions are not numbered like this"))
     if not SPEEDS[0] <= cluster["speed"] <= SPEEDS[1]:
-        raise BadFile(f"line 1: no clock runs at {cluster['speed']:g}×")
+        raise BadFile(noted("line 1: no clock runs at {speed:g}×", speed=cluster["speed"]))
     switched = orjson.loads(cluster["admission"])
     if not fits(switched, dict[str, bool]) or not switched.keys() <= {plugin.name for plugin in PLUGINS}:
-        raise BadFile("line 1: there are no such admission plugins")
+        raise BadFile(noted("line 1: there are no such admission plugins"))
     known = _Known(cluster["revision"], cluster["journal_seq"])
     for name, model in PARTS.items():
         for number, row in enumerate(checkpoint.parts[model], 1):
             try:
                 JUDGES[model](row, known)
             except _Nonsense as error:
-                raise BadFile(f"{name}, row {number}: {error}") from None
+                raise BadFile(noted("{name}, row {number}: {error}", name=name, number=number, error=error)) from None
     if not 1 <= len(known.members) <= MEMBERS_MAX or len(known.nodes) > NODES_MAX:
-        raise BadFile(f"a cluster has 1 to {MEMBERS_MAX} etcd members, and at most {NODES_MAX} nodes")
+        raise BadFile(
+            noted(
+                "a cluster has 1 to {most} etcd members, and at most {nodes_max} nodes",
+                most=MEMBERS_MAX,
+                nodes_max=NODES_MAX,
+            )
+        )
     if known.written:
-        raise BadFile(f"revisions: that of {next(iter(known.written))} is missing")
+        raise BadFile(noted("revisions: that of {key} is missing", key=next(iter(known.written))))
 
 
 # -- What runs --------------------------------------------------------------------------------------------------------
@@ -106,17 +113,17 @@ def examine(checkpoint: Checkpoint) -> None:
 def a_member(row: Row, known: _Known) -> None:
     """Its disk is a log that Raft could have written, its memory one that it could have."""
     if not NEW_MEMBER.fullmatch(row["name"]) or row["name"] in known.members or row["node_id"] < 1:
-        raise _Nonsense("a member is called etcd-0, etcd-1 …, and has a number from 1")
+        raise _Nonsense(noted("a member is called etcd-0, etcd-1 …, and has a number from 1"))
     names = COLUMNS.replace('"', "").split(", ")
     try:
         member = Member(tuple(row.get(name, 0) for name in names), "file")
         memory = member.raft.memory if member.raft is not None else None
     except NOT_READ:
-        raise _Nonsense("its disk or its memory cannot be read") from None
+        raise _Nonsense(noted("its disk or its memory cannot be read")) from None
     if not _is_whole(member.log) or not fits(member.ticked, float | None):
-        raise _Nonsense("its log has gaps, or commits what it does not hold")
+        raise _Nonsense(noted("its log has gaps, or commits what it does not hold"))
     if memory is not None and not (fits(memory, Memory) and _is_sane(memory, member.log)):
-        raise _Nonsense("no member remembers this")
+        raise _Nonsense(noted("no member remembers this"))
     known.members.add(row["name"])
 
 
@@ -145,10 +152,10 @@ def a_component(row: Row, known: _Known) -> None:
     kind, node, target = row["kind"], row["node"], row["target"]
     if node:
         if kind not in ON_EACH_NODE or target != f"{kind}/{node}" or not NEW_NODE.fullmatch(f"node/{node}"):
-            raise _Nonsense(f"no node has a component {target[:80]!r}")
+            raise _Nonsense(noted("no node has a component {target!r}", target=target[:80]))
         known.nodes.add(node)
     elif kind not in CONTROL_PLANE or target not in (kind, f"{kind}-2"):
-        raise _Nonsense(f"the control plane has no component {target[:80]!r}")
+        raise _Nonsense(noted("the control plane has no component {target!r}", target=target[:80]))
     known.targets.add(target)
 
 
@@ -166,7 +173,11 @@ def a_fault(row: Row, known: _Known) -> None:
         **dict.fromkeys(LAPSES, target in known.targets and (not peer or peer in REGISTRY)),
     }
     if not possible.get(kind):
-        raise _Nonsense(f"there is no fault {kind!r} of {target[:80]!r} and {peer[:80]!r}")
+        raise _Nonsense(
+            noted(
+                "there is no fault {kind!r} of {target!r} and {peer!r}", kind=kind, target=target[:80], peer=peer[:80]
+            )
+        )
 
 
 # -- What is stored -----------------------------------------------------------------------------------------------------
@@ -176,19 +187,33 @@ def an_object(row: Row, known: _Known) -> None:
     """One that the API server would take, under its own key."""
     resource = REGISTRY.get(row["resource"])
     if resource is None or not resource.is_stored or resource.stored_as:
-        raise _Nonsense(f"objects of {row['resource'][:80]!r} are not stored")
+        raise _Nonsense(noted("objects of {resource!r} are not stored", resource=row["resource"][:80]))
     if row["key"] != resource.storage_key(row["namespace"], row["name"]):
-        raise _Nonsense(f"{row['key'][:80]!r} is not the key of {row['resource']} {row['namespace']}/{row['name']}")
+        raise _Nonsense(
+            noted(
+                "{key!r} is not the key of {resource} {namespace}/{name}",
+                key=row["key"][:80],
+                resource=row["resource"],
+                namespace=row["namespace"],
+                name=row["name"],
+            )
+        )
     obj = _as_of(row["key"], row["value"])
     meta = obj["metadata"]
     if (meta.get("namespace", ""), meta.get("name"), meta.get("uid")) != (row["namespace"], row["name"], row["uid"]):
-        raise _Nonsense(f"the object under {row['key']} is another: its namespace, name or uid differ")
+        raise _Nonsense(noted("the object under {key} is another: its namespace, name or uid differ", key=row["key"]))
     if causes := validate_create(resource, obj):
         raise _Nonsense(
-            f"{row['key']} is refused: {'; '.join(f'{one.field}: {one.message}' for one in causes[:CAUSES])}"
+            noted(
+                "{key} is refused: {names}",
+                key=row["key"],
+                names="; ".join(f"{one.field}: {one.message}" for one in causes[:CAUSES]),
+            )
         )
     if not 1 <= row["revision"] <= known.revision:
-        raise _Nonsense(f"{row['key']} is of revision {row['revision']}, and there is none")
+        raise _Nonsense(
+            noted("{key} is of revision {revision}, and there is none", key=row["key"], revision=row["revision"])
+        )
     known.written[row["key"]] = row["revision"]
 
 
@@ -197,12 +222,18 @@ def _as_of(key: str, text: str) -> Any:
     try:
         resource = resource_of_key(key)
     except KeyError:
-        raise _Nonsense(f"nothing is stored under {key[:80]!r}") from None
+        raise _Nonsense(noted("nothing is stored under {key!r}", key=key[:80])) from None
     obj = _parsed(text)
     if (obj.get("apiVersion"), obj.get("kind")) != (resource.api_version, resource.kind) or "metadata" not in obj:
-        raise _Nonsense(f"the object under {key} is no {resource.kind}")
+        raise _Nonsense(noted("the object under {key} is no {kind}", key=key, kind=resource.kind))
     if not validator(resource).is_valid(obj):
-        raise _Nonsense(f"the {resource.kind} under {key} has fields of the wrong type, or some that nobody knows")
+        raise _Nonsense(
+            noted(
+                "the {kind} under {key} has fields of the wrong type, or some that nobody knows",
+                kind=resource.kind,
+                key=key,
+            )
+        )
     return obj
 
 
@@ -210,10 +241,10 @@ def a_revision(row: Row, known: _Known) -> None:
     """What is in force now has to be in the history."""
     revision, key = row["revision"], row["key"]
     if min(row["term"], row["index"]) < 0 or (revision is not None and not 1 <= revision <= known.revision):
-        raise _Nonsense("no entry of the log is numbered like this")
+        raise _Nonsense(noted("no entry of the log is numbered like this"))
     if not key:
         if revision is not None or row["value"] is not None:
-            raise _Nonsense("a change has a key")
+            raise _Nonsense(noted("a change has a key"))
         return
     if row["value"] is not None:
         _as_of(key, row["value"])
@@ -225,7 +256,9 @@ def a_happening(row: Row, known: _Known) -> None:
     """Of a kind that can be told."""
     kind = KINDS.get(row["kind"])
     if kind is None or not 1 <= row["seq"] <= known.seq:
-        raise _Nonsense(f"nothing can happen that is called {row['kind']!r}, or it is numbered wrongly")
+        raise _Nonsense(
+            noted("nothing can happen that is called {kind!r}, or it is numbered wrongly", kind=row["kind"])
+        )
     _check_record(lambda: kind.from_wire(_parsed(row["data"])), kind)
 
 
@@ -238,10 +271,10 @@ def on_a_disk(shelf: str) -> "Judge":
 
     def judge(row: Row, known: _Known) -> None:
         if row["node"] not in known.nodes:
-            raise _Nonsense(f"there is no node {row['node']!r}")
+            raise _Nonsense(noted("there is no node {node!r}", node=row["node"]))
         record = _check_record(lambda: table.record_of(row[table.key], _parsed(row["data"])))
         if any(row[column] != getattr(record, column) for column in table.columns) or row[table.key] != record.key:
-            raise _Nonsense("the record is another than its row says")
+            raise _Nonsense(noted("the record is another than its row says"))
 
     return judge
 
@@ -249,7 +282,7 @@ def on_a_disk(shelf: str) -> "Judge":
 def in_a_volume(row: Row, known: _Known) -> None:
     """The machine that had it last may be gone."""
     if _check_record(lambda: Content.from_row(_parsed(row["data"]))).key != row["key"]:
-        raise _Nonsense("the record is another than its row says")
+        raise _Nonsense(noted("the record is another than its row says"))
 
 
 def _parsed(text: str) -> Any:
@@ -268,7 +301,7 @@ def _check_record(make: Callable[[], Any], kind: type[Any] | None = None) -> Any
     except NOT_READ:
         record = None
     if record is None or not fits(record, kind or type(record)):
-        raise _Nonsense("the record cannot be read")
+        raise _Nonsense(noted("the record cannot be read"))
     return record
 
 

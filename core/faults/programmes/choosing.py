@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from math import ceil
 from random import Random
 
+from core.language import trc
 from core.models import State
 
 
@@ -80,8 +81,12 @@ CHOSEN = ", ".join(CHOICES)
 
 def in_words(target: str) -> str:
     """`the next member` for `@next-member`; a name as it is."""
-    name = target.removeprefix("@").replace("-", " ")
-    return f"{'the' if target in DEFINITE else 'a'} {name}" if target in CHOICES else target
-
-
-DEFINITE = frozenset({"@leader", "@next-member", "@next-node"})
+    return {
+        "@leader": trc("whom a programme breaks", "the leader"),
+        "@follower": trc("whom a programme breaks", "a follower"),
+        "@next-member": trc("whom a programme breaks", "the next member"),
+        "@node": trc("whom a programme breaks", "a node"),
+        "@next-node": trc("whom a programme breaks", "the next node"),
+        "@zone": trc("whom a programme breaks", "a zone"),
+        "@component": trc("whom a programme breaks", "a component"),
+    }.get(target, target)

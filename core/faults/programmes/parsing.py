@@ -15,6 +15,7 @@ from dataclasses import dataclass, replace
 
 from core.faults.programmes.choosing import CHOICES, CHOSEN
 from core.faults.verbs import VERBS
+from core.language import noted
 
 TEXT_MAX, LINES_MAX, LINE_MAX = 16_384, 300, 300
 ACTS_MAX, ROUNDS_MAX = 100, 1000
@@ -38,7 +39,9 @@ class BadProgramme(ValueError):
     """It cannot be run; `problems` are the numbers of lines, from 1, and what is wrong with each."""
 
     def __init__(self, problems: list[tuple[int, str]]) -> None:
-        super().__init__("; ".join(f"line {number}: {text}" for number, text in problems))
+        super().__init__(
+            "; ".join(noted("line {number}: {text}", number=number, text=text) for number, text in problems)
+        )
         self.problems = problems
 
 
@@ -83,7 +86,18 @@ def parse(text: str) -> Plan:
     """Raises BadProgramme."""
     lines = text.splitlines()
     if len(text) > TEXT_MAX or len(lines) > LINES_MAX:
-        raise BadProgramme([(1, f"a programme has at most {LINES_MAX} lines and {TEXT_MAX} characters")])
+        raise BadProgramme(
+            [
+                (
+                    1,
+                    noted(
+                        "a programme has at most {most} lines and {text_max} characters",
+                        most=LINES_MAX,
+                        text_max=TEXT_MAX,
+                    ),
+                )
+            ]
+        )
     plan, problems = Plan(), []
     for number, line in enumerate(lines, 1):
         words = line.partition("#")[0].split()
@@ -100,61 +114,65 @@ def parse(text: str) -> Plan:
 
 def _missing(plan: Plan) -> str:
     if not plan.title:
-        return "it has no title"
+        return noted("it has no title")
     if not plan.acts:
-        return "it does nothing: a line such as `at 10s kill etcd-0 for 20s` is missing"
-    return "rounds need `every`: how long one takes" if plan.rounds > 1 and not plan.every else ""
+        return noted("it does nothing: a line such as `at 10s kill etcd-0 for 20s` is missing")
+    return noted("rounds need `every`: how long one takes") if plan.rounds > 1 and not plan.every else ""
 
 
 def _read(plan: Plan, number: int, line: str, words: list[str]) -> Plan:
     if len(line) > LINE_MAX or not line.replace("\t", " ").isprintable():
-        raise _Wrong(f"a line is text of at most {LINE_MAX} characters")
+        raise _Wrong(noted("a line is text of at most {most} characters", most=LINE_MAX))
     word, rest = words[0], words[1:]
     if word not in LINES:
-        raise _Wrong(f"{word!r} begins no line; these do: {', '.join(LINES)}")
+        raise _Wrong(noted("{word!r} begins no line; these do: {names}", word=word, names=", ".join(LINES)))
     return LINES[word](plan, number, rest)
 
 
 def _said(rest: list[str]) -> str:
     if not rest:
-        raise _Wrong("something is missing after the first word")
+        raise _Wrong(noted("something is missing after the first word"))
     return " ".join(rest)
 
 
 def _whole(rest: list[str], least: int, most: int) -> int:
     text = _said(rest)
     if not re.fullmatch(r"\d{1,9}", text, re.ASCII) or not least <= int(text) <= most:
-        raise _Wrong(f"{text!r} is no whole number from {least} to {most}")
+        raise _Wrong(noted("{text!r} is no whole number from {least} to {most}", text=text, least=least, most=most))
     return int(text)
 
 
 def _blind(plan: Plan, _: int, rest: list[str]) -> Plan:
     if rest:
-        raise _Wrong("nothing comes after `blind`")
+        raise _Wrong(noted("nothing comes after `blind`"))
     return replace(plan, is_blind=True)
 
 
 def _every(plan: Plan, _: int, rest: list[str]) -> Plan:
     seconds = _time(_said(rest))
     if seconds < EVERY_MIN:
-        raise _Wrong(f"a round takes at least {EVERY_MIN:g} s")
+        raise _Wrong(noted("a round takes at least {least:g} s", least=EVERY_MIN))
     return replace(plan, every=seconds)
 
 
 def _act(plan: Plan, number: int, rest: list[str]) -> Plan:
     if len(plan.acts) >= ACTS_MAX:
-        raise _Wrong(f"a programme has at most {ACTS_MAX} acts")
+        raise _Wrong(noted("a programme has at most {most} acts", most=ACTS_MAX))
     if len(rest) < 3:
-        raise _Wrong("an act is `at TIME VERB TARGET`, as `at 10s kill etcd-0 for 20s`")
+        raise _Wrong(noted("an act is `at TIME VERB TARGET`, as `at 10s kill etcd-0 for 20s`"))
     when, verb, target, *more = rest
     if verb not in VERBS:
-        raise _Wrong(f"there is no verb {verb!r}; there are: {', '.join(VERBS)}")
+        raise _Wrong(noted("there is no verb {verb!r}; there are: {names}", verb=verb, names=", ".join(VERBS)))
     act = Act(number, _range(when), verb, _target(target))
     if more and more[0] not in TAILS:
         act, more = replace(act, peer=_name(more[0])), more[1:]
     while more:
         if more[0] not in TAILS or len(more) < 2:
-            raise _Wrong(f"{more[0]!r} is not understood here; after what is done comes `for TIME` or `likely N%`")
+            raise _Wrong(
+                noted(
+                    "{word!r} is not understood here; after what is done comes `for TIME` or `likely N%`", word=more[0]
+                )
+            )
         act, more = TAILS[more[0]](act, more[1]), more[2:]
     return replace(plan, acts=(*plan.acts, act))
 
@@ -162,26 +180,26 @@ def _act(plan: Plan, number: int, rest: list[str]) -> Plan:
 def _target(word: str) -> str:
     if word.startswith("@"):
         if word not in CHOICES:
-            raise _Wrong(f"{word} chooses nothing; these do: {CHOSEN}")
+            raise _Wrong(noted("{word} chooses nothing; these do: {names}", word=word, names=CHOSEN))
         return word
     return _name(word)
 
 
 def _name(word: str) -> str:
     if not NAME.fullmatch(word):
-        raise _Wrong(f"{word!r} is no name of anything that can be broken")
+        raise _Wrong(noted("{word!r} is no name of anything that can be broken", word=word))
     return word
 
 
 def _lasting(act: Act, word: str) -> Act:
     if act.verb not in UNDONE:
-        raise _Wrong(f"{act.verb} does not end by itself; these do: {', '.join(UNDONE)}")
+        raise _Wrong(noted("{verb} does not end by itself; these do: {names}", verb=act.verb, names=", ".join(UNDONE)))
     return replace(act, lasts=_range(word))
 
 
 def _likely(act: Act, word: str) -> Act:
     if not re.fullmatch(r"\d{1,3}%", word, re.ASCII) or int(word[:-1]) > 100:
-        raise _Wrong(f"{word!r} is no likelihood; it is written as 50%")
+        raise _Wrong(noted("{word!r} is no likelihood; it is written as 50%", word=word))
     return replace(act, likely=int(word[:-1]) / 100)
 
 
@@ -191,18 +209,18 @@ def _range(word: str) -> Range:
     least = _time(low)
     most = _time(high) if dots else least
     if most < least:
-        raise _Wrong(f"{word!r} ends before it begins")
+        raise _Wrong(noted("{word!r} ends before it begins", word=word))
     return least, most
 
 
 def _time(word: str) -> float:
     found = TIME.fullmatch(word)
     if not word or found is None or not word.isascii():
-        raise _Wrong(f"{word!r} is no time; times are written as 1h, 2m30s, 0.5s")
+        raise _Wrong(noted("{word!r} is no time; times are written as 1h, 2m30s, 0.5s", word=word))
     hours, minutes, seconds = (float(part or 0) for part in found.groups())
     total = hours * 3600 + minutes * 60 + seconds
     if total > DAY:
-        raise _Wrong(f"{word!r} is more than a day")
+        raise _Wrong(noted("{word!r} is more than a day", word=word))
     return total
 
 

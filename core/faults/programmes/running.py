@@ -5,6 +5,8 @@ from typing import Any, NamedTuple
 
 from core.faults.programmes.choosing import CHOICES, Draw, Field, in_words
 from core.faults.programmes.parsing import UNDONE, Act, Plan, Range
+from core.journal.deeds import DEEDS
+from core.language import tr, trc
 
 ROUND = "round"
 
@@ -22,8 +24,9 @@ class Step(NamedTuple):
 
     def __str__(self) -> str:
         if self.verb == ROUND:
-            return f"round {self.turn + 1} begins"
-        return " ".join(filter(None, (self.verb, in_words(self.target), self.peer)))
+            return tr("round {number} begins", number=self.turn + 1)
+        act = tr(DEEDS[self.verb].to_do, target=in_words(self.target))
+        return trc("a step of a programme", "{act} {peer}", act=act, peer=self.peer) if self.peer else act
 
 
 def steps_of(agenda: list[Any]) -> list[Step]:

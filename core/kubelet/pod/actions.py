@@ -6,6 +6,7 @@ Each says `what` it is, to be read behind "next: ", and `why`, to be read behind
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from core.language import noted
 from core.runtime.records import Config
 from core.runtime.world import Entry
 
@@ -23,7 +24,7 @@ class WriteVolume:
     @property
     def what(self) -> str:
         """Of which volume."""
-        return f"write the files of volume {self.volume}"
+        return noted("write the files of volume {volume}", volume=self.volume)
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +32,7 @@ class CreateSandbox:
     """Namespaces and an address for the pod, in the place of a sandbox that is dead."""
 
     why: str
-    what = "make its sandbox"
+    what = noted("make its sandbox")
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +40,7 @@ class StopSandbox:
     """Take the pod's network down: nothing will run in it any more."""
 
     why: str
-    what = "take its sandbox down"
+    what = noted("take its sandbox down")
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +54,7 @@ class PullImage:
     @property
     def what(self) -> str:
         """Of which image."""
-        return f"pull {self.image}"
+        return noted("pull {image}", image=self.image)
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +70,7 @@ class CreateContainer:
     @property
     def what(self) -> str:
         """Of which container."""
-        return f"create container {self.container}"
+        return noted("create container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +83,7 @@ class StartContainer:
     @property
     def what(self) -> str:
         """Of which container."""
-        return f"start container {self.container}"
+        return noted("start container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,7 +97,7 @@ class UpdateContainer:
     @property
     def what(self) -> str:
         """Of which container."""
-        return f"change the limits of container {self.container}"
+        return noted("change the limits of container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,7 +118,7 @@ class StopContainer:
     @property
     def what(self) -> str:
         """Of which container."""
-        return f"stop container {self.container}"
+        return noted("stop container {container}", container=self.container)
 
 
 @dataclass(frozen=True, slots=True)

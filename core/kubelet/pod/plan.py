@@ -19,6 +19,7 @@ from core.kubelet.pod.rules.sandbox import prepare
 from core.kubelet.pod.rules.start import create
 from core.kubelet.pod.rules.stop import stop_all
 from core.kubelet.pod.rules.volumes import mount, write
+from core.language import noted
 from core.runtime.records import State
 
 
@@ -28,7 +29,7 @@ def plan(look: Look) -> list[Action]:
     if end is not None:
         return list(_finish(look, end))
     expires = expires_at(look)
-    waits: list[Action] = [] if expires is None else [Wait(expires, "its activeDeadlineSeconds end then")]
+    waits: list[Action] = [] if expires is None else [Wait(expires, noted("its activeDeadlineSeconds end then"))]
     for rule in (attach, mount):
         if actions := list(rule(look)):
             return actions + waits

@@ -16,6 +16,7 @@ from core.kube.objects import Key, Obj, condition, controller_of, is_deleting, i
 from core.kube.pods import is_ready
 from core.kube.requests import service_account
 from core.kube.times import timestamp
+from core.language import noted
 
 JOBS = "jobs.batch"
 BURST = 500  # pods created or deleted in one go
@@ -85,7 +86,7 @@ class JobController(Reconciler):
         deadline = deadline_in(job, status, self.now)
         waits = [deadline] if deadline is not None else []
         missing = books.wanted() - len(books.active)
-        self.compare(str(key_of(job)), ("pods at work", len(books.active), books.wanted()))
+        self.compare(str(key_of(job)), (noted("pods at work"), len(books.active), books.wanted()))
         if missing < 0:
             await self._dismiss(books, status, books.active[missing:][:BURST])
             return min(waits, default=0.0)

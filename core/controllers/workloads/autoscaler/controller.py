@@ -21,6 +21,7 @@ from core.kube.objects import Obj, is_deleting, key_of
 from core.kube.requests import Request, service_account
 from core.kube.resources import REGISTRY
 from core.kube.times import timestamp
+from core.language import noted
 
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 PERIOD = 15.0  # seconds; --horizontal-pod-autoscaler-sync-period
@@ -145,7 +146,7 @@ class AutoscalerController(Reconciler):
             sync.set("ScalingLimited", step.is_limited, *step.limited)
             wanted = step.replicas
         sync.status |= {"currentMetrics": metrics, "desiredReplicas": wanted}
-        self.compare(str(key_of(sync.hpa)), ("replicas", current, wanted))
+        self.compare(str(key_of(sync.hpa)), (noted("replicas"), current, wanted))
         if wanted == current:
             return ""
         await self._update(sync, scale, wanted, reason)

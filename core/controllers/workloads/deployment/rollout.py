@@ -11,6 +11,7 @@ from core.client import Client, Informer, Recorder
 from core.controllers.workloads.deployment.sizes import Limits, limits, notes
 from core.controllers.workloads.replicas import replicas_of
 from core.kube.objects import Obj, annotations_of
+from core.language import noted
 
 SCALED = "Scaled {direction} replica set {name} from {before} to {after}"
 
@@ -49,19 +50,19 @@ class Rollout:
         """What the sets want and what they are to want when the rollout is over; while it is paused, only together."""
         new, old = replicas_of(self.new) if self.new else 0, sum(map(replicas_of, self.old))
         if self.deployment["spec"].get("paused"):
-            return [("replicas of all ReplicaSets", new + old, self.limit.replicas)]
-        aims = [("replicas of the newest ReplicaSet", new, self.limit.replicas)]
-        return [*aims, ("replicas of older ones", old, 0)] if self.old else aims
+            return [(noted("replicas of all ReplicaSets"), new + old, self.limit.replicas)]
+        aims = [(noted("replicas of the newest ReplicaSet"), new, self.limit.replicas)]
+        return [*aims, (noted("replicas of older ones"), old, 0)] if self.old else aims
 
     async def resize(self, entry: Obj, size: int) -> bool:
         """Give one set its size, and note on it what the Deployment wanted then; whether the size changed."""
-        before, noted = replicas_of(entry), notes(self.limit)
-        resized, stale = size != before, not noted.items() <= annotations_of(entry).items()
+        before, limits = replicas_of(entry), notes(self.limit)
+        resized, stale = size != before, not limits.items() <= annotations_of(entry).items()
         if not resized and not (stale and (before or entry is self.new)):
             return False
         fresh = {
             **entry,
-            "metadata": entry["metadata"] | {"annotations": annotations_of(entry) | noted},
+            "metadata": entry["metadata"] | {"annotations": annotations_of(entry) | limits},
             "spec": entry["spec"] | {"replicas": size},
         }
         self.replace(await self.client.update("replicasets.apps", fresh))

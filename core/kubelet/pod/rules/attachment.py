@@ -25,6 +25,7 @@ from core.kube.storage import (
 from core.kube.times import parse_timestamp
 from core.kubelet.pod.actions import Action, Tell, Wait
 from core.kubelet.pod.look import Find, Look
+from core.language import noted
 
 PATIENCE = 123.0  # seconds; podAttachAndMountTimeout
 UNMOUNTED = (
@@ -35,7 +36,7 @@ TIMED_OUT = "context deadline exceeded"
 UNPROCESSED = "error processing PVC {claim}: {why}"
 NO_CLAIM = 'failed to fetch PVC from API server: persistentvolumeclaims "{name}" not found'
 NOT_BOUND, BEING_DELETED = "PVC is not bound", "PVC is being deleted"
-NOT_ATTACHED = "volume {volume} is not attached to the node yet"
+NOT_ATTACHED = noted("volume {volume} is not attached to the node yet")
 
 
 def attach(look: Look) -> Iterator[Action]:

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from core.kubelet.backoff import pull_delay, times
 from core.kubelet.pod.actions import Action, PullImage, Tell, Wait
 from core.kubelet.pod.look import Look, Slot
+from core.language import noted
 from core.runtime.images import INVALID_IMAGE_NAME, PullError, full_name
 from core.runtime.records import Pull, StoredImage
 
@@ -30,7 +31,7 @@ def fetch(look: Look, slot: Slot, why: str) -> Iterator[Action]:
     if pull is None:
         yield from _ask(look, slot, why)
     elif look.now < pull.done_at:
-        yield Wait(pull.done_at, f"{pull.image} is being pulled")
+        yield Wait(pull.done_at, noted("{image} is being pulled", image=pull.image))
     elif pull.failures:
         yield from _refused(look, slot, pull)
 
@@ -64,7 +65,7 @@ def _ask(look: Look, slot: Slot, why: str) -> Iterator[Action]:
         yield from _never(look, slot)
         return
     yield Tell("Normal", "Pulling", PULLING.format(image=image), slot.name)
-    yield PullImage(slot.name, image, f"{why}, and its imagePullPolicy is Always" if is_present else why)
+    yield PullImage(slot.name, image, noted("{why}, and its imagePullPolicy is Always", why=why) if is_present else why)
 
 
 def _never(look: Look, slot: Slot) -> Iterator[Action]:
@@ -86,20 +87,20 @@ def _refused(look: Look, slot: Slot, pull: Pull) -> Iterator[Action]:
         yield Tell("Warning", "Failed", error, name)
         return
     if pull.reason == INVALID_IMAGE_NAME:
-        yield Wait(None, f"{pull.image} names no image", name, pull.reason, pull.message)
+        yield Wait(None, noted("{image} names no image", image=pull.image), name, pull.reason, pull.message)
         return
     resumes, shown = pull.done_at + pull_delay(pull.failures), pull.done_at + SHOW_ERROR_FOR
     if look.now >= resumes:
-        yield from _ask(look, slot, "its back-off is over")
+        yield from _ask(look, slot, noted("its back-off is over"))
     elif look.now < shown:
-        yield Wait(shown, f"{pull.image} could not be pulled", name, pull.reason, pull.message)
+        yield Wait(shown, noted("{image} could not be pulled", image=pull.image), name, pull.reason, pull.message)
     else:
         message, topic = BACK_OFF.format(image=pull.image), f"{name} pull back-off"
         if not look.has_said(topic, pull.done_at):
             yield Tell("Normal", "BackOff", message, name, topic, pull.done_at)
             yield Tell("Warning", "Failed", ERROR.format(reason="ImagePullBackOff"), name)
         shown_message = f"{message}: {pull.reason}: {pull.message}"
-        why = f"back-off, since {pull.image} could not be pulled {times(pull.failures)}"
+        why = noted("back-off, since {image} could not be pulled {word}", image=pull.image, word=times(pull.failures))
         yield Wait(resumes, why, name, "ImagePullBackOff", shown_message)
 
 

@@ -11,6 +11,7 @@ from core.kubelet.pod.actions import Action, Tell, Wait
 from core.kubelet.pod.look import Kind, Look, Slot, policy_of
 from core.kubelet.pod.rules.stop import stop_one
 from core.kubelet.prober import Looked, Verdict, failure_text, judge, last_looks, named_ports
+from core.language import noted
 from core.runtime.records import State
 from core.runtime.workloads import behaviour_of
 
@@ -86,7 +87,10 @@ def probe(look: Look, slot: Slot) -> Iterator[Action]:
         if kind == STARTUP and verdict.success:
             continue  # it looks no more
         if verdict.next_at is not None:
-            yield Wait(verdict.next_at, f"the {kind} probe of container {slot.name} looks again")
+            yield Wait(
+                verdict.next_at,
+                noted("the {kind} probe of container {container} looks again", kind=kind, container=slot.name),
+            )
         if record.grace is not None:
             continue  # it is being stopped: nobody minds any more
         if verdict.failed_at is not None and verdict.failures:
@@ -98,7 +102,7 @@ def probe(look: Look, slot: Slot) -> Iterator[Action]:
             restarted = "" if policy_of(look, slot) == "Never" else RESTARTED
             says = PROBE_KILLED.format(name=slot.name, kind=kind, restarted=restarted)
             grace = float(slot.spec[f"{kind}Probe"].get("terminationGracePeriodSeconds", look.grace))
-            yield from stop_one(look, slot, grace, f"its {kind} probe failed", says=says)
+            yield from stop_one(look, slot, grace, noted("its {kind} probe failed", kind=kind), says=says)
             return
 
 

@@ -11,6 +11,7 @@ from core.kubelet.pod.actions import Action, Tell, Wait
 from core.kubelet.pod.look import Kind, Look, Slot, policy_of
 from core.kubelet.pod.rules.images import SHOW_ERROR_FOR
 from core.kubelet.pod.rules.start import began, create, is_changed
+from core.language import noted
 from core.runtime.workloads import START_ERROR
 
 RUN_ERROR = "RunContainerError"  # what a container waits with that could not be started, before it is CrashLoopBackOff
@@ -24,30 +25,39 @@ def restart(look: Look, slot: Slot) -> Iterator[Action]:
     assert record is not None
     assert record.exits_at is not None
     if slot.kind is Kind.INIT and not look.is_current(record):
-        yield from create(look, slot, "a new sandbox is initialized anew")
+        yield from create(look, slot, noted("a new sandbox is initialized anew"))
         return
     if not restarts(look, slot):
         return
     if is_changed(slot):
-        yield from create(look, slot, "the spec changed")  # nothing is held against the new definition
+        yield from create(look, slot, noted("the spec changed"))  # nothing is held against the new definition
         return
     if not record.reported:
-        yield Wait(now, f"the end of container {slot.name} is reported before it is started again")
+        yield Wait(
+            now, noted("the end of container {container} is reported before it is started again", container=slot.name)
+        )
         return
     delay = restart_delay(record.backoff, began(record), record.exits_at)
     resumes = record.exits_at + delay
     if now >= resumes:
-        yield from create(look, slot, f"it ended, and its restart policy is {policy_of(look, slot)}")
+        yield from create(
+            look, slot, noted("it ended, and its restart policy is {policy}", policy=policy_of(look, slot))
+        )
         return
     words, topic = {"name": slot.name, "pod": _described(look.pod)}, f"{slot.name} back-off"
     if not look.has_said(topic, record.exits_at):
         yield Tell("Warning", "BackOff", BACK_OFF.format(**words), slot.name, topic, record.exits_at)
     if record.reason == START_ERROR and now < record.exits_at + SHOW_ERROR_FOR:
-        why = f"container {slot.name} could not be started"
+        why = noted("container {container} could not be started", container=slot.name)
         yield Wait(record.exits_at + SHOW_ERROR_FOR, why, slot.name, RUN_ERROR, record.message)
         return
     message = WAITING_BACK_OFF.format(delay=spoken(delay), **words)
-    why = f"back-off of {spoken(delay)}, since container {slot.name} has ended {times(record.attempt + 1)}"
+    why = noted(
+        "back-off of {delay}, since container {container} has ended {word}",
+        delay=spoken(delay),
+        container=slot.name,
+        word=times(record.attempt + 1),
+    )
     yield Wait(resumes, why, slot.name, "CrashLoopBackOff", message)
 
 

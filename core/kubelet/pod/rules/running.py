@@ -7,7 +7,8 @@ from core.kubelet.pod.config import updated
 from core.kubelet.pod.look import Kind, Look, Slot
 from core.kubelet.pod.rules.probes import probe
 from core.kubelet.pod.rules.start import is_changed
-from core.kubelet.pod.rules.stop import stop_one
+from core.kubelet.pod.rules.stop import IN_GRACE, stop_one
+from core.language import noted
 from core.runtime.workloads import behaviour_of
 
 CHANGED = "Container {name} definition changed, will be restarted"
@@ -22,17 +23,17 @@ def attend(look: Look, slot: Slot) -> Iterator[Action]:
     assert record is not None
     assert record.started_at is not None
     if now < record.started_at:
-        yield Wait(record.started_at, f"container {slot.name} is being started")
+        yield Wait(record.started_at, noted("container {container} is being started", container=slot.name))
     elif record.grace is None and record.config.post_start and behaviour_of(record).hook_failed:
         yield Tell("Warning", "FailedPostStartHook", HOOK_FAILED, slot.name)
-        yield from stop_one(look, slot, look.grace, "its postStart hook failed", says=HOOK_KILLED)
+        yield from stop_one(look, slot, look.grace, noted("its postStart hook failed"), says=HOOK_KILLED)
     elif is_changed(slot) and not record.replaced and slot.kind is not Kind.INIT:
         text = INIT_CHANGED if slot.kind is Kind.SIDECAR else CHANGED
-        yield from stop_one(look, slot, look.grace, "the spec changed", says=text, replaced=True)
+        yield from stop_one(look, slot, look.grace, noted("the spec changed"), says=text, replaced=True)
     elif record.grace is None and (config := updated(record.config, look, slot)) is not record.config:
-        yield UpdateContainer(slot.name, config, "the pod has others now")
+        yield UpdateContainer(slot.name, config, noted("the pod has others now"))
     else:
         yield from probe(look, slot)
         if record.exits_at is not None:
-            ends = "ends by itself" if record.grace is None else "has its time to end"
-            yield Wait(record.exits_at, f"container {slot.name} {ends}")
+            ends = noted("container {container} ends by itself") if record.grace is None else IN_GRACE
+            yield Wait(record.exits_at, ends.format(container=slot.name))

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from core.kubelet.pod.actions import Action, CreateSandbox, Tell, Wait
 from core.kubelet.pod.look import Look
+from core.language import noted
 
 CHANGED = "Pod sandbox changed, it will be killed and re-created."
 
@@ -15,9 +16,9 @@ def prepare(look: Look) -> Iterator[Action]:
     """Nothing when containers can be made."""
     sandbox = look.sandbox
     if sandbox is None:
-        yield CreateSandbox("no sandbox holds its namespaces and its address yet")
+        yield CreateSandbox(noted("no sandbox holds its namespaces and its address yet"))
     elif sandbox.stopped_at is not None:
         yield Tell("Normal", "SandboxChanged", CHANGED)
-        yield CreateSandbox("the old one did not outlive the node's reboot")
+        yield CreateSandbox(noted("the old one did not outlive the node's reboot"))
     elif look.now < sandbox.ready_at:
-        yield Wait(sandbox.ready_at, "its sandbox gets its network")
+        yield Wait(sandbox.ready_at, noted("its sandbox gets its network"))

@@ -12,6 +12,7 @@ from core.kubelet.pod.config import config_of
 from core.kubelet.pod.look import Look, Slot
 from core.kubelet.pod.refusals import Refused
 from core.kubelet.pod.rules.images import fetch, pulled_text
+from core.language import noted
 from core.runtime.behaviour import Behaviour
 from core.runtime.images import resolve
 from core.runtime.records import Container
@@ -21,6 +22,7 @@ from core.runtime.world import NotUnderstood
 CREATED = "Container created"
 STARTED = "Container started"
 ERROR = "Error: {why}"
+WANTED = noted("the spec wants it")
 CONFIG_RETRY = 12.0  # seconds until what a container needs is looked for again: backOffPeriod with its jitter
 NOT_SIMULATED = "The script is beyond the simulated shell ({what}): it is taken to do its job, {how}"
 NOT_SIMULATED_PROGRAM = "The program {what} is not simulated: it is taken to do its job, {how}"
@@ -35,7 +37,7 @@ TAKEN_FOR = {
 }
 
 
-def create(look: Look, slot: Slot, why: str = "the spec wants it") -> Iterator[Action]:
+def create(look: Look, slot: Slot, why: str = WANTED) -> Iterator[Action]:
     """A new attempt of the container, as soon as there is all that it needs; it is said what its command is taken for."""
     fetching = list(fetch(look, slot, why))
     if fetching:
@@ -52,7 +54,7 @@ def create(look: Look, slot: Slot, why: str = "the spec wants it") -> Iterator[A
     yield Tell("Normal", "Pulled", pulled_text(look, slot), slot.name)
     yield CreateContainer(slot.name, config, before.attempt + 1 if before is not None else 0, backoff, why)
     yield Tell("Normal", "Created", CREATED, slot.name)
-    yield StartContainer(slot.name, "all that it needs is there")
+    yield StartContainer(slot.name, noted("all that it needs is there"))
     does = behaviour(resolve(config.image), config, seed=slot.name, started=look.now)
     if does.reason == START_ERROR:
         yield Tell("Warning", "Failed", ERROR.format(why=does.message), slot.name)

@@ -11,11 +11,13 @@ from collections.abc import Iterator
 from core.kube.objects import Obj
 from core.kubelet.pod.actions import Action, StopContainer, Tell, Wait
 from core.kubelet.pod.look import Kind, Look, Slot
+from core.language import noted
 from core.runtime.behaviour import Behaviour
 from core.runtime.workloads import behaviour_of
 from core.runtime.world import NotUnderstood
 
 KILLING = "Stopping container {name}"
+IN_GRACE = noted("container {container} has its time to end")
 MINIMUM_GRACE = 2.0  # seconds SIGTERM is given at least
 
 
@@ -33,7 +35,7 @@ def stop_all(look: Look, grace: float, why: str) -> Iterator[Action]:
         if slot.kind is Kind.SIDECAR and not stopping:
             stopping = list(stop_one(look, slot, grace, why, turn=turn))
             turn = _end_of(slot, look)
-    yield from stopping or (Wait(_end_of(slot, look), f"container {slot.name} has its time to end") for slot in running)
+    yield from stopping or (Wait(_end_of(slot, look), IN_GRACE.format(container=slot.name)) for slot in running)
 
 
 def stop_one(

@@ -15,6 +15,7 @@ from core.kubelet.pod.actions import Action, Tell, Wait, WriteVolume
 from core.kubelet.pod.given import can_change, changed_at, files_in, files_of, key_in, laid_out, read_in, renewed_at
 from core.kubelet.pod.look import Find, Kind, Look
 from core.kubelet.pod.rules.restart import restarts
+from core.language import noted
 from core.runtime.records import State
 
 FAILED_MOUNT = 'MountVolume.SetUp failed for volume "{volume}" : {why}'
@@ -57,13 +58,16 @@ def write(look: Look) -> Iterator[Action]:
             continue
         due = look.now if has is None or _is_at_hand(look) else next_sync(look, changed_at(look, volume))
         if look.now < due:
-            yield Wait(due, f"what volume {volume['name']} is made of has changed: the next sync brings it")
+            yield Wait(
+                due,
+                noted("what volume {volume} is made of has changed: the next sync brings it", volume=volume["name"]),
+            )
         else:
-            why = "its containers read them" if has is None else "what they are made of has changed"
+            why = noted("its containers read them") if has is None else noted("what they are made of has changed")
             fixed = not can_change(look.find, volume)
             yield WriteVolume(volume["name"], key, laid_out(files, look.uid, look.now), fixed, why)
     for token in look.tokens.values():
-        yield Wait(max(renewed_at(token), look.now + SYNC), "its service account's token is renewed then")
+        yield Wait(max(renewed_at(token), look.now + SYNC), noted("its service account's token is renewed then"))
 
 
 def next_sync(look: Look, since: float) -> float:
