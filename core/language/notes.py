@@ -22,9 +22,11 @@ from core.language.speech import ENGLISH, catalogue, compiled, decimal, language
 NOTED = "noted"  # their context in a catalogue
 LENGTH_MAX = 1000  # characters: what is longer is no note
 DEPTH_MAX = 12  # of notes in notes, or behind each other
+JOINTS_MAX = 40  # that are tried in one text
 WORDS_MIN = 3  # of a message that is known by them alone, whatever its places hold
 VERBATIM = "verbatim"  # the place for any text that is never retold
 WORD = "word"  # the place for a note that may be a single word: anywhere else that is a name
+NAMED = frozenset({"kind", "name", "node", "target"})  # places in which no note is looked for
 NAMES = re.compile(r"([^ ]+, )*[^ ]*")
 JOINT = re.compile("[;:,] ")
 NUMBER = re.compile(r"-?\d+(\.\d+)?")
@@ -75,7 +77,7 @@ class Mould:
     @property
     def is_wordy(self) -> bool:
         """Whether its own words tell it from what others say."""
-        return len(re.findall(r"\w{3,}", " ".join(self.words))) >= WORDS_MIN
+        return len(re.findall(r"\w{2,}", " ".join(self.words))) >= WORDS_MIN
 
     def values(self, text: str) -> dict[str, str] | None:
         """What it was filled with to give `text`; None if it was not. In one pass, for a name in it can be anything."""
@@ -114,8 +116,8 @@ def _fitting(text: str, code: str) -> Iterator[tuple[Mould, dict[str, str]]]:
 def _certain(text: str, code: str, depth: int) -> tuple[Mould, dict[str, str]] | None:
     """The mould that leaves nothing of `text` unexplained, and its values."""
     for mould, values in _fitting(text, code) if depth else ():
-        bound = (value for place, value in values.items() if place not in mould.free)
-        if all(NAMES.fullmatch(value) or _certain(value, code, depth - 1) for value in bound):
+        unnamed = [place for place in values.keys() - mould.free if not NAMES.fullmatch(values[place])]
+        if NAMED.isdisjoint(unnamed) and all(_certain(values[place], code, depth - 1) for place in unnamed):
             return mould, values
     return None
 
@@ -124,12 +126,15 @@ def _certain(text: str, code: str, depth: int) -> tuple[Mould, dict[str, str]] |
 def _retold(text: str, code: str, depth: int) -> str:
     if not depth:
         return text
-    if found := _certain(text, code, depth):
-        return _cast(*found, code, depth)
-    for joint in reversed(list(JOINT.finditer(text))[:DEPTH_MAX]):
+    whole = _certain(text, code, depth)
+    for joint in reversed(list(JOINT.finditer(text))[:JOINTS_MAX]):
         first, rest = text[: joint.start()], text[joint.end() :]
-        if " " in first and (found := _certain(first, code, depth)):
-            return _cast(*found, code, depth) + joint[0] + _retold(rest, code, depth - 1)
+        # What is behind a colon would take in the next note, too.
+        is_apart = not whole or (joint[0] == "; " and _certain(rest, code, depth))
+        if is_apart and " " in first and _certain(first, code, depth):
+            return joint[0].join(_retold(part, code, depth - 1) for part in (first, rest))
+    if whole:
+        return _cast(*whole, code, depth)
     likely = (_cast(mould, values, code, depth) for mould, values in _fitting(text, code) if mould.is_wordy)
     return next(likely, text)
 
