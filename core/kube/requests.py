@@ -6,6 +6,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
+from core.language import noted
+
 OK, CREATED, ACCEPTED = 200, 201, 202
 READING = ("get", "list")
 
@@ -13,10 +15,10 @@ READING = ("get", "list")
 class Credential(StrEnum):
     """By what it is known who asks."""
 
-    IN_PROCESS = "in process"
-    TOKEN = "bearer token"
-    CERTIFICATE = "client certificate"
-    NONE = "anonymous"
+    IN_PROCESS = noted("in process")
+    TOKEN = noted("bearer token")
+    CERTIFICATE = noted("client certificate")
+    NONE = noted("anonymous")
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,7 +17,7 @@ from core.engine.servers import server_of
 from core.faults import NothingToDo
 from core.faults.programmes import shipped, text_of
 from core.journal.deeds import DEEDS
-from core.journal.events import Intervened, QuorumChanged
+from core.journal.events import Before, Intervened, QuorumChanged
 from core.journal.sentences import sentence
 from core.language import retold, speaking
 from core.models import Cluster, JournalEntry, Revision
@@ -85,8 +85,9 @@ def test_the_same_is_stored_whoever_acts():
     def stored(code):
         with speaking(code):
             cluster, _ = played()
+        journal = JournalEntry.objects.exclude(kind=Before.kind)  # those have the ids of rows
         rows = [
-            *JournalEntry.objects.order_by("seq").values_list("time", "kind", "actor", "data"),
+            *journal.order_by("seq").values_list("time", "kind", "actor", "data"),
             *Revision.objects.order_by("revision").values_list("key", "value"),
             *cluster.checkpoints.order_by("pk").values_list("why", "about"),
         ]

@@ -71,7 +71,9 @@ RETOLD = {
     "line 1: there is no verb 'x'; there are: a, b; line 2: it has no title": (
         "Zeile 1: es gibt kein Verb 'x'; es gibt: a, b; Zeile 2: es hat keinen Titel"
     ),
-    "The scheduler created Pod a and changed Pod b and deleted Pod c": "Der Scheduler hat Pod a angelegt und hat Pod b geändert und hat Pod c gelöscht",
+    "The scheduler created Pod a and changed Pod b and deleted Pod c": (
+        "Der Scheduler hat Pod a angelegt und hat Pod b geändert und hat Pod c gelöscht"
+    ),
     "The kubelet on a deleted Pod b and wanted to change Pod c, and was refused: it is gone": (
         "Das Kubelet auf a hat Pod b gelöscht und wollte Pod c ändern und wurde abgewiesen: „it is gone“"
     ),

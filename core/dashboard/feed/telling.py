@@ -20,7 +20,6 @@ REPORTED_MAX = 40  # Kubernetes Events in one batch
 NOTES: dict[type[Happening], tuple[str, ...]] = {
     ClockSet: ("did", "then"),
     Reconciled: ("note",),
-    RequestAnswered: ("waits",),
     RuntimeCalled: ("detail",),
 }
 """The fields that the picture shows as they are, and that hold words of ours."""

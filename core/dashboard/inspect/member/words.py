@@ -6,7 +6,7 @@ from core.dashboard.inspect.member.facts import Entry, Member
 from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.spoken import ago
 from core.journal.terms import term
-from core.language import tr, trc, trn
+from core.language import retold, tr, trc, trn
 from core.models import State
 
 
@@ -27,8 +27,10 @@ def is_deposed(member: Member) -> bool:
 def payload(entry: Entry) -> str:
     """What an entry writes."""
     if entry.voters:
-        vote = tr("from here on vote {members}", members=", ".join(entry.voters))
-        learn = trn("{members} learns", "{members} learn", len(entry.learners), members=", ".join(entry.learners))
+        vote = tr("from here on vote {members}", members=", ".join(map(retold, entry.voters)))
+        learn = trn(
+            "{members} learns", "{members} learn", len(entry.learners), members=", ".join(map(retold, entry.learners))
+        )
         return f"{vote}; {learn}" if entry.learners else vote
     if entry.key is None:
         return (
