@@ -80,6 +80,7 @@ TEMPLATES = [
                 "core.dashboard.inspect.spoken",  # numbers as a learner reads them
                 "core.dashboard.moments",  # links to moments of the past
                 "core.labs.scripts.shelf",  # what can be shown to an audience
+                "core.labs.translations",
             ],
         },
     },

@@ -24,8 +24,8 @@ ROOT = Path(__file__).parents[1]
 OTHERS = [code for code in LANGUAGES if code != ENGLISH]
 CALLS = {
     # a function that takes a message → what its first arguments are
-    **dict.fromkeys(("tr", "marked", "noted", "gettext", "_"), ("one",)),
-    **dict.fromkeys(("trn", "noted_n", "ngettext"), ("one", "many")),
+    **dict.fromkeys(("tr", "marked", "noted", "phrase", "gettext", "_"), ("one",)),
+    **dict.fromkeys(("trn", "noted_n", "phrase_n", "ngettext"), ("one", "many")),
     **dict.fromkeys(("trc", "pgettext"), ("context", "one")),
     "npgettext": ("context", "one", "many"),
 }

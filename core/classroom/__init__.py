@@ -4,5 +4,5 @@
 `acts.py` what teachers do to all of it. `access.py` says who may open which page, `pace.py` how often, and `tries.py` how
 often one may knock. What a student does at a lab is `core.labs`'.
 
-May import: `apiserver`, `dashboard`, `engine`, `journal`, `kube`, `labs`, `models`. Start with: `roster.py`.
+May import: `apiserver`, `dashboard`, `engine`, `journal`, `kube`, `labs`, `language`, `models`. Start with: `roster.py`.
 """

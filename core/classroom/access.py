@@ -21,11 +21,12 @@ from core.dashboard.people.visitor import Visitor
 from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.commands import said
 from core.engine.clock import WallClock
+from core.language import marked, tr
 from core.models import Student, maker
 
 KEY = "student"  # in the session
-STRANGER = "others can reach this machine, so log in first"
-NOT_YOURS = "this is somebody else's"
+STRANGER = marked("others can reach this machine, so log in first")
+NOT_YOURS = marked("this is somebody else's")
 SEEN = 10.0  # wall seconds between two notes of when somebody was here
 AT_THE_MACHINE = (Act.ENTER, Act.MAKE, Act.TEACH)
 
@@ -78,7 +79,7 @@ def doorkeeper(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[
 def refusal(request: HtmxHttpRequest, visitor: Visitor) -> HttpResponse:
     """Why not, in the form that was asked for."""
     is_stranger = visitor == Visitor()
-    why = STRANGER if is_stranger else LOOKS_ON if visitor.link else NOT_YOURS
+    why = tr(STRANGER if is_stranger else LOOKS_ON if visitor.link else NOT_YOURS)
     if request.path_info.startswith("/api/"):
         return JsonResponse({"error": why}, status=401 if is_stranger else 403)
     if request.htmx:

@@ -15,15 +15,17 @@ from core.classroom import roster
 from core.classroom.answers import Reveal
 from core.dashboard.api.answers import REFUSALS
 from core.dashboard.api.faults import break_or_heal
-from core.dashboard.inspect.spoken import counted, span
+from core.dashboard.inspect.spoken import span
 from core.engine.clock import WallClock
+from core.labs.shelf import lab_named
+from core.language import marked, noted, retold, tr, trn
 from core.models import Classroom, Student
 
 Wish = Mapping[str, str]
 
-SOMEBODY = "somebody at the console"
-OVERTAKEN = "nothing was done: {said}, {ago} ago. Look how it is now, then decide"
-TEACHER = "the teacher"  # does it, in the stories of the students' clusters
+SOMEBODY = noted("somebody at the console")
+OVERTAKEN = marked("nothing was done: {said}, {ago} ago. Look how it is now, then decide")
+TEACHER = noted("the teacher")  # does it, in the stories of the students' clusters
 SAID_MAX = 200  # characters
 
 
@@ -50,8 +52,18 @@ def act(classroom: Classroom, deed: str, wish: Wish, by: str) -> str:
     is_first = rows.update(acts=F("acts") + 1, said=said, acted=wall)
     classroom.refresh_from_db()
     if not is_first:
-        raise Overtaken(OVERTAKEN.format(said=classroom.said, ago=span(wall - classroom.acted)))
-    return ACTS[deed].do(classroom, wish) or said
+        raise Overtaken(tr(OVERTAKEN, said=last_act(classroom), ago=span(wall - classroom.acted)))
+    return ACTS[deed].do(classroom, wish) or last_act(classroom)
+
+
+def last_act(classroom: Classroom) -> str:
+    """What was done last, for the reader. A step is kept by its own title, and shown by that of the translation."""
+    said = retold(classroom.said)
+    for title in classroom.told:
+        if title and title in said and classroom.said.endswith(f"“{title}”"):
+            before, _, after = said.rpartition(title)
+            return before + lab_named(classroom.lab).translations.say(title) + after
+    return said
 
 
 def _fault(classroom: Classroom, wish: Wish) -> str:
@@ -64,8 +76,9 @@ def _fault(classroom: Classroom, wish: Wish) -> str:
             break_or_heal(student.cluster, dict(wish), by=TEACHER)
         except REFUSALS as error:  # in this one it is so already, or there is no such thing
             refused[str(error)] += 1
-    done = f"done in {counted(len(students) - refused.total(), 'cluster')}"
-    return "; ".join([done, *(f"not in {number}: {why}" for why, number in refused.most_common())])
+    done = trn("done in {count} cluster", "done in {count} clusters", len(students) - refused.total())
+    others = (tr("not in {number}: {why}", number=number, why=retold(why)) for why, number in refused.most_common())
+    return "; ".join([done, *others])
 
 
 def _tell(classroom: Classroom, wish: Wish) -> None:
@@ -92,13 +105,13 @@ def _student(classroom: Classroom, number: str) -> Student | None:
 
 
 ACTS = {
-    "freeze": Act("{who} stopped everybody’s clock", lambda room, _: roster.freeze(room, frozen=True)),
-    "thaw": Act("{who} let everybody go on", lambda room, _: roster.freeze(room, frozen=False)),
-    "fault": Act("{who} did “{verb} {target}” in every cluster", _fault),
-    "tell": Act("{who} showed more of “{step}”", _tell),
-    "mirror": Act("{who} changed what the projector shows", _mirror),
-    "remove": Act("{who} removed a student", _remove),
-    "close": Act("{who} ended the class", lambda room, _: roster.close(room)),
-    "delete": Act("{who} deleted the class", lambda room, _: roster.delete(room)),
+    "freeze": Act(noted("{who} stopped everybody’s clock"), lambda room, _: roster.freeze(room, frozen=True)),
+    "thaw": Act(noted("{who} let everybody go on"), lambda room, _: roster.freeze(room, frozen=False)),
+    "fault": Act(noted("{who} did “{verb} {target}” in every cluster"), _fault),
+    "tell": Act(noted("{who} showed more of “{step}”"), _tell),
+    "mirror": Act(noted("{who} changed what the projector shows"), _mirror),
+    "remove": Act(noted("{who} removed a student"), _remove),
+    "close": Act(noted("{who} ended the class"), lambda room, _: roster.close(room)),
+    "delete": Act(noted("{who} deleted the class"), lambda room, _: roster.delete(room)),
 }
 """By the last part of its address."""

@@ -1,13 +1,17 @@
-"""What the class thinks: its answers beside what was, misconceptions by number, and all of it as a table."""
+"""What the class thinks: its answers beside what was, misconceptions by number, and all of it as a table.
+
+All is counted in the lab's own words, and told in them unless a page gives `say`, which translates them.
+"""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import partial
 from typing import Any
 
 from core.labs.asking import Question
-from core.labs.questions import Choice
+from core.labs.questions import Choice, Say
 from core.labs.shelf import lab_named
 from core.labs.steps import Predict, Step
 from core.models import Classroom
@@ -61,19 +65,19 @@ class Believed:
     is_told: bool
 
 
-def polls(classroom: Classroom) -> list[Poll]:
+def polls(classroom: Classroom, say: Say = str) -> list[Poll]:
     """Each question that somebody answered."""
     lab = lab_named(classroom.lab)
     records = [student.cluster.run.steps for student in _students(classroom)]
     found = (
-        poll_of(step.title, step.question, records, Reveal(classroom.told.get(step.title, "")))
+        poll_of(step.title, step.question, records, Reveal(classroom.told.get(step.title, "")), say)
         for step in lab.steps
         if hasattr(step, "question")
     )
     return [poll for poll in found if poll.answered]
 
 
-def poll_of(title: str, question: Question, records: list[dict[str, Any]], shown: Reveal) -> Poll:
+def poll_of(title: str, question: Question, records: list[dict[str, Any]], shown: Reveal, say: Say) -> Poll:
     """Choices in the order of the lab, everything else by number."""
     kept = [record[title] for record in records if record.get(title, {}).get("given") is not None]
     truths = {question.answer.tell(record["truth"]["value"]) for record in kept if record.get("truth")}
@@ -81,8 +85,11 @@ def poll_of(title: str, question: Question, records: list[dict[str, Any]], shown
     firsts = Counter(question.answer.tell(_first(record)) for record in kept)
     offered = list(question.answer.choices.values()) if isinstance(question.answer, Choice) else []
     words = [*offered, *(said for said, _ in (counts | firsts).most_common() if said not in offered)]
-    bars = tuple(Bar(each, counts[each], firsts[each], each in truths) for each in words)
-    return Poll(title, question.ask, len(kept), bars, shown)
+    given = (value for record in kept for value in (record["given"], _first(record)))
+    labels = {each: say(each) for each in offered}
+    labels |= {question.answer.tell(value): question.answer.tell(value, say) for value in given}
+    bars = tuple(Bar(labels[each], counts[each], firsts[each], each in truths) for each in words)
+    return Poll(title, say(question.ask), len(kept), bars, shown)
 
 
 def misconceptions(classroom: Classroom) -> list[Believed]:
@@ -98,19 +105,24 @@ def misconceptions(classroom: Classroom) -> list[Believed]:
     return found
 
 
-def table(classroom: Classroom) -> Iterator[dict[str, Any]]:
+def table(classroom: Classroom, say: Say = str) -> Iterator[dict[str, Any]]:
     """A row a student and step that was begun: `FIELDS`. Unknown is None."""
     lab = lab_named(classroom.lab)
     for student in _students(classroom):
         for step in lab.steps:
             if record := student.cluster.run.steps.get(step.title):
-                yield {"student": student.name, "step": step.title, "kind": step.kind, **_told(step, record)}
+                yield {
+                    "student": student.name,
+                    "step": say(step.heading),
+                    "kind": step.kind,
+                    **_told(step, record, say),
+                }
 
 
-def _told(step: Step, record: dict[str, Any]) -> dict[str, Any]:
+def _told(step: Step, record: dict[str, Any], say: Say) -> dict[str, Any]:
     question: Question | None = getattr(step, "question", None)
     given, truth = record["given"], record.get("truth")
-    tell = question.answer.tell if question else str
+    tell: Callable[[Any], str] = partial(question.answer.tell, say=say) if question else str
     return {
         "first": None if given is None else tell(_first(record)),
         "answer": None if given is None else tell(given),

@@ -16,6 +16,7 @@ from core.classroom.views import TOO_MANY
 from core.dashboard.people.links import COOKIE, link_at
 from core.dashboard.people.visitor import Visitor
 from core.dashboard.security import HtmxHttpRequest
+from core.language import tr
 
 from_one_place, for_one_name = Tries(60), Tries(10)  # a class shares one address
 
@@ -30,7 +31,7 @@ class Login(LoginView):
         """Not for who has tried too often: neither from one place, nor for one name from many."""
         if from_one_place.are_spent(self.place) or for_one_name.are_spent(self.wanted):
             empty = AuthenticationForm(request)  # what was sent is not even looked at
-            return self.render_to_response(self.get_context_data(form=empty, problem=TOO_MANY), status=429)
+            return self.render_to_response(self.get_context_data(form=empty, problem=tr(TOO_MANY)), status=429)
         return super().post(request, *args, **kwargs)
 
     def form_valid(self, form: AuthenticationForm) -> HttpResponse:

@@ -91,7 +91,7 @@ def row_of(student: Student, lab: Lab, now: float, health: Health) -> Row:
         cluster=student.cluster.name,
         place=run.step + 1,
         steps=len(lab.steps),
-        title=step.title,
+        title=step.heading,
         passed=count_passed(run.steps.values()),
         tries=record.get("tries", 0),
         hints=record.get("hints", 0),

@@ -20,6 +20,7 @@ from core.journal.events import Continued
 from core.labs.lab import Lab
 from core.labs.shelf import lab_named
 from core.labs.sitting import Sitting
+from core.language import marked, tr
 from core.models import Classroom, Cluster, LabRun, Student
 
 LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"  # none that another looks like
@@ -123,13 +124,13 @@ WORDS = [
 NAME_MAX = 40
 STUDENTS_MAX = 200
 
-UNKNOWN = "there is no class {code}; look at the code once more"
-CLOSED = "the class {code} is over"
-FULL = f"a class has at most {STUDENTS_MAX} students"
-NO_NAME = f"say who you are, in at most {NAME_MAX} characters"
-TOO_OFTEN = "too many tries with the word of {name}; wait a minute"
-TAKEN = "somebody is called {name} already; come back with your word, or take another name"
-WRONG_WORD = "this is not the word of {name}"
+UNKNOWN = marked("there is no class {code}; look at the code once more")
+CLOSED = marked("the class {code} is over")
+FULL = marked("a class has at most {most} students")
+NO_NAME = marked("say who you are, in at most {most} characters")
+TOO_OFTEN = marked("too many tries with the word of {name}; wait a minute")
+TAKEN = marked("somebody is called {name} already; come back with your word, or take another name")
+WRONG_WORD = marked("this is not the word of {name}")
 
 
 _guesses = Tries(10)  # at a student's word, whoever tries
@@ -159,9 +160,9 @@ def class_of(code: str) -> Classroom:
     wanted = re.sub(r"[^A-Z0-9]", "", code.upper())
     found = Classroom.objects.filter(code=wanted).first()
     if found is None:
-        raise NotJoined(UNKNOWN.format(code=code))
+        raise NotJoined(tr(UNKNOWN, code=code))
     if found.closed is not None:
-        raise NotJoined(CLOSED.format(code=wanted))
+        raise NotJoined(tr(CLOSED, code=wanted))
     return found
 
 
@@ -169,22 +170,22 @@ def join(classroom: Classroom, name: str, word: str = "") -> Student:
     """A student with a cluster; with the right `word` the one who was here before. Raises NotJoined."""
     name = " ".join(name.split())
     if not name or len(name) > NAME_MAX:
-        raise NotJoined(NO_NAME)
+        raise NotJoined(tr(NO_NAME, most=NAME_MAX))
     known = classroom.students.filter(name__iexact=name).first()
     if known is not None:
         if not word:
-            raise NotJoined(TAKEN.format(name=known.name))
+            raise NotJoined(tr(TAKEN, name=known.name))
         _check_word(known, word)
         return known
     if classroom.students.count() >= STUDENTS_MAX:
-        raise NotJoined(FULL)
+        raise NotJoined(tr(FULL, most=STUDENTS_MAX))
     now = WallClock().wall()
     word = f"{secrets.choice(WORDS)} {secrets.choice(WORDS)}"
     try:
         with transaction.atomic():
             student = Student.objects.create(classroom=classroom, name=name, word=word, joined=now, seen=now)
     except IntegrityError:
-        raise NotJoined(TAKEN.format(name=name)) from None  # by somebody else, a moment ago
+        raise NotJoined(tr(TAKEN, name=name)) from None  # by somebody else, a moment ago
     student.cluster = cluster_for(classroom, student)
     student.save(update_fields=["cluster"])
     return student
@@ -193,10 +194,10 @@ def join(classroom: Classroom, name: str, word: str = "") -> Student:
 def _check_word(student: Student, word: str) -> None:
     """There are nine thousand. Raises NotJoined."""
     if _guesses.are_spent(student.pk):
-        raise NotJoined(TOO_OFTEN.format(name=student.name))
+        raise NotJoined(tr(TOO_OFTEN, name=student.name))
     if not secrets.compare_digest(student.word.encode(), word.strip().lower().encode()):
         _guesses.note(student.pk)
-        raise NotJoined(WRONG_WORD.format(name=student.name))
+        raise NotJoined(tr(WRONG_WORD, name=student.name))
 
 
 def cluster_for(classroom: Classroom, student: Student) -> Cluster:

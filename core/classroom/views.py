@@ -14,17 +14,19 @@ from django.views.decorators.http import require_GET, require_http_methods, requ
 
 from core.classroom import answers, progress, roster
 from core.classroom.access import KEY, student_of
-from core.classroom.acts import ACTS, Overtaken, act
+from core.classroom.acts import ACTS, Overtaken, act, last_act
 from core.classroom.roster import NotJoined
 from core.classroom.tries import Tries
 from core.dashboard.api.faults import person
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
 from core.engine.clock import WallClock
+from core.labs.questions import Say
 from core.labs.report import harmless
 from core.labs.shelf import lab_named, shelf
+from core.language import ENGLISH, marked, speaking, tr
 from core.models import Classroom, Student
 
-TOO_MANY = "too many tries; wait a minute"
+TOO_MANY = marked("too many tries; wait a minute")
 _tries = Tries(60)  # at the door, right or wrong, from one address: a class may share one
 
 
@@ -44,18 +46,21 @@ def classes(request: HtmxHttpRequest) -> HttpResponse:
 def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """All students at once; by htmx the part that changes."""
     classroom, now = _class(code), WallClock().wall()
+    lab = lab_named(classroom.lab)
     context = {
         "classroom": classroom,
+        "lab": lab,
+        "said": last_act(classroom),
         "since": now - classroom.acted,
         "rows": progress.rows(classroom, now),
-        "polls": answers.polls(classroom),
+        "polls": answers.polls(classroom, lab.translations.say),
         "misconceptions": answers.misconceptions(classroom),
     }
     if request.htmx:
         return render(request, "classroom/grid.html", context)
     address = request.build_absolute_uri(reverse("join-class", args=[classroom.code]))
     picture = segno.make(address).svg_inline(scale=5, border=2, omitsize=True, svgclass="code", lineclass=None)
-    context |= {"lab": lab_named(classroom.lab), "address": address, "picture": picture}
+    context |= {"address": address, "picture": picture}
     return render(request, "classroom/console.html", context)
 
 
@@ -84,8 +89,9 @@ def projector(request: HtmxHttpRequest, code: str) -> HttpResponse:
 
 
 @require_GET
+@speaking(ENGLISH)
 def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
-    """Everybody's answers, as CSV or JSON; in JSON also what the class thought as a whole."""
+    """Everybody's answers, as CSV or JSON; in JSON also what the class thought as a whole. The same for whoever asks."""
     classroom = _class(code)
     rows = list(answers.table(classroom))
     if form == "json":
@@ -154,21 +160,26 @@ def me(request: HtmxHttpRequest) -> HttpResponse:
     if request.POST.get("deed") == "leave":
         request.session.flush()
         return redirect("home")
-    kept = [row for row in answers.table(student.classroom) if row["student"] == student.name]
     if request.GET.get("as") == "json":
-        return JsonResponse({"name": student.name, "joined": student.joined, "answers": kept})
+        with speaking(ENGLISH):
+            return JsonResponse({"name": student.name, "joined": student.joined, "answers": _kept(student)})
+    kept = _kept(student, lab_named(student.classroom.lab).translations.say)
     return render(request, "classroom/me.html", {"student": student, "kept": kept, "fields": answers.FIELDS})
+
+
+def _kept(student: Student, say: Say = str) -> list[dict[str, object]]:
+    return [row for row in answers.table(student.classroom, say) if row["student"] == student.name]
 
 
 def _class(code: str) -> Classroom:
     found = Classroom.objects.filter(code=code.upper()).first()
     if found is None:
-        raise Http404(roster.UNKNOWN.format(code=code))
+        raise Http404(tr(roster.UNKNOWN, code=code))
     return found
 
 
 def _knock(address: str) -> None:
     """Raises NotJoined."""
     if _tries.are_spent(address):
-        raise NotJoined(TOO_MANY)
+        raise NotJoined(tr(TOO_MANY))
     _tries.note(address)

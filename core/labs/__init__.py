@@ -6,8 +6,9 @@ written down beforehand, except where the text itself is asked about. `sitting.p
 finds the labs: those of `catalogue/`, which ship, and a teacher's own, which come in a folder or a zip (`packs.py`).
 `fog.py` says what one may not look into yet, and `scripts/` has what is shown to an audience; docs/labs.md tells how to
 write both. What a student programs is walked in `code/` and tried out in `worlds/`. A run can be handed in as a file
-(`handing.py`) and is judged again from it (`grading.py`).
+(`handing.py`) and is judged again from it (`grading.py`). All that goes by a lab's own words: its texts (`wording.py`) are
+translated only where they are shown (`translations.py`).
 
-May import: `apimachinery`, `apiserver`, `client`, `dashboard`, `engine`, `faults`, `journal`, `kube`, `models`, `network`.
-Start with: `lab.py`.
+May import: `apimachinery`, `apiserver`, `client`, `dashboard`, `engine`, `faults`, `journal`, `kube`, `language`, `models`,
+`network`. Start with: `lab.py`.
 """

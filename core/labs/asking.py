@@ -6,7 +6,7 @@ from typing import Any
 
 from core.labs.expressions import Expression, NotYet
 from core.labs.fields import Fields
-from core.labs.questions import ANSWERS, ARTICLES, Answer, Choice, Number, Order, Thing, key_of
+from core.labs.questions import ANSWERS, CLICKS, Answer, Choice, Number, Order, Thing, key_of
 from core.labs.view import View
 
 
@@ -84,8 +84,8 @@ def _number(fields: Fields) -> Number:
 
 def _thing(fields: Fields) -> Thing:
     what = fields.take("click", str)
-    if what not in ARTICLES:
-        raise fields.wrong(f"'click' is one of {', '.join(ARTICLES)}", "click")
+    if what not in CLICKS:
+        raise fields.wrong(f"'click' is one of {', '.join(CLICKS)}", "click")
     return Thing(what)
 
 

@@ -14,10 +14,12 @@ from typing import Any
 from cel_expr_python import cel
 
 from core.kube.resources import REGISTRY
+from core.language import phrase
 
 LENGTH_MAX = 1000  # characters
 SECONDS_MAX = 3.0  # that an answer may take; who needs longer is not asked again
 TOO_COSTLY = "this expression takes too long; compare single things, not whole lists"
+NO_RESOURCE = phrase("there is no resource {name!r}; it is named as kubectl does: pods, deployments")
 NO_ORDER = (
     "a map has no order, so a list made of `{map}` is another each time; ask with `exists`, `exists_one` or `all`, "
     "or go through `members`"
@@ -123,7 +125,7 @@ class Expression:
 def stored_name(name: str) -> str:
     """The full name of a resource that may have been named without its group. Raises BadExpression."""
     if name not in RESOURCES:
-        raise BadExpression(f"there is no resource {name!r}; it is named as kubectl does: pods, deployments")
+        raise BadExpression(NO_RESOURCE.format(name=name))
     return RESOURCES[name]
 
 

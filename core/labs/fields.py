@@ -13,6 +13,10 @@ from core.kube.nesting import DEPTH_MAX
 from core.labs.expressions import BadExpression, Expression
 
 T = TypeVar("T")
+BYTES_MAX = 256 * 1024  # of a file
+
+NO_TEXT = "this file is no text in UTF-8"
+TOO_LONG = f"this file has more than {BYTES_MAX // 1024} KiB"
 
 
 class BadLab(ValueError):
@@ -88,6 +92,20 @@ WORDS: dict[type, str] = {
     dict: "a mapping",
     bool: "true or false",
 }
+
+
+def text_of(path: Path) -> str:
+    """A file of a lab, which may be anybody's. Raises BadLab."""
+    if not path.is_file():
+        raise BadLab(path.name, 1, "this file is missing")
+    with path.open("rb") as file:
+        found = file.read(BYTES_MAX + 1)
+    if len(found) > BYTES_MAX:
+        raise BadLab(path.name, 1, TOO_LONG)
+    try:
+        return found.decode().replace("\r\n", "\n")
+    except UnicodeDecodeError:
+        raise BadLab(path.name, 1, NO_TEXT) from None
 
 
 def read_fields(path: Path, text: str, line: int = 1) -> Fields:

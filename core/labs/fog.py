@@ -6,10 +6,11 @@
 from collections.abc import Collection, Iterable
 
 from core.engine.clusters import CONTROL_PLANE
+from core.language import noted
 from core.models import Cluster, Component
 
-WHY = "under fog until “{title}” is passed"
-WHY_HIDDEN = "under fog until you have said what is broken"
+WHY = noted("under fog until “{title}” is passed")
+WHY_HIDDEN = noted("under fog until you have said what is broken")
 
 
 def parts_of(workers: int) -> frozenset[str]:

@@ -1,9 +1,10 @@
 """A lab: where it begins, what it is about, and its steps in order."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from core.kube.objects import Obj
 from core.labs.steps import Step
+from core.labs.translations import Translations
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +33,7 @@ class Lab:
     minutes   it takes
     sentences of the source article that it shows: numbers of docs/seed-coverage.md
     fog       parts that nobody may look into while something hidden is looked for
-    edition   another one when its text is changed
+    edition   another one when its text is changed; not when a translation is
     """
 
     name: str
@@ -46,6 +47,7 @@ class Lab:
     beginning: Beginning
     steps: tuple[Step, ...]
     edition: str
+    translations: Translations = field(default_factory=Translations, compare=False)
 
     def step(self, title: str) -> Step:
         """The one of this title. Raises KeyError."""

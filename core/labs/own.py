@@ -8,8 +8,9 @@ from django.views.decorators.http import require_http_methods
 
 from core.labs.packs import BadPack, install, remove
 from core.labs.shelf import brought, shelf
+from core.language import phrase
 
-NO_FILE = "choose a zip first"
+NO_FILE = phrase("choose a zip first")
 
 
 @ensure_csrf_cookie

@@ -19,10 +19,11 @@ from core.dashboard import gallery
 from core.engine import clusters
 from core.labs.costs import too_costly
 from core.labs.expressions import TOO_COSTLY
-from core.labs.fields import BadLab
+from core.labs.fields import BYTES_MAX, BadLab
 from core.labs.lab import Lab
-from core.labs.reading import BYTES_MAX, CARD, LESSON, PLACE, read_lab
-from core.labs.shelf import BAD_NAME, NAME, TWICE, brought, shelf
+from core.labs.reading import CARD, LESSON, PLACE, read_lab
+from core.labs.shelf import BAD_NAME, NAME, PARTS, TWICE, brought, shelf
+from core.language import phrase
 
 PACKED_MAX = 1024 * 1024
 UNPACKED_MAX = 4 * 1024 * 1024
@@ -31,14 +32,18 @@ PART = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,79}")
 LITTER = ("__MACOSX", ".DS_Store")  # what one system's archiver adds by itself
 METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 
-NO_ZIP = "this is no zip, or it is damaged"
-TOO_LARGE = f"a zip of labs has at most {PACKED_MAX // 1024} KiB, and unpacked {UNPACKED_MAX // 1024}"
-TOO_MANY = f"a zip of labs has at most {FILES_MAX} files, and {LABS_MAX} labs"
-BAD_PATH = "{name!r} leads elsewhere, or has odd letters"
-NO_FILE = "{name!r} is a link, a device or locked: only plain files are taken"
-NO_PART = f"{{name!r}} belongs to no lab: a lab is a folder with {CARD}, {LESSON} and scripts (.txt)"
-BOTH = "{name!r} is in it twice"
-NOTHING = f"there is no lab in it: a lab is a folder with {CARD} and {LESSON}"
+NO_ZIP = phrase("this is no zip, or it is damaged")
+TOO_LARGE = phrase(
+    "a zip of labs has at most {packed} KiB, and unpacked {unpacked}",
+    packed=PACKED_MAX // 1024,
+    unpacked=UNPACKED_MAX // 1024,
+)
+TOO_MANY = phrase("a zip of labs has at most {files} files, and {labs} labs", files=FILES_MAX, labs=LABS_MAX)
+BAD_PATH = phrase("{name!r} leads elsewhere, or has odd letters")
+NO_FILE = phrase("{name!r} is a link, a device or locked: only plain files are taken")
+NO_PART = phrase("{name!r} belongs to no lab: a lab is a folder with {parts} and scripts (.txt)")
+BOTH = phrase("{name!r} is in it twice")
+NOTHING = phrase("there is no lab in it: a lab is a folder with {card} and {lesson}", card=CARD, lesson=LESSON)
 
 
 class BadPack(ValueError):
@@ -95,6 +100,7 @@ def unpack(file: IO[bytes], folder: Path) -> list[Lab]:
             problems.append(f"{lab.name}/{error}")
         else:
             problems += (f"{lab.name}/{each.place}: {TOO_COSTLY}" for each in too_costly(labs[-1]))
+            problems += (f"{lab.name}/{each}" for each in labs[-1].translations.problems)
     problems += [BAD_NAME.format(name=lab.name) for lab in found if not NAME.fullmatch(lab.name)]
     if problems:
         raise BadPack(*problems)
@@ -139,6 +145,6 @@ def _path_of(info: zipfile.ZipInfo) -> PurePosixPath:
         raise BadPack(BAD_PATH.format(name=info.filename[:80]))
     if info.flag_bits & 1 or info.compress_type not in METHODS or (stat.S_IFMT(mode) and not stat.S_ISREG(mode)):
         raise BadPack(NO_FILE.format(name=info.filename[:80]))
-    if len(parts) not in (2, 3) or not (parts[-1] in (CARD, LESSON) or parts[-1].endswith(".txt")):
-        raise BadPack(NO_PART.format(name=info.filename[:80]))
+    if len(parts) not in (2, 3) or not (parts[-1] in PARTS or parts[-1].endswith(".txt")):
+        raise BadPack(NO_PART.format(name=info.filename[:80], parts=", ".join(PARTS)))
     return PurePosixPath(*parts)

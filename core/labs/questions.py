@@ -4,13 +4,18 @@ An answer travels as text, from a form or a script, and is compared with what th
 """
 
 import random
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, ClassVar, Protocol
 
+from core.language import Quote, decimal, phrase
+
+Say = Callable[[str], str]
+"""Translates a text of the lab; `str` leaves it in the lab's own words."""
+
 
 class BadAnswer(ValueError):
-    """This cannot be meant as an answer; the message says what can."""
+    """This cannot be meant as an answer; the message, a phrase, says what can."""
 
 
 class Answer(Protocol):
@@ -24,7 +29,7 @@ class Answer(Protocol):
     def is_met(self, given: Any, truth: Any) -> bool:
         """Whether an answer is right."""
 
-    def tell(self, value: Any) -> str:
+    def tell(self, value: Any, say: Say = str) -> str:
         """An answer or the truth in words."""
 
 
@@ -38,16 +43,16 @@ class Choice:
     def read(self, text: str) -> str:
         """The key of a choice."""
         if text not in self.choices:
-            raise BadAnswer(f"choose one of: {', '.join(self.choices)}")
+            raise BadAnswer(phrase("choose one of: {keys}", keys=", ".join(self.choices)))
         return text
 
     def is_met(self, given: Any, truth: Any) -> bool:
         """Alike; true is yes."""
         return bool(given == key_of(truth))
 
-    def tell(self, value: Any) -> str:
+    def tell(self, value: Any, say: Say = str) -> str:
         """As it stands in the list."""
-        return self.choices.get(key_of(value), str(value))
+        return say(self.choices.get(key_of(value), str(value)))
 
 
 def key_of(value: Any) -> str:
@@ -68,15 +73,17 @@ class Number:
         try:
             return float(text.strip().removesuffix(self.unit).replace(",", "."))
         except ValueError:
-            raise BadAnswer(f"a number is wanted{' of ' + self.unit if self.unit else ''}") from None
+            of_unit = phrase("a number is wanted of {unit}", unit=Quote(self.unit))
+            raise BadAnswer(of_unit if self.unit else phrase("a number is wanted")) from None
 
     def is_met(self, given: Any, truth: Any) -> bool:
         """Near enough."""
         return abs(float(given) - float(truth)) <= self.within
 
-    def tell(self, value: Any) -> str:
+    def tell(self, value: Any, say: Say = str) -> str:
         """With its unit, and no more digits than matter."""
-        return f"{float(value):.3g} {self.unit}".rstrip()
+        number = decimal(f"{float(value):.3g}")
+        return f"{number} {say(self.unit)}".rstrip()
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +96,7 @@ class Thing:
     @property
     def wanted(self) -> str:
         """What to do."""
-        return f"click {ARTICLES[self.what]} in the picture"
+        return CLICKS[self.what]
 
     def read(self, text: str) -> str:
         """Its name, also out of the address of its panel."""
@@ -102,17 +109,17 @@ class Thing:
         """The same."""
         return bool(given == truth)
 
-    def tell(self, value: Any) -> str:
+    def tell(self, value: Any, say: Say = str) -> str:
         """Its name."""
         return str(value)
 
 
-ARTICLES = {
-    "member/": "an etcd member",
-    "node/": "a node",
-    "pod/": "a pod",
-    "component/": "a component",
-    "service/": "a service",
+CLICKS = {
+    "member/": phrase("click an etcd member in the picture"),
+    "node/": phrase("click a node in the picture"),
+    "pod/": phrase("click a pod in the picture"),
+    "component/": phrase("click a component in the picture"),
+    "service/": phrase("click a service in the picture"),
 }
 
 
@@ -137,11 +144,13 @@ class Order:
         """Keys, separated by blanks."""
         found = text.split()
         if not found:
-            raise BadAnswer("click the steps in their order")
+            raise BadAnswer(phrase("click the steps in their order"))
         if unknown := [key for key in found if key not in self.steps]:
-            raise BadAnswer(f"there is no step {unknown[0]!r}; there are: {', '.join(self.steps)}")
+            raise BadAnswer(
+                phrase("there is no step {key!r}; there are: {keys}", key=unknown[0], keys=", ".join(self.steps))
+            )
         if len(set(found)) < len(found):
-            raise BadAnswer("each step stands in the order once")
+            raise BadAnswer(phrase("each step stands in the order once"))
         return found
 
     def is_met(self, given: Any, truth: Any) -> bool:
@@ -150,9 +159,9 @@ class Order:
         wanted = {key for pair in self.before for key in pair}
         return places.keys() == wanted and all(places[first] < places[then] for first, then in self.before)
 
-    def tell(self, value: Any) -> str:
+    def tell(self, value: Any, say: Say = str) -> str:
         """One after the other."""
-        return " → ".join(self.steps[key] for key in value)
+        return " → ".join(say(self.steps[key]) for key in value)
 
 
 ANSWERS: dict[str, type[Choice] | type[Number] | type[Thing] | type[Order]] = {

@@ -6,6 +6,7 @@ the step is lost, and says so.
 """
 
 import re
+from dataclasses import replace
 from hashlib import sha256
 from itertools import pairwise
 from pathlib import Path
@@ -15,24 +16,23 @@ from core.dashboard.kubectl.manifest.documents import read
 from core.engine.clusters import BadCluster, check_shape
 from core.kube.objects import Obj
 from core.labs import fog
-from core.labs.fields import BadLab, Fields, read_fields
+from core.labs.fields import BadLab, Fields, read_fields, text_of
 from core.labs.lab import Beginning, Lab, Misconception
 from core.labs.steps import KINDS, Broken, Diagnose, Step
 from core.labs.text import misfits
+from core.labs.translations import read_translations
+from core.labs.wording import texts_of
 
 CARD, LESSON = "lab.yaml", "lesson.md"
 MARK = "---"
-BYTES_MAX = 256 * 1024  # of a file
 STEPS_MAX = 60
 PLACE = re.compile(r"^\d+-")
 
-NO_TEXT = "this file is no text in UTF-8"
-TOO_LONG = f"this file has more than {BYTES_MAX // 1024} KiB"
 TOO_MANY = f"a lab has at most {STEPS_MAX} steps"
 
 
 def read_lab(folder: Path, *, is_strict: bool = True) -> Lab:
-    """Raises BadLab."""
+    """Raises BadLab, but not for a translation: what is wrong with one is among `translations.problems`."""
     card_text, lesson = text_of(folder / CARD), text_of(folder / LESSON)
     steps = read_steps(lesson, is_strict=is_strict)
     head, _, objects = card_text.partition(f"\n{MARK}\n")
@@ -52,21 +52,7 @@ def read_lab(folder: Path, *, is_strict: bool = True) -> Lab:
     )
     _check_parts(card, lab)
     card.end()
-    return lab
-
-
-def text_of(path: Path) -> str:
-    """A file of a lab, which may be anybody's. Raises BadLab."""
-    if not path.is_file():
-        raise BadLab(path.name, 1, "this file is missing")
-    with path.open("rb") as file:
-        found = file.read(BYTES_MAX + 1)
-    if len(found) > BYTES_MAX:
-        raise BadLab(path.name, 1, TOO_LONG)
-    try:
-        return found.decode().replace("\r\n", "\n")
-    except UnicodeDecodeError:
-        raise BadLab(path.name, 1, NO_TEXT) from None
+    return replace(lab, translations=read_translations(folder, texts_of(lab)))
 
 
 def read_steps(text: str, *, is_strict: bool = True) -> tuple[Step, ...]:

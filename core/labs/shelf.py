@@ -3,6 +3,7 @@
 A lab that cannot be read hides no other, and one that is being written is read again when its files have changed.
 """
 
+import os
 import re
 from collections.abc import Iterator
 from functools import lru_cache
@@ -16,12 +17,15 @@ from core.labs.fields import BadLab
 from core.labs.lab import Lab
 from core.labs.reading import CARD, LESSON, read_lab
 from core.labs.steps import Broken
+from core.labs.translations import FILES
+from core.language import phrase, tr
 
 CATALOGUE = Path(__file__).parent / "catalogue"
+PARTS = (CARD, LESSON, *FILES.values())
 NAME = re.compile(r"(\d+-)?[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")
 
-BAD_NAME = "a lab's folder has lower-case letters, digits and dashes only, 40 at most: {name!r} has others"
-TWICE = "there is a lab called {name!r} already"
+BAD_NAME = phrase("a lab's folder has lower-case letters, digits and dashes only, 40 at most: {name!r} has others")
+TWICE = phrase("there is a lab called {name!r} already")
 
 
 class UnknownLab(Http404):
@@ -44,9 +48,7 @@ def shelf() -> Shelf:
     """As their files are now."""
     found = Shelf({}, {})
     for folder in folders():
-        lab = _read(
-            folder, tuple(path.stat().st_mtime_ns for path in (folder / CARD, folder / LESSON) if path.exists())
-        )
+        lab = _read(folder, _written(folder))
         if isinstance(lab, str):
             found.problems[folder.name] = lab
         elif lab.name in found.labs:
@@ -55,6 +57,8 @@ def shelf() -> Shelf:
             found.labs[lab.name] = lab
             if broken := [step.problem for step in lab.steps if isinstance(step, Broken)]:
                 found.problems[folder.name] = broken[0]
+            elif lab.translations.problems:
+                found.problems[folder.name] = str(lab.translations.problems[0])
     return found
 
 
@@ -63,7 +67,9 @@ def lab_named(name: str) -> Lab:
     labs, problems = shelf()
     if name not in labs:
         why = next((f": {why}" for folder, why in problems.items() if folder.endswith(name)), "")
-        raise UnknownLab(f"there is no lab {name!r}{why}; there are: {', '.join(labs)}")
+        raise UnknownLab(
+            tr("there is no lab {name!r}{why}; there are: {names}", name=name, why=why, names=", ".join(labs))
+        )
     return labs[name]
 
 
@@ -72,6 +78,12 @@ def folders() -> Iterator[Path]:
     packs = sorted(path for path in brought().glob("[!.]*") if path.is_dir())
     for home in (CATALOGUE, *settings.LABS, *packs):
         yield from sorted(path.parent for path in Path(home).glob(f"[!.]*/{CARD}"))
+
+
+def _written(folder: Path) -> tuple[int, ...]:
+    """When its files were. Each look at a desk asks that of every lab, hence no `Path`."""
+    paths = (f"{folder}/{name}" for name in PARTS)
+    return tuple(os.stat(path).st_mtime_ns if os.access(path, os.F_OK) else 0 for path in paths)
 
 
 @lru_cache(256)

@@ -25,9 +25,10 @@ from core.labs.step import Standing, Verdict
 from core.labs.steps import Diagnose, Predict, Step
 from core.labs.steps.broken import useless
 from core.labs.view import Mark, View, mark
+from core.language import marked, tr
 from core.models import Cluster, LabRun, SavedCheckpoint
 
-GONE = "that moment is not kept any more; begin the lab anew"
+GONE = marked("that moment is not kept any more; begin the lab anew")
 
 
 class Gone(LookupError):
@@ -184,7 +185,7 @@ class Sitting:
         """The cluster is again as it was when the step began, and the step unanswered. Raises Gone."""
         kept = SavedCheckpoint.objects.filter(pk=self._own().kept).first()
         if kept is None:
-            raise Gone(GONE)
+            raise Gone(tr(GONE))
         copies.reset(self.run.cluster, keeping.opened(kept))
         for step in self.lab.steps[self.run.step + 1 :]:
             if record := self.record(step):

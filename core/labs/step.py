@@ -10,8 +10,9 @@ from core.labs.fields import Fields
 from core.labs.questions import BadAnswer
 from core.labs.text import misfits
 from core.labs.view import View
+from core.language import Quote, phrase
 
-NO_QUESTION = "there is nothing to answer in “{title}”"
+NO_QUESTION = phrase("there is nothing to answer in “{title}”")
 
 
 class Standing(StrEnum):
@@ -37,7 +38,8 @@ class Line(NamedTuple):
 @dataclass(frozen=True, slots=True)
 class Finding:
     """One thing that a step wants, in a sentence, and how it stands. `at`: when that was decided, on the page's clock.
-    `told`: what led there, line by line, where that was in no cluster that one could look at."""
+    `told`: what led there, line by line, where that was in no cluster that one could look at.
+    Sentences are the lab's own, or phrases: a verdict is the same whoever asks."""
 
     say: str
     standing: Standing
@@ -97,11 +99,16 @@ class Step(ABC):
         """What this kind has besides. Raises BadLab."""
         return {}
 
+    @property
+    def heading(self) -> str:
+        """Its title for a reader. By `title` itself it is kept."""
+        return self.title
+
     def take(self, text: str) -> Any:
         """An answer, as it is kept. Raises BadAnswer, also where nothing is asked."""
         question: Question | None = getattr(self, "question", None)
         if question is None:
-            raise BadAnswer(NO_QUESTION.format(title=self.title))
+            raise BadAnswer(NO_QUESTION.format(title=Quote(self.title)))
         return question.answer.read(text)
 
     @abstractmethod

@@ -13,6 +13,8 @@ from markdown_it import MarkdownIt
 from markdown_it.renderer import RendererHTML
 from markdown_it.rules_inline import StateInline
 
+from core.language import tr
+
 THING = re.compile(r"\[\[([^\]|]+)(?:\|([^\]]+))?\]\]")
 
 OPTION = re.compile(r"(?<= )--?\w[\w-]*")
@@ -36,9 +38,9 @@ def _thing(state: StateInline, silent: bool) -> bool:
 def _fence(renderer: RendererHTML, tokens: list, place: int, options: object, env: object) -> str:  # type: ignore[type-arg]
     """Commands or a manifest, with a button that copies them; commands also with one that types them in the page."""
     text = escape(tokens[place].content.rstrip("\n"))
-    buttons = f'<button class="button small" type="button" data-copy="{text}">Copy</button>'
+    buttons = f'<button class="button small" type="button" data-copy="{text}">{tr("Copy")}</button>'
     if text.startswith("kubectl "):
-        buttons = f'<button class="button small" type="button" data-type="{text}">Type it</button>{buttons}'
+        buttons = f'<button class="button small" type="button" data-type="{text}">{tr("Type it")}</button>{buttons}'
     shown = OPTION.sub(r"<span>\g<0></span>", text)
     return f'<div class="typed"><pre tabindex="0"><code>{shown}</code></pre><p>{buttons}</p></div>'
 
@@ -69,6 +71,25 @@ def misfits(text: str) -> Iterator[tuple[int, str]]:
                 yield line, NO_PICTURE
             elif token.type == "link_open" and urlsplit(url := str(token.attrs["href"])).scheme.lower() not in SCHEMES:
                 yield line, NO_LINK.format(url=url[:80])
+
+
+_blocks = MarkdownIt("commonmark", {"html": False}).enable("table").disable("inline")
+
+
+def paragraphs(text: str) -> Iterator[tuple[str, bool]]:
+    """All lines of a text, piece by piece, and whether a piece is prose: a paragraph, a list or a table, and no code."""
+    lines, done = text.split("\n"), 0
+    if len(lines) == 1:
+        yield text, bool(text.strip())
+        return
+    for block in _blocks.parse(text.replace("\r", " ")):
+        if block.map and not block.level and block.type not in ("fence", "code_block", "hr"):
+            first, end = block.map
+            prose = "\n".join(lines[first:end]).rstrip()
+            yield from ((line, False) for line in lines[done:first])
+            yield prose, bool(prose)
+            done = first + prose.count("\n") + 1
+    yield from ((line, False) for line in lines[done:])
 
 
 def html(text: str) -> SafeString:

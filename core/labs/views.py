@@ -20,12 +20,13 @@ from core.dashboard.views.stage import context_of
 from core.engine import clusters
 from core.engine.clusterfile import SUFFIX
 from core.labs import handing
-from core.labs.questions import BadAnswer, Order
+from core.labs.questions import BadAnswer, Number, Order, Say
 from core.labs.shelf import UnknownLab, lab_named, shelf
-from core.labs.sitting import Gone, Sitting
+from core.labs.sitting import Fact, Gone, Sitting
 from core.labs.step import Standing, Step, Verdict
 from core.labs.steps import Diagnose
 from core.labs.text import html
+from core.language import retold, tr
 from core.models import Cluster, LabRun
 
 
@@ -60,7 +61,9 @@ def begin(request: HttpRequest, lab: str) -> HttpResponse:
     try:
         cluster = gallery.begin(found.beginning, gallery.free_name(found.name), seed)
     except clusters.BadCluster as error:
-        return HttpResponse(f"the lab {lab!r} cannot begin: {error}", "text/plain", 409)
+        return HttpResponse(
+            tr("the lab {lab!r} cannot begin: {why}", lab=lab, why=retold(str(error))), "text/plain", 409
+        )
     Sitting(LabRun.objects.create(cluster=cluster, lab=found.name), found)
     return redirect("lab", cluster.name)
 
@@ -90,7 +93,7 @@ def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
         try:
             DEEDS[deed](sitting, request.POST.getlist("answer"))
         except (BadAnswer, Gone) as error:
-            problem = str(error)
+            problem = sitting.lab.translations.say(error.args[0])
     if request.htmx:
         return column(request, sitting, problem)
     return whole(request, sitting, problem) if problem else redirect("lab", name)
@@ -105,10 +108,11 @@ def whole(request: HttpRequest, sitting: Sitting, problem: str = "") -> HttpResp
 @require_POST
 def draft(request: HttpRequest, name: str) -> HttpResponse:
     """What is being written, kept as it is typed."""
+    sitting = sitting_in(cluster_named(name))
     try:
-        sitting_in(cluster_named(name)).write(request.POST.get("answer", ""))
+        sitting.write(request.POST.get("answer", ""))
     except BadAnswer as error:
-        return HttpResponse(str(error), "text/plain", 400)
+        return HttpResponse(sitting.lab.translations.say(error.args[0]), "text/plain", 400)
     return HttpResponse(status=204)
 
 
@@ -136,20 +140,21 @@ def told(sitting: Sitting) -> dict[str, Any]:
     verdict, record = sitting.judge(), sitting.record(sitting.step)
     assert record is not None, "a step where somebody is has begun"
     question = getattr(sitting.step, "question", None)
+    say = sitting.lab.translations.say
     return {
         "cluster": sitting.run.cluster,
         "lab": sitting.lab,
         "place": sitting.run.step,
         "step": sitting.step,
-        "text": html(sitting.step.text),
+        "text": html(say(sitting.step.text)),
         "verdict": verdict,
         "record": record,
         "question": question,
         "parts": sorted(sitting.moment.parts) if isinstance(sitting.step, Diagnose) else (),
         "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
         "written": record.given if record.draft is None else record.draft,
-        "hints": [html(hint) for hint in sitting.step.hints[: record.hints]],
-        "facts": sitting.facts(),
+        "hints": [html(say(hint)) for hint in sitting.step.hints[: record.hints]],
+        "facts": [(fact, *_compared(fact, say)) for fact in sitting.facts()],
         "marks": [mark_of(sitting, place, step) for place, step in enumerate(sitting.lab.steps)],
         "is_last": sitting.run.step + 1 == len(sitting.lab.steps),
         "started": sitting.run.cluster.started,
@@ -160,11 +165,21 @@ def mark_of(sitting: Sitting, place: int, step: Step) -> Mark:
     """Of one step."""
     record = sitting.record(step)
     standing = Standing.PASSED if record and record.passed is not None else Standing.OPEN
-    return Mark(place, step.title, standing, record is not None, place == sitting.run.step)
+    return Mark(
+        place, sitting.lab.translations.say(step.heading), standing, record is not None, place == sitting.run.step
+    )
+
+
+def _compared(fact: Fact, say: Say) -> tuple[str, str]:
+    """The guess and the truth, for the reader."""
+    return fact.question.answer.tell(fact.given, say), fact.question.answer.tell(fact.truth.value, say)
 
 
 def _answer(sitting: Sitting, answers: list[str]) -> Verdict:
-    return sitting.answer(" ".join(answers))
+    text, question = " ".join(answers), getattr(sitting.step, "question", None)
+    if question and isinstance(question.answer, Number):  # its unit may be typed as it is shown
+        text = text.strip().removesuffix(sitting.lab.translations.say(question.answer.unit))
+    return sitting.answer(text)
 
 
 def _to(sitting: Sitting, answers: list[str]) -> None:

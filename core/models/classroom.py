@@ -3,6 +3,7 @@
 from django.conf import settings
 from django.db import models
 
+from core.language import marked
 from core.models.cluster import Cluster
 
 
@@ -46,9 +47,9 @@ class Student(models.Model):
     class Shown(models.TextChoices):
         """How a student wants to be seen on the projector. Who was not asked yet has no name there."""
 
-        UNNAMED = "unnamed", "Show it without my name"
-        NAMED = "named", "Say that it is mine"
-        NOT = "not", "Do not show it"
+        UNNAMED = "unnamed", marked("Show it without my name")
+        NAMED = "named", marked("Say that it is mine")
+        NOT = "not", marked("Do not show it")
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="students")
     name = models.CharField(max_length=40)

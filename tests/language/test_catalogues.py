@@ -88,7 +88,9 @@ def faults(call, is_in_function):
         yield "is put together before it is looked up"
     if any(isinstance(getattr(text, "body", None), ast.Constant) for text in texts):
         yield "is chosen inside the call, where `make messages` does not look"
-    given = {keyword.arg for keyword in call.keywords} | ({"count"} if name in ("trn", "noted_n") else set())
+    given = {keyword.arg for keyword in call.keywords} | (
+        {"count"} if name in ("trn", "noted_n", "phrase_n") else set()
+    )
     if given and None not in given:
         written = [text.value for text in texts if isinstance(text, ast.Constant)]
         if lacking := {place for text in written for _, place, _, _ in Formatter().parse(text) if place} - given:

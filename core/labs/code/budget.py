@@ -2,9 +2,12 @@
 
 from typing import Any
 
+from core.language import phrase
+
 LETTERS = 16  # of a text cost as much as one step
 
-ENDLESS = "it does not come to an end, and was stopped"
+ENDLESS = phrase("it does not come to an end, and was stopped")
+PYTHON_SAYS = phrase("{error_of_python}")  # which is English: another language quotes it
 
 
 class Stopped(Exception):
@@ -16,7 +19,12 @@ class Stopped(Exception):
         self.line = line
 
     def __str__(self) -> str:
-        return f"line {self.line}: {self.why}" if self.line else self.why
+        return str(self.told)
+
+    @property
+    def told(self) -> str:
+        """Where and why, as a phrase."""
+        return phrase("line {line}: {why}", line=self.line, why=self.why) if self.line else self.why
 
 
 class Budget:

@@ -6,22 +6,23 @@ from functools import cmp_to_key
 from typing import Any, Protocol
 
 from core.labs.code import values
-from core.labs.code.budget import ENDLESS, Budget, Stopped
+from core.labs.code.budget import ENDLESS, PYTHON_SAYS, Budget, Stopped
 from core.labs.code.operators import add, number
 from core.labs.code.values import NUMBERS, word
+from core.language import phrase
 
 ANY = 99  # arguments
 
-NO_LENGTH = "{what} has no length"
-NO_ENTRIES = "one cannot go through {what}: it has no entries"
-EMPTY = "there is nothing in it"
-NO_WHOLE = "a whole number is wanted, not {what}"
-NO_NUMBER = "{text!r} is no whole number"
-NO_TEXT = "a text is wanted, not {what}"
-NOT_THERE = "{value} is not in the list"
-NO_FIELD = "there is no {name} in the dict"
-NO_DICT = "a dict is wanted, not {what}"
-NO_ENTRY = "there is no entry {at}: the list has {size}"
+NO_LENGTH = phrase("{what} has no length")
+NO_ENTRIES = phrase("one cannot go through {what}: it has no entries")
+EMPTY = phrase("there is nothing in it")
+NO_WHOLE = phrase("a whole number is wanted, not {what}")
+NO_NUMBER = phrase("{text!r} is no whole number")
+NO_TEXT = phrase("a text is wanted, not {what}")
+NOT_THERE = phrase("{value} is not in the list")
+NO_FIELD = phrase("there is no {name} in the dict")
+NO_DICT = phrase("a dict is wanted, not {what}")
+NO_ENTRY = phrase("there is no entry {at}: the list has {size}")
 
 
 class Caller(Protocol):
@@ -93,7 +94,7 @@ def _range(caller: Caller, *bounds: Any) -> list[int]:
         found = range(*map(whole, bounds))
         caller.budget.spend_on(found)
     except ValueError as error:
-        raise Stopped(str(error)) from None
+        raise Stopped(PYTHON_SAYS.format(error_of_python=str(error))) from None
     except OverflowError:
         raise Stopped(ENDLESS) from None
     return list(found)
@@ -180,7 +181,7 @@ def _of_text(name: str, least: int = 0, most: int = 1) -> Native:
         try:
             return method(text, *given)
         except ValueError as error:
-            raise Stopped(str(error)) from None
+            raise Stopped(PYTHON_SAYS.format(error_of_python=str(error))) from None
 
     return Native(run, least, most)
 

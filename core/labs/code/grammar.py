@@ -10,9 +10,10 @@ from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from core.labs.code.budget import Stopped
+from core.labs.code.budget import PYTHON_SAYS, Stopped
 from core.labs.code.operators import number
 from core.labs.code.values import KEYS
+from core.language import phrase
 
 LETTERS_MAX = 8_000
 BRACKETS_MAX = 12  # within each other
@@ -20,11 +21,11 @@ TOKENS_MAX = 600  # of one statement
 PATTERN_MAX = 300  # letters of a text with { }, whose inside older Pythons tell nobody as tokens
 HEIGHT_MAX = 45  # of the tree
 
-TOO_LONG = f"the program has more than {LETTERS_MAX:,} letters"
-TOO_DEEP = "this nests too deep: give a part of it a name"
-TOO_MUCH = "this statement is too long: give a part of it a name"
-UNREADABLE = "this cannot be read"
-UNKNOWN = "`{word}` is not known here"
+TOO_LONG = phrase("the program has more than {thousands},000 letters", thousands=LETTERS_MAX // 1000)
+TOO_DEEP = phrase("this nests too deep: give a part of it a name")
+TOO_MUCH = phrase("this statement is too long: give a part of it a name")
+UNREADABLE = phrase("this cannot be read")
+UNKNOWN = phrase("`{word}` is not known here")
 
 WORDS: dict[type[ast.AST], str] = {
     ast.Import: "import",
@@ -50,8 +51,8 @@ WORDS: dict[type[ast.AST], str] = {
 }
 """What people write, where it is not as Python's grammar calls it."""
 INSTEAD: dict[type[ast.AST], str] = {
-    ast.Attribute: 'a field is read as in `pod["metadata"]`; only methods follow a point, and are called',
-    ast.Try: "`try` is not known here: what the API server refuses ends the call, and another one follows",
+    ast.Attribute: phrase('a field is read as in `pod["metadata"]`; only methods follow a point, and are called'),
+    ast.Try: phrase("`try` is not known here: what the API server refuses ends the call, and another one follows"),
 }
 
 
@@ -71,7 +72,7 @@ def read(text: str, known: Collection[type[ast.AST]]) -> Program:
     try:
         tree = ast.parse(text)
     except SyntaxError as error:
-        raise Stopped(error.msg, error.lineno or 0) from None
+        raise Stopped(PYTHON_SAYS.format(error_of_python=error.msg), error.lineno or 0) from None
     except (ValueError, RecursionError, MemoryError):
         raise Stopped(UNREADABLE) from None
     nodes = list(ast.walk(tree))
@@ -155,25 +156,25 @@ def _has_twins(node: ast.arguments) -> bool:
 
 
 FAULTS: tuple[tuple[type[ast.AST], Callable[[Any], Any], str], ...] = (
-    (ast.Constant, _is_odd, "no value like this is known here"),
+    (ast.Constant, _is_odd, phrase("no value like this is known here")),
     (
         ast.FunctionDef,
         lambda node: node.decorator_list or getattr(node, "type_params", ()),
-        "a function begins with `def`",
+        phrase("a function begins with `def`"),
     ),
     (
         ast.arguments,
         lambda node: node.defaults or node.vararg or node.kwarg or node.kwonlyargs or node.posonlyargs,
-        "the parameters of a function are plain names here",
+        phrase("the parameters of a function are plain names here"),
     ),
-    (ast.arguments, _has_twins, "two parameters have the same name"),
+    (ast.arguments, _has_twins, phrase("two parameters have the same name")),
     (ast.keyword, lambda node: node.arg is None, UNKNOWN.format(word="**")),
     (ast.Dict, lambda node: None in node.keys, UNKNOWN.format(word="**")),
     (ast.comprehension, lambda node: node.is_async, UNKNOWN.format(word="async")),
     (
         ast.FormattedValue,
         lambda node: node.conversion != -1 or node.format_spec,
-        "between { and } stands a value alone here, without : and !",
+        phrase("between { and } stands a value alone here, without : and !"),
     ),
 )
 """What a known node may not have: its kind, how that is seen, and what is said."""

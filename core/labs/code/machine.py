@@ -16,23 +16,24 @@ from core.labs.code import grammar, values
 from core.labs.code.budget import Budget, Stopped
 from core.labs.code.functions import FUNCTIONS, METHODS, NO_ENTRY, NO_FIELD, Native, Tool, entries, whole
 from core.labs.code.operators import COMPARE, RECKON, add
+from core.language import phrase, phrase_n
 
 DEPTH_MAX = 160  # nodes below one another in all functions that are being called; Python has three frames for each
 
 NOTHING: Mapping[str, Any] = {}
 
-NO_NAME, NO_VALUE_YET = "nobody knows the name `{name}`", "`{name}` has no value yet"
-NO_FUNCTION = "{what} is no function"
-NO_METHOD = "{what} has no `{name}`; it has {names}"
-THIS = "this function"
-WRONG_COUNT = "{name} takes {wanted}, not {given}"
-NO_PARAMETER = "{name} has no parameter `{given}`, or has it twice"
-TOO_DEEP = "functions call each other too deep: is there one that calls itself for ever?"
-NO_LOOP = "`break` and `continue` stand in a loop"
-NO_CALL = "`return` stands in a function"
-UNLIKE_NAMES = "{names} names are given {size} values"
-NO_STEP = "a step is not 0"
-NO_PLACE = "{what} has no entries that could be set"
+NO_NAME, NO_VALUE_YET = phrase("nobody knows the name `{name}`"), phrase("`{name}` has no value yet")
+NO_FUNCTION = phrase("{what} is no function")
+NO_METHOD = phrase("{what} has no `{name}`; it has {names}")
+THIS = phrase("this function")
+WRONG_COUNT = phrase("{name} takes {wanted}, not {given}")
+NO_PARAMETER = phrase("{name} has no parameter `{given}`, or has it twice")
+TOO_DEEP = phrase("functions call each other too deep: is there one that calls itself for ever?")
+NO_LOOP = phrase("`break` and `continue` stand in a loop")
+NO_CALL = phrase("`return` stands in a function")
+UNLIKE_NAMES = phrase("{names} names are given {size} values")
+NO_STEP = phrase("a step is not 0")
+NO_PLACE = phrase("{what} has no entries that could be set")
 
 
 class Leave(Enum):
@@ -340,15 +341,17 @@ def _check(function: Native, given: Sequence[Any], named: Mapping[str, Any]) -> 
 
 
 def _many(count: int) -> str:
-    return f"{count or 'no'} value{'' if count == 1 else 's'}"
+    return phrase_n("{count} value", "{count} values", count) if count else phrase("no values")
 
 
 def _method(owner: Any, name: str) -> Native:
     """What is called by a name behind a point."""
     found = owner.methods if isinstance(owner, Tool) else METHODS.get(type(owner), {})
     if name not in found:
-        what = "this" if isinstance(owner, Tool) else values.word(owner)
-        raise Stopped(NO_METHOD.format(what=what, name=name, names=", ".join(found) or "nothing behind a point"))
+        what = phrase("this") if isinstance(owner, Tool) else values.word(owner)
+        raise Stopped(
+            NO_METHOD.format(what=what, name=name, names=", ".join(found) or phrase("nothing behind a point"))
+        )
     return found[name]
 
 

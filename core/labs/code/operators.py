@@ -9,13 +9,14 @@ from typing import Any
 from core.labs.code import values
 from core.labs.code.budget import Budget, Stopped
 from core.labs.code.values import NUMBERS, word
+from core.language import phrase
 
 LARGEST = 2**63
-TOO_LARGE = "a number has become too large"
-BY_ZERO = "nothing can be divided by 0"
-NOT_TOGETHER = "{one} {sign} {other}: these do not go together"
-NOT_IN = "nothing can be in {other}"
-SAMENESS = "`is` asks for None, True or False; whether two values are alike, `==` tells"
+TOO_LARGE = phrase("a number has become too large")
+BY_ZERO = phrase("nothing can be divided by 0")
+NOT_TOGETHER = phrase("{one} {sign} {other}: these do not go together")
+NOT_IN = phrase("nothing can be in {other}")
+SAMENESS = phrase("`is` asks for None, True or False; whether two values are alike, `==` tells")
 
 
 def number(value: Any) -> Any:

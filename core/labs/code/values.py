@@ -7,31 +7,32 @@ twice … Here each part that is looked at costs a step, and no value is followe
 from typing import Any
 
 from core.labs.code.budget import Budget, Stopped
+from core.language import phrase
 
 DEPTH_MAX = 30
-TOO_DEEP = "a value in it nests too deep, or holds itself"
-UNLIKE = "{one} and {other} have no order: compare numbers with numbers, and texts with texts"
-NO_PART = "an object is made of texts, numbers, lists and dicts, not of {what}"
-NO_FIELD = "the fields of an object go by texts, not by {what}"
-NO_KEY = "the entries of a dict go by texts or numbers, not by {what}"
+TOO_DEEP = phrase("a value in it nests too deep, or holds itself")
+UNLIKE = phrase("{one} and {other} have no order: compare numbers with numbers, and texts with texts")
+NO_PART = phrase("an object is made of texts, numbers, lists and dicts, not of {what}")
+NO_FIELD = phrase("the fields of an object go by texts, not by {what}")
+NO_KEY = phrase("the entries of a dict go by texts or numbers, not by {what}")
 
 NUMBERS = (int, float, bool)
 KEYS = (str, *NUMBERS, type(None))
 WORDS: dict[type, str] = {
-    str: "a text",
-    int: "a number",
-    float: "a number",
-    bool: "True or False",
-    list: "a list",
-    tuple: "a tuple",
-    dict: "a dict",
+    str: phrase("a text"),
+    int: phrase("a number"),
+    float: phrase("a number"),
+    bool: phrase("True or False"),
+    list: phrase("a list"),
+    tuple: phrase("a tuple"),
+    dict: phrase("a dict"),
     type(None): "None",
 }
 
 
 def word(value: Any) -> str:
     """What kind of thing it is."""
-    return WORDS.get(type(value), "a function")
+    return WORDS.get(type(value), phrase("a function"))
 
 
 def is_same(one: Any, other: Any, budget: Budget, depth: int = 0) -> bool:
@@ -79,7 +80,7 @@ def in_words(value: Any, budget: Budget, depth: int = 0) -> str:
             f"{in_words(name, budget, depth + 1)}: {in_words(each, budget, depth + 1)}" for name, each in value.items()
         )
         return f"{{{', '.join(pairs)}}}"
-    return str(value) if type(value) in KEYS else word(value)
+    return str(value) if type(value) in KEYS else str(word(value))
 
 
 def copied(value: Any, budget: Budget, depth: int = 0) -> Any:

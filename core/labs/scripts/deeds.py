@@ -22,12 +22,13 @@ from core.labs.expressions import Expression, NotYet
 from core.labs.scenario import Exchange
 from core.labs.scripts.hand import DECLINES, Declined, Hand
 from core.labs.view import Mark, View
+from core.language import noted
 
 PATIENCE = 10.0  # virtual seconds in which something must be sayable that is to have a name
 NAME = re.compile(r"\{([a-z]+)\}")
 TIME = re.compile(r"(\d+(?:\.\d+)?)s")
 
-LATE = "this did not come true within {seconds:g} s: {text}"
+LATE = noted("this did not come true within {seconds:g} s: {text}")
 NO_TIME = "{word!r} is no time; times are written as 10s"
 NO_NAME = "write it as `let leader = EXPRESSION`, with a name of small letters"
 NO_SPEED = "a clock runs at 0, where it stands, or at {0:g} to {1:g} virtual seconds a second"

@@ -15,10 +15,11 @@ from core.labs.scripts.deeds import Deed, Fails, Scene, Waits, filled
 from core.labs.scripts.hand import Declined, Hand
 from core.labs.scripts.script import Act, Script
 from core.labs.view import Mark, mark
+from core.language import noted
 from core.models import Cluster, JournalEntry, SavedCheckpoint, Showing
 
-WENT_THROUGH = "this was to be refused, and was not: {typed}"
-NOT_KEPT = "the moment before this act is not kept any more: the cluster stays as it is"
+WENT_THROUGH = noted("this was to be refused, and was not: {typed}")
+NOT_KEPT = noted("the moment before this act is not kept any more: the cluster stays as it is")
 
 
 class Play:
@@ -53,7 +54,7 @@ class Play:
     def caption(self) -> str:
         """That of the act that is over; while one is under way its question stays."""
         last = self.row.act if self.deed is None else self.row.act - 1
-        return self.script.acts[last].say(self.row.known) if last >= 0 else ""
+        return self.script.acts[last].say(self.row.known, self.script.translations) if last >= 0 else ""
 
     def end(self) -> int:
         """The number of the newest entry that the journal tells of: what the picture has to have shown before the caption is

@@ -13,19 +13,21 @@ The first paragraph is the title and what it is about, the second the cluster. F
 done or waited for, then one caption. The blank line after it is the pause in which the presenter speaks.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import groupby
 from pathlib import Path
 from typing import Any
 
 from core.engine.clusters import BadCluster, check_shape
-from core.labs.fields import BadLab
+from core.labs.fields import BadLab, text_of
 from core.labs.lab import Beginning
-from core.labs.reading import read_objects, text_of
+from core.labs.reading import read_objects
 from core.labs.scenario import Exchange, parse
-from core.labs.scripts.deeds import NAME, Deed, filled, read_deed
+from core.labs.scripts.deeds import NAME, Deed, filled, read_deed, spoken
 from core.labs.text import misfits
+from core.labs.translations import Translations
+from core.language import decimal
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom"}
 LETTERS = 17.0  # that an audience reads in a second
@@ -47,9 +49,10 @@ class Act:
     deeds: tuple[Deed, ...]
     caption: str
 
-    def say(self, known: dict[str, Any]) -> str:
-        """The caption, with what has a name by now."""
-        return filled(self.caption, known)
+    def say(self, known: dict[str, Any], translations: Translations) -> str:
+        """The caption for its reader, with what has a name by now."""
+        numbers = {name: decimal(spoken(value)) for name, value in known.items() if isinstance(value, float)}
+        return filled(translations.say(self.caption), known | numbers)
 
     def opens(self, known: dict[str, Any]) -> str:
         """The panel that is to be open then."""
@@ -66,6 +69,7 @@ class Script:
     about: str
     beginning: Beginning
     acts: tuple[Act, ...]
+    translations: Translations = field(default_factory=Translations, compare=False)
 
     @cached_property
     def minutes(self) -> int:

@@ -1,5 +1,7 @@
 """The stage scripts that there are, for the gallery on the home page."""
 
+from collections.abc import Iterable
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
@@ -7,6 +9,8 @@ from django import template
 from django.http import Http404
 
 from core.labs.scripts.script import Script, read_script
+from core.labs.translations import Text, read_translations, said_in
+from core.language import tr
 
 SHIPPED = Path(__file__).parent / "shipped"
 ORDER = ("election", "quorum", "rollout", "node", "packet")
@@ -19,18 +23,34 @@ class UnknownScript(Http404):
     """There is no script of this name; the message says which there are."""
 
 
-@register.simple_tag
+@register.simple_tag(name="stage_scripts")
+def offered() -> list[Script]:
+    """With their cards in the reader's language."""
+    return [replace(each, title=said_in(each.title, each), about=said_in(each.about, each)) for each in stage_scripts()]
+
+
 @cache
 def stage_scripts() -> tuple[Script, ...]:
     """In the order in which they are offered. Read once a process: they are a part of the program."""
     names = sorted(path.stem for path in SHIPPED.glob("*.txt"))
     names.sort(key=lambda name: ORDER.index(name) if name in ORDER else len(ORDER))
-    return tuple(read_script(SHIPPED / f"{name}.txt") for name in names)
+    scripts = [read_script(SHIPPED / f"{name}.txt") for name in names]
+    translations = read_translations(SHIPPED, captions_of(scripts))
+    return tuple(replace(script, translations=translations) for script in scripts)
+
+
+def captions_of(scripts: Iterable[Script]) -> list[Text]:
+    """All that an audience reads of them."""
+    return [
+        Text(script.name, words)
+        for script in scripts
+        for words in (script.title, script.about, *(act.caption for act in script.acts))
+    ]
 
 
 def script_named(name: str) -> Script:
     """Raises UnknownScript."""
     found = {script.name: script for script in stage_scripts()}
     if name not in found:
-        raise UnknownScript(f"there is no script {name!r}; there are: {', '.join(found)}")
+        raise UnknownScript(tr("there is no script {name!r}; there are: {names}", name=name, names=", ".join(found)))
     return found[name]

@@ -60,6 +60,7 @@ def told(play: Play) -> dict[str, Any]:
     return {
         "cluster": play.row.cluster,
         "play": play,
+        "title": play.script.translations.say(play.script.title),
         "caption": html(play.caption),
         "shown": [(typed, said) for typed, said in play.said if typed.split()[0] in TURNS],
         "opens": "" if play.is_waiting else play.act.opens(play.row.known),

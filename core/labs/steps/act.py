@@ -7,6 +7,7 @@ from core.labs.clauses import Clause, read_clause
 from core.labs.fields import Fields
 from core.labs.step import Step, Verdict
 from core.labs.view import View
+from core.language import phrase
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -14,7 +15,7 @@ class Act(Step):
     """Passed when every clause holds."""
 
     kind: ClassVar[str] = "act"
-    word: ClassVar[str] = "do it"
+    word: ClassVar[str] = phrase("do it")
 
     wants: tuple[Clause, ...]
 
@@ -33,7 +34,7 @@ class Make(Act):
     """A manifest to change, or to write: `manifest` is what the editor begins with."""
 
     kind: ClassVar[str] = "make"
-    word: ClassVar[str] = "write it"
+    word: ClassVar[str] = phrase("write it")
 
     manifest: str
 

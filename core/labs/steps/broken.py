@@ -5,9 +5,10 @@ from typing import Any, ClassVar, Self
 
 from core.labs.step import Finding, Standing, Step, Verdict
 from core.labs.view import View
+from core.language import phrase
 
-TITLE = "Step {number} is broken"
-SKIP = "this step is broken, so skip it. For its author: {problem}"
+TITLE = phrase("Step {number} is broken")
+SKIP = phrase("this step is broken, so skip it. For its author: {problem}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -15,14 +16,20 @@ class Broken(Step):
     """No author writes one, so it is none of `KINDS`."""
 
     kind: ClassVar[str] = "broken"
-    word: ClassVar[str] = "skip it"
+    word: ClassVar[str] = phrase("skip it")
 
+    number: int
     problem: str
 
     @classmethod
     def instead(cls, number: int, problem: str) -> Self:
         """Of the step that was to be the `number`th."""
-        return cls(title=TITLE.format(number=number), text="", problem=problem)
+        return cls(title=str(TITLE.format(number=number)), text="", number=number, problem=problem)
+
+    @property
+    def heading(self) -> str:
+        """In our words, not in the lab's."""
+        return TITLE.format(number=self.number)
 
     def judge(self, view: View, given: Any) -> Verdict:
         """Never passed, never wrong."""

@@ -15,6 +15,7 @@ from core.labs.step import Finding, Standing, Step, Verdict
 from core.labs.view import View
 from core.labs.worlds.playing import play
 from core.labs.worlds.world import World, read_objects, read_world
+from core.language import Quote, phrase
 
 REMEMBERED = 256  # programs whose verdict is known: a page asks for it after every change in the cluster
 
@@ -32,7 +33,7 @@ class Build(Step):
     """Passed when the program holds in all worlds. `code` is what the editor begins with."""
 
     kind: ClassVar[str] = "build"
-    word: ClassVar[str] = "program it"
+    word: ClassVar[str] = phrase("program it")
 
     code: str
     table: Table
@@ -65,10 +66,10 @@ def judged(table: Table, code: str) -> Verdict:
     try:
         program = read(code)
     except Stopped as stopped:
-        return Verdict.over((Finding(str(stopped), Standing.WRONG),))
+        return Verdict.over((Finding(stopped.told, Standing.WRONG),))
     findings = []
     for world in table.worlds:
         problem, told = play(program, table.keys, world)
-        say = f"{world.name}: {problem}" if problem else world.name
+        say = phrase("{world}: {problem}", world=Quote(world.name), problem=problem) if problem else world.name
         findings.append(Finding(say, Standing.WRONG if problem else Standing.PASSED, told=told))
     return Verdict.over(tuple(findings))

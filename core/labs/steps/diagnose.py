@@ -6,10 +6,11 @@ from typing import Any, ClassVar
 from core.labs.fields import Fields
 from core.labs.step import Finding, Standing, Step, Verdict
 from core.labs.view import View
+from core.language import phrase
 from core.models import State
 
-FOUND, NOT_IT = "you found it: {target}", "{target} is well: look on"
-MENDED, BROKEN = "it works again", "now mend it"
+FOUND, NOT_IT = phrase("you found it: {target}"), phrase("{target} is well: look on")
+MENDED, BROKEN = phrase("it works again"), phrase("now mend it")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -17,7 +18,7 @@ class Diagnose(Step):
     """`verb` is done to one of `targets` when the step begins, drawn by the run's seed; nobody is told."""
 
     kind: ClassVar[str] = "diagnose"
-    word: ClassVar[str] = "find it"
+    word: ClassVar[str] = phrase("find it")
 
     verb: str
     targets: tuple[str, ...]

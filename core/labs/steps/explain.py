@@ -4,13 +4,14 @@ from typing import Any, ClassVar
 
 from core.labs.step import Standing, Step, Verdict
 from core.labs.view import View
+from core.language import phrase
 
 
 class Explain(Step):
     """Read it and go on."""
 
     kind: ClassVar[str] = "explain"
-    word: ClassVar[str] = "read"
+    word: ClassVar[str] = phrase("read")
 
     def judge(self, view: View, given: Any) -> Verdict:
         """Nobody asks whether it was read."""

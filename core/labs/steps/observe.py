@@ -7,10 +7,11 @@ from core.labs.asking import Question, read_question
 from core.labs.fields import Fields
 from core.labs.step import Finding, Standing, Step, Verdict
 from core.labs.view import View
+from core.language import phrase
 
-EARLY = "it has not happened yet: look on"
-OTHERWISE = "that is not what happened: look at it again"
-SEEN = "so it was"
+EARLY = phrase("it has not happened yet: look on")
+OTHERWISE = phrase("that is not what happened: look at it again")
+SEEN = phrase("so it was")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,7 +19,7 @@ class Observe(Step):
     """Passed by the right answer, about what happened in the step before it."""
 
     kind: ClassVar[str] = "observe"
-    word: ClassVar[str] = "look closely"
+    word: ClassVar[str] = phrase("look closely")
     looks_back: ClassVar[int] = 1
 
     question: Question

@@ -8,10 +8,11 @@ from core.labs.fields import Fields
 from core.labs.questions import Order
 from core.labs.step import Finding, Standing, Step, Verdict
 from core.labs.view import View
+from core.language import Quote, phrase
 
-STRANGER = "“{step}” does not belong here"
-MISSING = "something is missing"
-TURNED = "“{first}” comes before “{then}”"
+STRANGER = phrase("“{step}” does not belong here")
+MISSING = phrase("something is missing")
+TURNED = phrase("“{first}” comes before “{then}”")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,7 +20,7 @@ class Arrange(Step):
     """The lab knows the order; the first thing that is wrong is told."""
 
     kind: ClassVar[str] = "order"
-    word: ClassVar[str] = "put in order"
+    word: ClassVar[str] = phrase("put in order")
 
     question: Question
 
@@ -45,9 +46,9 @@ class Arrange(Step):
 def _mistake(order: Order, given: list[str]) -> str:
     wanted = {key for pair in order.before for key in pair}
     if strangers := [key for key in given if key not in wanted]:
-        return STRANGER.format(step=order.steps[strangers[0]])
+        return STRANGER.format(step=Quote(order.steps[strangers[0]]))
     places = {key: place for place, key in enumerate(given)}
     for first, then in order.before:
         if first in places and then in places and places[first] > places[then]:
-            return TURNED.format(first=order.steps[first], then=order.steps[then])
+            return TURNED.format(first=Quote(order.steps[first]), then=Quote(order.steps[then]))
     return MISSING

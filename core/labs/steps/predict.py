@@ -10,6 +10,7 @@ from core.labs.asking import Question, read_question
 from core.labs.fields import Fields
 from core.labs.step import Standing, Step, Verdict
 from core.labs.view import View
+from core.language import phrase
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -17,7 +18,7 @@ class Predict(Step):
     """Its truth comes to light in the steps after it, and is then shown beside the guess."""
 
     kind: ClassVar[str] = "predict"
-    word: ClassVar[str] = "guess first"
+    word: ClassVar[str] = phrase("guess first")
 
     question: Question
 

@@ -18,6 +18,7 @@ from core.labs.step import Line
 from core.labs.worlds.process import IS_CALLED, Died, Process
 from core.labs.worlds.server import Change, Server
 from core.labs.worlds.world import Happening, World, add
+from core.language import Phrase, Quote, phrase
 
 STEPS = 60_000  # of the function in one world: a few hundred are enough for most
 MINUTE = 60.0  # seconds that a world goes on after the last that happens in it
@@ -25,10 +26,15 @@ RESTART = 1.0  # seconds until a new process begins
 KEPT_MAX, LINES_MAX = 500, 60  # lines that are kept of a world, and told: the last ones
 LETTERS_MAX = 200  # of a line
 
-DIES = f"the process dies; a new one begins after {RESTART:g} s, and knows nothing of this one"
-TOO_LATE = "somebody wants to {verb} {what}, which is not possible any more"
-AS_BEFORE = "the same again, {count} times until now"
-DID = {"creates": "created", "changes": "changed", "deletes": "deleted"}  # as it is told, and as `history` has it
+DIES = phrase("the process dies; a new one begins after {seconds:g} s, and knows nothing of this one", seconds=RESTART)
+TOO_LATE = phrase("somebody wants to {verb} {what}, which is not possible any more")
+AS_BEFORE = phrase("the same again, {count} times until now")
+DID = {
+    "created": (phrase("creates {resource} {name}"), phrase("somebody creates {resource} {name}")),
+    "changed": (phrase("changes {resource} {name}"), phrase("somebody changes {resource} {name}")),
+    "deleted": (phrase("deletes {resource} {name}"), phrase("somebody deletes {resource} {name}")),
+}
+"""A write as `history` has it → as it is told of the function, and of others."""
 
 
 class Played(NamedTuple):
@@ -47,9 +53,11 @@ def play(program: Program, keys: str, world: World) -> Played:
     playing = _Playing(program, keys, world)
     try:
         playing.run()
-        problem = playing.missing()
-    except (Stopped, _Broken) as error:
-        problem = str(error)
+        problem: str = Quote(playing.missing())
+    except Stopped as stopped:
+        problem = stopped.told
+    except _Broken as broken:
+        problem = Quote(broken)
     return Played(problem, tuple(folded(playing.told)[-LINES_MAX:]))
 
 
@@ -126,11 +134,12 @@ class _Playing:
         """Somebody wrote; `always` is asked at once."""
         if not self._has_begun:
             return
-        did = "deletes" if change.now is None else "changes" if change.before else "creates"
-        row = {"at": self._agenda.now, "resource": change.resource, "name": change.name, "did": DID[did]}
+        did = "deleted" if change.now is None else "changed" if change.before else "created"
+        row = {"at": self._agenda.now, "resource": change.resource, "name": change.name, "did": did}
         self._history.append(row | {"object": change.now or change.before})
         line = self._process.line if self._process else 0
-        self._tell(f"{'' if line else 'somebody '}{did} {change.resource.partition('.')[0]} {change.name}", line)
+        own, other = DID[did]
+        self._tell((own if line else other).format(resource=change.resource.partition(".")[0], name=change.name), line)
         for want in self._world.wants:
             if want.always and not self._holds(want.that):
                 raise _Broken(want.say)
@@ -151,5 +160,5 @@ class _Playing:
         except NotYet:
             return False
 
-    def _tell(self, text: str, line: int) -> None:
-        self.told.append(Line(self._agenda.now, line, text[:LETTERS_MAX]))
+    def _tell(self, text: Phrase, line: int) -> None:
+        self.told.append(Line(self._agenda.now, line, text.cut(LETTERS_MAX)))

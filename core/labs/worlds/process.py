@@ -22,17 +22,20 @@ from core.labs.code.machine import Machine
 from core.labs.code.values import copied
 from core.labs.expressions import BadExpression, stored_name
 from core.labs.worlds.server import Change, Server
+from core.language import Phrase, phrase
 
 FUNCTION, IS_CALLED = "reconcile", "is called"
 AGAIN = 0.05  # seconds between the two tellings of what is told twice
 REQUEST = 100  # steps that it costs to ask the API server
 CALLS_MAX, WRITES_MAX = 200, 60
 
-RESTLESS = f"it never comes to rest: after {CALLS_MAX} calls, or {WRITES_MAX} writes, it is stopped"
-NO_NAME = "an object is named by a text"
-NO_LABELS = "labels are a dict of texts"
+RESTLESS = phrase(
+    "it never comes to rest: after {calls} calls, or {writes} writes, it is stopped", calls=CALLS_MAX, writes=WRITES_MAX
+)
+NO_NAME = phrase("an object is named by a text")
+NO_LABELS = phrase("labels are a dict of texts")
 
-Log = Callable[[str, int], None]
+Log = Callable[[Phrase, int], None]
 """Told what happens, and in which line of the program; 0: in none."""
 
 
@@ -67,7 +70,7 @@ class Process:
         self._is_called = False
         self._queue = WorkQueue(agenda, self)
         self._copy: dict[str, dict[str, Obj]] = defaultdict(dict)
-        self._machine = Machine(program, budget, lambda text, line: log(f"prints {text}", line))
+        self._machine = Machine(program, budget, lambda text, line: log(phrase("prints {text}", text=text), line))
         self._api = Tool(
             {
                 "get": Native(self._get, 2, 2),
@@ -112,13 +115,13 @@ class Process:
         self._calls += 1
         if self._calls > CALLS_MAX:
             raise Stopped(RESTLESS)
-        self._log(f"{FUNCTION}({key!r}) {IS_CALLED}", 0)
+        self._log(phrase("{call} is called", call=f"{FUNCTION}({key!r})"), 0)
         self._is_called = True
         try:
             self._machine.ask(FUNCTION, (key, self._api))
         except ApiError as error:
             self._queue.add_rate_limited(key)
-            self._log(f"refused: {error.message}; it will be called again", self.line)
+            self._log(phrase("refused: {error}; it will be called again", error=error.message), self.line)
         else:
             self._queue.forget(key)
         self._is_called = False
@@ -128,13 +131,15 @@ class Process:
 
     def _get(self, caller: Caller, resource: Any, name: Any) -> Any:
         found = self._copy[_resource(resource)].get(_name(name))
-        self._log(f"reads {resource} {name}{'' if found else ': not there'}", self.line)
+        reads = phrase("reads {resource} {name}") if found else phrase("reads {resource} {name}: not there")
+        self._log(reads.format(resource=resource, name=name), self.line)
         return None if found is None else _handed_out(found, caller.budget)
 
     def _list(self, caller: Caller, resource: Any, labels: Any = None) -> list[Any]:
         wanted = set_selector(_labels(labels))
         found = {name: obj for name, obj in sorted(self._copy[_resource(resource)].items()) if wanted(labels_of(obj))}
-        self._log(f"lists {resource}: {', '.join(found) or 'none'}", self.line)
+        lists = phrase("lists {resource}: {names}") if found else phrase("lists {resource}: none")
+        self._log(lists.format(resource=resource, names=", ".join(found)), self.line)
         return [_handed_out(obj, caller.budget) for obj in found.values()]
 
     def _create(self, caller: Caller, resource: Any, obj: Any) -> Any:
@@ -168,7 +173,7 @@ def _resource(name: Any) -> str:
     try:
         return stored_name(_name(name))
     except BadExpression as error:
-        raise Stopped(str(error)) from None
+        raise Stopped(error.args[0]) from None
 
 
 def _name(value: Any) -> str:

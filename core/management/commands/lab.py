@@ -1,4 +1,4 @@
-"""`manage.py lab check|grade|compare`: what is wrong in labs, and how runs went that were handed in."""
+"""`manage.py lab check|messages|grade|compare`: what is wrong or untranslated in labs, and how handed-in runs went."""
 
 from argparse import ArgumentParser
 from pathlib import Path
@@ -11,17 +11,25 @@ from core.labs.fields import BadLab
 from core.labs.grading import Grade, grade
 from core.labs.reading import read_lab
 from core.labs.report import overview, side_by_side, spreadsheet
+from core.labs.scripts.shelf import SHIPPED, captions_of, stage_scripts
 from core.labs.shelf import CATALOGUE
+from core.labs.translations import FILES, updated
+from core.labs.wording import texts_of
 from core.management.commands._command import ClusterCommand
+
+SCRIPTS = "scripts"
 
 
 class Command(ClusterCommand):
-    help = "Check labs, and grade runs of labs that were handed in."
+    help = "Check labs, prepare their translations, and grade runs of labs that were handed in."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
         check = verbs.add_parser("check", help="say what is wrong in labs, with file and line")
         check.add_argument("labs", nargs="*", metavar="NAME", help="a lab's name or folder; without any all that ship")
+        messages = verbs.add_parser("messages", help="write the file in which a lab is translated, or update it")
+        messages.add_argument("lab", metavar="NAME", help=f"a lab's name or folder; `{SCRIPTS}` for the stage scripts")
+        messages.add_argument("code", choices=FILES, metavar="CODE", help=f"the language: {', '.join(FILES)}")
         grades = verbs.add_parser("grade", help="judge runs again, by the history in their files")
         grades.add_argument("files", nargs="+", type=Path, metavar="FILE", help="NAME.cvz, as it was handed in")
         grades.add_argument("--csv", action="store_true", help="a row for each step, for a spreadsheet")
@@ -29,21 +37,42 @@ class Command(ClusterCommand):
         compare.add_argument("files", nargs=2, type=Path, metavar="FILE")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        {"check": self.look, "grade": self.grade, "compare": self.compare}[options["verb"]](options)
+        verbs = {"check": self.look, "messages": self.gather, "grade": self.grade, "compare": self.compare}
+        verbs[options["verb"]](options)
 
     def look(self, options: Any) -> None:
-        faults = 0
-        names = options["labs"] or sorted(path.name for path in CATALOGUE.glob("[0-9]*"))
-        for folder in map(folder_of, names):
-            try:
-                lab = read_lab(folder)
-            except BadLab as error:
-                faults += 1
-                self.stdout.write(f"{folder.name}/{error}")
-            else:
-                self.stdout.write(f"{folder.name}: sound, {len(lab.steps)} steps")
-        if faults:
+        names = options["labs"] or [*sorted(path.name for path in CATALOGUE.glob("[0-9]*")), SCRIPTS]
+        if faults := sum(not self._is_sound(folder_of(name)) for name in names):
             raise CommandError(f"{faults} cannot be used as they are")
+
+    def _is_sound(self, folder: Path) -> bool:
+        """Say so, or say all that is wrong."""
+        try:
+            if folder == SHIPPED:
+                found, size = stage_scripts()[0].translations, f"{len(stage_scripts())} stage scripts"
+            else:
+                lab = read_lab(folder)
+                found, size = lab.translations, f"{len(lab.steps)} steps"
+        except BadLab as error:
+            self.stdout.write(f"{folder.name}/{error}")
+            return False
+        for problem in found.problems:
+            self.stdout.write(f"{folder.name}/{problem}")
+        if not found.problems:
+            left = (f"; {count} left to translate in {FILES[code]}" for code, count in found.lacking.items() if count)
+            self.stdout.write(f"{folder.name}: sound, {size}{''.join(left)}")
+        return not found.problems
+
+    def gather(self, options: Any) -> None:
+        folder, code = folder_of(options["lab"]), options["code"]
+        try:
+            texts = captions_of(stage_scripts()) if folder == SHIPPED else texts_of(read_lab(folder))
+            catalogue = updated(folder, code, texts)
+        except BadLab as error:
+            raise CommandError(f"{folder.name}/{error}") from None
+        catalogue.save(str(folder / FILES[code]))
+        left = sum(not entry.translated() for entry in catalogue if not entry.obsolete)
+        self.stdout.write(f"{folder / FILES[code]}: {left} left to translate")
 
     def grade(self, options: Any) -> None:
         grades = self._graded(options["files"])
@@ -71,6 +100,8 @@ class Command(ClusterCommand):
 
 
 def folder_of(name: str) -> Path:
-    """Of a lab that ships, with its number or without, or any other folder."""
+    """Of a lab that ships, with its number or without, of the stage scripts, or any other folder."""
+    if name == SCRIPTS:
+        return SHIPPED
     found = [path for path in CATALOGUE.iterdir() if name in (path.name, path.name.partition("-")[2])]
     return found[0] if found else Path(name)
