@@ -81,6 +81,7 @@ TEMPLATES = [
                 "core.dashboard.moments",  # links to moments of the past
                 "core.labs.scripts.shelf",  # what can be shown to an audience
                 "core.labs.translations",
+                "core.labs.moments",
             ],
         },
     },

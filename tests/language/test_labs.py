@@ -131,6 +131,14 @@ def test_one_verdict_on_a_program_serves_both_languages(line: str, english: str,
         assert lab.translations.say(finding.say).endswith(said)
 
 
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_showing_is_german() -> None:
+    page = german().post(reverse("begin-script", args=["election"]), follow=True).text
+    assert "<title>Eine Wahl" in page
+    assert english_in(page) == []
+
+
 def test_caption_has_the_decimals_of_its_language() -> None:
     script = script_named("election")
     with speaking("de"):
@@ -184,6 +192,7 @@ def test_class_in_two_languages_is_one_class(client: Client) -> None:
         ada.get("/labs/"),
     ]
     assert english_in(console + "".join(page.text for page in pages)) == []
+    assert "vor „Eines fällt aus“" in ada.get(desk.replace("/lab/", "/inspect/moments/")).text
     assert 'href="?lang=en"' in column(ada, desk)
     ada.get(f"{desk}?lang=en")
     assert 'value="lost" checked required> It succeeds' in column(ada, desk)

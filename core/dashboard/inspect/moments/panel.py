@@ -5,7 +5,7 @@ from typing import NamedTuple
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel, Why, well
 from core.dashboard.inspect.spoken import clock
-from core.language import marked, retold, tr, trc, trn
+from core.language import Quote, marked, phrase, retold, tr, trc, trn
 from core.models import SavedCheckpoint
 
 BY_THEMSELVES = marked(
@@ -65,7 +65,9 @@ def why(first: str) -> Why:
 
 
 def told(kept: SavedCheckpoint, started: float) -> Kept:
-    """`about` was written when the fault was done: `etcd-0 was killed`."""
+    """`about` was written when the fault was done: `etcd-0 was killed`. Or it is the title of a step of a lab."""
     seconds = kept.time - started
+    if kept.about and kept.why == SavedCheckpoint.Why.ASKED:
+        return Kept(kept.pk, seconds, clock(seconds), phrase("before {step}", step=Quote(kept.about)))
     reason = trc("a fault", "before {what}", what=retold(kept.about)) if kept.about else retold(kept.get_why_display())
     return Kept(kept.pk, seconds, clock(seconds), reason)
