@@ -57,6 +57,11 @@ def test_what_ships_is_translated_completely(home: Path, code: str) -> None:
     assert list(filter(is_english, read(page))) == []
 
 
+def test_check_looks_at_the_stage_scripts_too(capsys: pytest.CaptureFixture[str]) -> None:
+    call_command("lab", "check", "scripts")
+    assert capsys.readouterr().out == "shipped: sound, 5 stage scripts\n"
+
+
 def test_what_is_not_translated_is_shown_in_the_labs_own_words(folder: Path) -> None:
     before = read_lab(folder)
     (folder / "de.po").write_text(catalogue("Frag [[etcd/|es]] mit `kubectl get pods`."))
