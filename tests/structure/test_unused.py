@@ -30,6 +30,7 @@ ENTRIES = {
     "docs/__main__.py",
     "docs/messages.py",
     *FORMATS,
+    "core/labs/moments.py",  # a filter of templates, named in the settings
 }
 """Files that Django, a server or Python begin with."""
 
