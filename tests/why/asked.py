@@ -1,9 +1,11 @@
 """What a learner reads when asking why: the question, the clauses, and what happens next, in one text."""
 
 from core.dashboard.inspect.moment import Moment
+from core.language import speaking
 from core.network.topology import Walk
 from core.why.answer import Chain, worst
 from core.why.asking import ask
+from tests.language.english import is_english
 
 
 def told(chain: Chain | None) -> str:
@@ -14,7 +16,25 @@ def told(chain: Chain | None) -> str:
     return " ".join([chain.question, clauses, *(f"→ {step.said}" for step in chain.next)])
 
 
+def assert_is_the_same_in_german(chain: Chain, german: Chain | None) -> None:
+    """So every case of these tests is one of the translation, too."""
+    assert german is not None
+    assert [(one.verdict, one.proof.subject) for one in german.clauses] == [
+        (one.verdict, one.proof.subject) for one in chain.clauses
+    ]
+    assert [(step.after, step.subject) for step in german.next] == [(step.after, step.subject) for step in chain.next]
+    texts = [
+        german.question,
+        *(f"{one.text} {one.proof.what}" for one in german.clauses),
+        *(step.said for step in german.next),
+    ]
+    assert not (english := list(filter(is_english, texts))), english
+
+
 def asked(moment: Moment, address: str, walk: Walk | None = None) -> tuple[str, str]:
     """The text, and the worst verdict of its clauses."""
     chain = ask(moment, address, walk)
+    if chain is not None:
+        with speaking("de"):
+            assert_is_the_same_in_german(chain, ask(moment, address, walk))
     return told(chain), worst(chain.clauses) if chain is not None else ""

@@ -1,0 +1,147 @@
+"""Why-answers, bills, the control API, the editor and the terminal in German.
+
+Each case of tests/why is asked in German, too (`tests/why/asked.py`); here stand the sentences whose grammar is at stake.
+"""
+
+import asyncio
+
+import pytest
+
+from core.cost.aspects import ASPECTS, noticed
+from core.cost.noticing import speaker
+from core.dashboard.kubectl.examples import examples
+from core.dashboard.kubectl.manifest.checking import check
+from core.dashboard.terminal.session import Session
+from core.language import speaking
+from core.why.asking import ask
+from tests.builders import make_node, make_pod
+from tests.dashboard.conftest import fresh_process  # noqa: F401
+from tests.dashboard.scene import scene
+from tests.language.english import english_in, is_english
+from tests.why.asked import told
+from tests.world import World
+
+GERMAN = {"Accept-Language": "de"}
+
+
+def why(address, *objects, **around):
+    with speaking("de"):
+        return told(ask(scene(*objects, **around), address))
+
+
+def test_pod_is_called_by_its_gender_and_case():
+    pod = make_pod("web").obj()
+    assert "Niemand wählt einen Node für den Pod, denn der Scheduler ist seit 1 min gestoppt." in why(
+        "pod/default/web", pod, states={"scheduler": "stopped"}
+    )
+    pod["spec"]["schedulerName"] = "other"
+    assert why("pod/default/web", pod).startswith(
+        "Warum steht er auf Pending? [fails] Er verlangt den Scheduler other;"
+    )
+
+
+def test_reason_goes_by_its_name():
+    objects = make_pod("web").on("worker-1").obj(), make_node("worker-1").obj()
+    text = why("pod/default/web", *objects, states={"kubelet/worker-1": "paused"})
+    assert "worker-1 schweigt. [fails] Das Kubelet von worker-1 ist seit 1 min angehalten." in text
+
+
+@pytest.mark.parametrize(
+    ("actor", "says"),
+    [
+        ("system:node:worker-1", "vom Kubelet auf worker-1"),
+        ("system:serviceaccount:kube-system:node-controller", "vom node-controller"),
+        ("etcd-1", "von etcd-1"),
+    ],
+)
+def test_bill_is_in_the_language_of_who_reads_it_whoever_made_it(actor, says):
+    with speaking("de"):
+        bill = {"noticed": {"after": 1.5, "who": speaker(actor)}}
+        assert noticed(bill) == f"nach 1,5 s, {says}"
+    assert noticed(bill) == f"after 1.5 s, by {speaker(actor)}"
+
+
+@pytest.mark.parametrize(("waited", "says"), [(1, "1 musste warten"), (2, "2 mussten warten")])
+def test_every_aspect_of_a_bill(waited, says):
+    bill = {
+        "until": 90,
+        "noticed": None,
+        "missing": {"back": 4.2, "worst": [{"of": "default/web", "there": 3, "wanted": 4}]},
+        "moved": [],
+        "services": [{"service": "web", "failing": 1, "pieces": [{"start": 0, "end": 4, "answering": 3, "listed": 4}]}],
+        "requests": {"seen": 1, "failed": 0, "answered": 9, "waited": waited, "longest": 0.5},
+        "writes": {"acknowledged": 9, "lost": []},
+    }
+    with speaking("de"):
+        assert [aspect.say(bill) for aspect in ASPECTS] == [
+            "in 1 min 30 s von niemandem",
+            "nach 4,2 s, bis dahin ohne 1 von 4 Pods von default/web",
+            "keine",
+            "25 % der Verbindungen zu web, 4 s lang",
+            f"0 von 9; {says}, höchstens 0,5 s",
+            "keiner von 9, laut den Logs von etcd",
+        ]
+
+
+def test_examples_differ_in_their_remarks_alone():
+    with speaking("de"):
+        german = examples()
+        assert check("a: b")[0].message.startswith("das ist kein Objekt")
+    for one, other in zip(german, examples(), strict=True):
+        remark, _, manifest = one.text.partition("\n")
+        assert remark not in other.text
+        assert other.text.endswith(manifest)
+
+
+@pytest.mark.django_db
+def test_page_about_the_control_api(client):
+    assert english_in(client.get("/api/docs", headers=GERMAN).text) == []
+    assert "List the clusters" in client.get("/api/docs").text
+
+
+REQUESTS = (
+    ("", {"name": "a b"}),
+    ("", {"colour": "red"}),
+    ("/other/faults", {}),
+    ("/lab/else", {}),
+    ("/lab/status", {}),
+    ("/lab/faults", {"verb": "tickle"}),
+    ("/lab/faults", {"verb": "kill", "target": "unicorn"}),
+    ("/lab/faults", {"verb": "kill", "target": "scheduler"}),
+    ("/lab/faults", {"verb": "kill", "target": "scheduler"}),
+    ("/lab/clock/step", {}),
+    ("/lab/clock/speed", {"speed": -1}),
+    ("/lab/clock/speed", {"speed": 0.5}),
+    ("/lab/admission", {"plugin": "Unicorn", "on": True}),
+    ("/lab/admission", {"plugin": "AlwaysPullImages", "on": True}),
+    ("/lab/programmes", {"text": "tickle\nscratch"}),
+    ("/lab/programmes", {"target": "rolling-members"}),
+    ("/lab/fork", {"name": "lab"}),
+)
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_control_api_answers_in_the_language_of_the_request(client):
+    World("lab")
+    answers = [
+        client.post(f"/api/clusters{path}", body, "application/json", headers=GERMAN).json() for path, body in REQUESTS
+    ]
+    texts = [answer.get("error") or answer["message"] for answer in answers]
+    print(*texts, sep="\n")
+    assert list(filter(is_english, texts)) == []
+    assert "die Uhr läuft mit 0,5×" in texts
+
+
+@pytest.mark.long
+@pytest.mark.django_db(transaction=True)
+def test_terminal_speaks_of_itself_in_german_and_as_kubectl_in_english():
+    session = Session(World("lab").cluster, "")
+
+    async def printed(line):
+        with speaking("de"):
+            return "".join([piece async for piece in session.run(f"builtin kubectl {line}")])
+
+    own = ("", "get | less", "exec web", "get pods -o xml", "wait", "get", "top", "apply -f -")
+    assert [text for line in own if is_english(text := asyncio.run(printed(line)))] == []
+    assert asyncio.run(printed("get pods")) == "No resources found in default namespace.\n"
