@@ -33,10 +33,11 @@ def why(view: View, thing: Thing) -> Answer | None:
     event, address, when = last.event, panel_of(APISERVER), view.now - last.age
     who = next((line.who for line in event.stages if line.stage == event.refused and line.who), "")
     reason = tr(REFUSALS[Stage(event.refused)], actor=event.actor)
+    stage = tr(event.refused)  # as the request's panel calls it, where the names are marked
     if who:
-        refused = tr("Stage {stage} refused it ({who}): {reason}", stage=event.refused, who=retold(who), reason=reason)
+        refused = tr("Stage {stage} refused it ({who}): {reason}", stage=stage, who=retold(who), reason=reason)
     else:
-        refused = tr("Stage {stage} refused it: {reason}", stage=event.refused, reason=reason)
+        refused = tr("Stage {stage} refused it: {reason}", stage=stage, reason=reason)
     clauses = (
         fails(refused, address, trc("a proof", "its stages"), when),
         fails(tr("It said: {message}", message=event.message), address, trc("a proof", "its answer"), when),

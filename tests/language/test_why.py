@@ -128,7 +128,6 @@ def test_control_api_answers_in_the_language_of_the_request(client):
         client.post(f"/api/clusters{path}", body, "application/json", headers=GERMAN).json() for path, body in REQUESTS
     ]
     texts = [answer.get("error") or answer["message"] for answer in answers]
-    print(*texts, sep="\n")
     assert list(filter(is_english, texts)) == []
     assert "die Uhr läuft mit 0,5×" in texts
 

@@ -4,15 +4,14 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from core.dashboard.inspect.playing import Act, Dot, played
-from core.language import marked, retold, tr
+from core.language import retold, tr
 from core.network.rules import Die
 from core.network.topology import Hop
+from core.why.packet import place_of
 
 DOORS = frozenset({"eth0", "wire"})
 BRIDGES = frozenset({"veth", "cni0"})
 PACKET = "packet"
-PLACES = frozenset((marked("process"), marked("routing"), marked("wire"), marked("outside"), marked("resolver")))
-"""Those that are words; all others are names, as `eth0`."""
 
 
 class Stop(NamedTuple):
@@ -38,11 +37,6 @@ def walk(hops: Iterable[Hop]) -> Iterator[Stop]:
         dice = thrown(hop.dice)
         yield Stop(hop, played(f"{place_of(hop)}: {retold(hop.text)}", [Act(dice or hop.packet, rooms, moves)]), dice)
         before, last = here, hop.node
-
-
-def place_of(hop: Hop) -> str:
-    """What it is called."""
-    return tr(hop.place) if hop.place in PLACES else hop.place
 
 
 def spot(hop: Hop) -> str:
