@@ -218,6 +218,7 @@ def switched(event: AdmissionSwitched) -> str:
     return tr("the admission plugin {plugin} was switched off{by}", plugin=event.plugin, by=_by(event.by))
 
 
+RUNS_AT = marked("the clock runs at {speed:g}×")
 SLEEP = {
     True: marked("nobody was here any more: the cluster sleeps, and its time stands until somebody comes"),
     False: marked("somebody came: the cluster woke, and its time goes on from where it stood"),
@@ -230,7 +231,7 @@ def clock(event: ClockSet) -> str:
         return tr(SLEEP[event.asleep])
     if event.stepped:
         return retold(event.did) or tr("the clock was stepped")
-    said = tr("the clock was paused") if event.paused else tr("the clock runs at {speed:g}×", speed=event.speed)
+    said = tr("the clock was paused") if event.paused else tr(RUNS_AT, speed=event.speed)
     return _signed(said, event.by)
 
 

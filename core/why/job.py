@@ -10,7 +10,7 @@ from core.language import marked, retold, tr, trc, trn
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.kin import made_by
 from core.why.kubelets import look_of, then, waits_of
-from core.why.silence import silence_of
+from core.why.silence import NOBODY_ACTS, silence_of
 from core.why.spoken import quoted
 from core.why.subjects import Thing, address_of
 from core.why.symptoms import Symptom
@@ -35,7 +35,7 @@ def why(view: View, job: Thing) -> Answer | None:
     if silence := silence_of(view, "controller-manager"):
         return answer(
             UNENDED,
-            fails(tr("Nobody acts on it: {silence}", silence=silence), silence.subject),
+            fails(tr(NOBODY_ACTS, silence=silence), silence.subject),
             because=silence.subject,
         )
     return at_work(view, job, books)

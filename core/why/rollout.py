@@ -12,7 +12,7 @@ from core.language import marked, tr, trc
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.kin import made_by
 from core.why.retries import retry
-from core.why.silence import silence_of
+from core.why.silence import NOBODY_ACTS, silence_of
 from core.why.subjects import Thing, address_of
 from core.why.symptoms import Symptom
 from core.why.view import View
@@ -58,7 +58,7 @@ def reason(view: View, thing: Thing) -> tuple[tuple[Clause, ...], str, tuple[Nex
     """The clauses, whose state is behind them, and what comes next."""
     obj, loop = thing.obj, LOOPS[thing.kind]
     if silence := silence_of(view, "controller-manager"):
-        return (fails(tr("Nobody acts on it: {silence}", silence=silence), silence.subject),), silence.subject, ()
+        return (fails(tr(NOBODY_ACTS, silence=silence), silence.subject),), silence.subject, ()
     meta, seen = obj["metadata"], (obj.get("status") or {}).get("observedGeneration", 0)
     if seen < meta.get("generation", 0):
         unseen = waits(

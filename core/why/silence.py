@@ -27,6 +27,7 @@ NAMES = {
     "runtime": marked("the container runtime of {node}"),
     "node": marked("the node of {node}"),
 }
+NOBODY_ACTS = marked("Nobody acts on it: {silence}")
 PANELS = {
     # process of the control plane → the address of its panel, where its name is not that
     "controller-manager": "controllers/",

@@ -9,6 +9,7 @@ from core.dashboard.api.answers import BadSpeed, NotNow, UnknownAction, body_of
 from core.dashboard.api.faults import person
 from core.dashboard.found import cluster_named
 from core.engine import control
+from core.journal.sentences import RUNS_AT
 from core.language import retold, tr
 from core.models import Cluster
 
@@ -59,7 +60,7 @@ def speed(cluster: Cluster, body: dict[str, Any], by: str) -> str:
         control.set_speed(cluster, float(wanted), by=by)
     except (ValueError, OverflowError) as error:
         raise BadSpeed(str(error)) from None
-    return tr("the clock runs at {speed:g}×", speed=wanted)
+    return tr(RUNS_AT, speed=wanted)
 
 
 ACTIONS: dict[str, Callable[[Cluster, dict[str, Any], str], str]] = {
