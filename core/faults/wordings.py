@@ -60,17 +60,18 @@ NO_WIRE = noted(
 )
 
 NO_NUMBER = noted("say how many requests a second are to come to {target}: a whole number from 1 to 1000000")
-LOADED = noted("{requests} simulated requests a second come to {service}: its pods share them")
+# The moment before a fault is named by its message up to the colon, so that is a note of its own.
+LOADED = noted("{load}: its pods share them", load=noted("{requests} simulated requests a second come to {service}"))
 NOT_LOADED = noted("no requests are simulated for {target}")
 UNLOADED = noted("no more requests are simulated for {service}")
 NO_RESOURCE = noted("say what {target} is to run short of: memory, disk or pids")
 SHORT_ALREADY = noted("{target} is short of {peer} already")
+EVICTS = noted("{shortage}: its kubelet will look for pods to evict")
+CLEANS = noted("{shortage}: its kubelet will delete images, then evict pods")
 SHORT = {
-    "memory": noted("a process outside of any pod takes the memory of {node}: its kubelet will look for pods to evict"),
-    "disk": noted("files outside of any pod fill the disk of {node}: its kubelet will delete images, then evict pods"),
-    "pids": noted(
-        "processes outside of any pod fill the process table of {node}: its kubelet will look for pods to evict"
-    ),
+    "memory": EVICTS.format(shortage=noted("a process outside of any pod takes the memory of {node}")),
+    "disk": CLEANS.format(shortage=noted("files outside of any pod fill the disk of {node}")),
+    "pids": EVICTS.format(shortage=noted("processes outside of any pod fill the process table of {node}")),
 }
 NOT_SHORT = noted("nothing outside of pods takes that of {target}")
 RELIEVED = noted("{node} has back what was taken from it; its kubelet reports pressure for five minutes more")

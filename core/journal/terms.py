@@ -1,4 +1,4 @@
-"""States and roles. In data they stay English, for code compares them and styles go by them; `term` is for the reader."""
+"""States, roles and places. In data they stay English, for code and styles go by them; `term` is for the reader."""
 
 from core.language import marked, tr
 
@@ -10,16 +10,33 @@ TERMS = frozenset(
         marked("paused"),
         marked("created"),
         marked("exited"),
+        marked("waiting"),
+        marked("terminated"),
         # of an etcd member
         marked("leader"),
         marked("follower"),
         marked("candidate"),
         marked("pre-candidate"),
         marked("learner"),
+        # where a request passes
+        marked("authentication"),
+        marked("authorization"),
+        marked("decode"),
+        marked("mutating admission"),
+        marked("defaulting"),
+        marked("validation"),
+        marked("validating admission"),
+        marked("registry"),
+        # where a packet does
+        marked("process"),
+        marked("routing"),
+        marked("wire"),
+        marked("outside"),
+        marked("resolver"),
     )
 )
 
 
 def term(word: str) -> str:
-    """A state or a role as a label, in the language that is spoken now; any other word as it is."""
+    """One of TERMS as a label, in the language that is spoken now; any other word as it is."""
     return tr(word) if word in TERMS else word

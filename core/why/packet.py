@@ -1,7 +1,8 @@
 """Packet unanswered: somewhere on its way it was lost, or nobody took it."""
 
+from core.journal.terms import term
 from core.language import marked, retold, tr, trc
-from core.network.topology import Hop, Verdict, Walk
+from core.network.topology import Verdict, Walk
 from core.why.answer import Answer, Clause, answer, fails, holds
 from core.why.deeds import deed
 from core.why.spoken import span
@@ -9,8 +10,6 @@ from core.why.subjects import PACKET, Thing
 from core.why.symptoms import Symptom
 from core.why.view import View
 
-PLACES = frozenset((marked("process"), marked("routing"), marked("wire"), marked("outside"), marked("resolver")))
-"""Those that are words; all others are names, as `eth0`."""
 UNANSWERED = Symptom(marked("Why was it not answered?"), marked("{subject} was not answered"))
 
 
@@ -28,7 +27,7 @@ def place(walk: Walk, address: str) -> tuple[Clause, ...]:
     if not walk.hops:
         return (fails(tr("Nothing was sent: the sender's machine does not run"), address, trc("a proof", "its way")),)
     last = walk.hops[-1]
-    there = {"place": place_of(last), "what": retold(last.text)}
+    there = {"place": term(last.place), "what": retold(last.text)}
     if last.node:
         text = tr("On {node}, at {place}: {what}", node=last.node, **there)
     else:
@@ -41,11 +40,6 @@ def place(walk: Walk, address: str) -> tuple[Clause, ...]:
             for rule in last.rules[-1:]
         ),
     )
-
-
-def place_of(hop: Hop) -> str:
-    """What it is called."""
-    return tr(hop.place) if hop.place in PLACES else hop.place
 
 
 def cut(view: View, walk: Walk) -> tuple[Clause, ...]:

@@ -2,6 +2,7 @@
 
 from core.apiserver.section.trace import Stage
 from core.journal.events import RequestAnswered
+from core.journal.terms import term
 from core.language import marked, retold, tr, trc
 from core.why.answer import Answer, Next, answer, fails
 from core.why.requests import each_once
@@ -33,11 +34,12 @@ def why(view: View, thing: Thing) -> Answer | None:
     event, address, when = last.event, panel_of(APISERVER), view.now - last.age
     who = next((line.who for line in event.stages if line.stage == event.refused and line.who), "")
     reason = tr(REFUSALS[Stage(event.refused)], actor=event.actor)
-    stage = tr(event.refused)  # as the request's panel calls it, where the names are marked
     if who:
-        refused = tr("Stage {stage} refused it ({who}): {reason}", stage=stage, who=retold(who), reason=reason)
+        refused = tr(
+            "Stage {stage} refused it ({who}): {reason}", stage=term(event.refused), who=retold(who), reason=reason
+        )
     else:
-        refused = tr("Stage {stage} refused it: {reason}", stage=stage, reason=reason)
+        refused = tr("Stage {stage} refused it: {reason}", stage=term(event.refused), reason=reason)
     clauses = (
         fails(refused, address, trc("a proof", "its stages"), when),
         fails(tr("It said: {message}", message=event.message), address, trc("a proof", "its answer"), when),

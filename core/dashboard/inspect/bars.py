@@ -26,6 +26,7 @@ class Bar(NamedTuple):
             "cpu": trc("a resource", "cpu"),
             "memory": trc("a resource", "memory"),
             "disk": trc("a resource", "disk"),
+            "processes": trc("a resource", "processes"),
             "pods": trc("a resource", "pods"),
         }
         return labels.get(self.name, self.name)

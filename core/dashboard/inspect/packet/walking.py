@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from core.dashboard.inspect.playing import Act, Dot, played
+from core.journal.terms import term
 from core.language import retold, tr
 from core.network.rules import Die
 from core.network.topology import Hop
-from core.why.packet import place_of
 
 DOORS = frozenset({"eth0", "wire"})
 BRIDGES = frozenset({"veth", "cni0"})
@@ -21,11 +21,6 @@ class Stop(NamedTuple):
     play: str
     dice: str
 
-    @property
-    def place(self) -> str:
-        """Where it is."""
-        return place_of(self.hop)
-
 
 def walk(hops: Iterable[Hop]) -> Iterator[Stop]:
     """One after the other: from where it stood it moves to where it is next."""
@@ -35,7 +30,7 @@ def walk(hops: Iterable[Hop]) -> Iterator[Stop]:
         rooms = tuple(f"node/{node}" for node in dict.fromkeys((last, hop.node)) if node)
         moves = ((Dot(PACKET, before or here, here),),)
         dice = thrown(hop.dice)
-        yield Stop(hop, played(f"{place_of(hop)}: {retold(hop.text)}", [Act(dice or hop.packet, rooms, moves)]), dice)
+        yield Stop(hop, played(f"{term(hop.place)}: {retold(hop.text)}", [Act(dice or hop.packet, rooms, moves)]), dice)
         before, last = here, hop.node
 
 

@@ -3,26 +3,15 @@
 from core.apiserver.section import trace
 from core.dashboard.inspect.request.facts import Request, Stage
 from core.engine.status import Status
-from core.language import marked, retold, tr
+from core.journal.terms import term
+from core.language import retold, tr
 
 MARGIN = 3.0  # wall seconds after which a request that waits too long is taken for never answered
-STAGES = frozenset(
-    (
-        marked("authentication"),
-        marked("authorization"),
-        marked("decode"),
-        marked("mutating admission"),
-        marked("defaulting"),
-        marked("validation"),
-        marked("validating admission"),
-        marked("registry"),
-    )
-)
 
 
 def label(stage: Stage) -> str:
     """The stage, and what of its verdict is told at once: how somebody was known, and where the way ended."""
-    name = tr(stage.name) if stage.name in STAGES else stage.name
+    name = term(stage.name)
     if stage.is_refusal:
         return tr("{stage}: refused", stage=name)
     return f"{name}: {stage.verdict}" if stage.name == trace.Stage.AUTHENTICATION else name
