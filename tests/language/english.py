@@ -4,6 +4,7 @@ import re
 from html.parser import HTMLParser
 
 WORDS = (
+    ""
     "the|is|are|of|and|it|its|to|not|no|for|with|from|by|has|have|that|this|what|who|why|when|which|nothing|nobody|none|"
     "on|at|or|ago|yet|now|more|can|cannot|were|be|one|as|you|your|after|until|only|each|all|again|waits|runs|since"
 )
@@ -44,7 +45,7 @@ class Reader(HTMLParser):
 
 def texts_of(html: str) -> list[str]:
     reader = Reader()
-    reader.feed(html)
+    reader.feed(html.replace("<wbr>", ""))  # a text goes on behind it, and so does a quotation
     return list(dict.fromkeys(reader.texts))
 
 

@@ -10,6 +10,7 @@ from core.dashboard.inspect.hands import Hands
 from core.journal.deeds import CHANGES, DEEDS, HEALS
 from core.language import marked, tr
 from core.models import State
+from core.why.spoken import capitalized
 
 LABELS = {
     # verb → what its button says
@@ -22,18 +23,9 @@ LABELS = {
     "heal": marked("Heal"),
 }
 ORDERS = {
-    # verb → the same where it has to name its target
-    "kill": marked("Kill {target}"),
-    "restart": marked("Restart {target}"),
-    "pause": marked("Pause {target}"),
-    "resume": marked("Resume {target}"),
-    "wipe": marked("Wipe {target}"),
-    "terminate": marked("Terminate {target}"),
+    # verb → the same with its target and its peer
     "partition": marked("Cut {target} from {peer}"),
-    "add": marked("Add {target}"),
-    "remove": marked("Remove {target}"),
     "switch": marked("Switch {target} {peer}"),
-    "drop": marked("Drop {target}"),
     "load": marked("Load {target} {peer}"),
     "exhaust": marked("Exhaust {target} {peer}"),
 }
@@ -54,6 +46,11 @@ def well(text: str) -> Why:
 def wrong(text: str) -> Why:
     """Of trouble: the panel's first sentence is red."""
     return Why(text, is_wrong=True)
+
+
+def at_work(work: str) -> Why:
+    """Of a process that does what it is for; `work` is marked."""
+    return well(tr("What is it doing? {work}", work=tr(work)))
 
 
 class Reason(NamedTuple):
@@ -114,9 +111,8 @@ class Act:
     @property
     def order(self) -> str:
         """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
-        if self.verb not in ORDERS:
-            return f"{self.text} {self.target} {self.peer}".strip()
-        return tr(ORDERS[self.verb], target=self.target, peer=self.peer).strip()
+        message = capitalized(tr(ORDERS.get(self.verb) or DEEDS[self.verb].to_do))  # unfilled, for a name stays small
+        return message.format(target=self.target, peer=self.peer).strip()
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from core.dashboard.inspect.component.facts import Component
 from core.dashboard.inspect.failing import why_failed
-from core.dashboard.inspect.panel import Why, well, wrong
+from core.dashboard.inspect.panel import Why, at_work, wrong
 from core.dashboard.inspect.silence import Barrier, why_deaf
 from core.dashboard.inspect.spoken import span
 from core.dashboard.inspect.watching import why_drifting
@@ -96,12 +96,7 @@ def why(component: Component) -> Why:
             )
         )
     deaf = why_deaf(silence) if part.kind != "runtime" else None
-    return (
-        why_failed(component.failures)
-        or deaf
-        or why_drifting(component.watcher)
-        or well(tr("What is it doing? {work}", work=tr(about.what)))
-    )
+    return why_failed(component.failures) or deaf or why_drifting(component.watcher) or at_work(about.what)
 
 
 def notes(component: Component) -> Iterator[str]:

@@ -6,13 +6,14 @@ from typing import NamedTuple
 from core.dashboard.inspect.controller.facts import Controller, Deed, Manager, Run, purpose
 from core.dashboard.inspect.controller.queue import Queue
 from core.dashboard.inspect.failing import why_failed
-from core.dashboard.inspect.panel import Why, well, wrong
+from core.dashboard.inspect.panel import Why, at_work, well, wrong
 from core.dashboard.inspect.pips import Pip, pips
 from core.dashboard.inspect.silence import Barrier, why_deaf
 from core.dashboard.inspect.spoken import lasting
 from core.dashboard.inspect.watching import why_drifting
 from core.journal.events import Compared
 from core.language import marked, retold, tr, trc, trn
+from core.why.spoken import quoted
 
 NOTHING = marked("looked, and had nothing to change")
 
@@ -106,7 +107,7 @@ def why_manager(manager: Manager) -> Why:
         why_failed(manager.failures)
         or why_deaf(manager.silence)
         or why_drifting(manager.watcher)
-        or well(tr("What is it doing? {work}", work=tr(about.what)))
+        or at_work(about.what)
     )
 
 
@@ -153,11 +154,17 @@ def depth(queue: Queue | None) -> str:
     return ", ".join([*said, *([tr("{count} backing off", count=failing)] if failing else [])])
 
 
+def note(text: str) -> str:
+    """What a loop noted: our words are retold, and those of a real controller quoted."""
+    said = retold(text)
+    return quoted(text) if text and said == text else said
+
+
 def did(deed: Deed) -> str:
     """What came of it."""
     event = deed.event
     if event.note:
-        return retold(event.note)
+        return note(event.note)
     return trn("wrote {count} change", "wrote {count} changes", event.writes) if event.writes else tr(NOTHING)
 
 

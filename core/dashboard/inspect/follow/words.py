@@ -5,6 +5,7 @@ from functools import cache
 from typing import NamedTuple
 
 from core.client import LoopId
+from core.dashboard.inspect.controller.words import note
 from core.dashboard.inspect.follow.facts import State
 from core.dashboard.inspect.playing import Act, Dot
 from core.dashboard.inspect.watching import PANELS
@@ -12,6 +13,7 @@ from core.engine.roles import LOOPS, NODE_LOCAL
 from core.journal.consequences import UNSEEN, Change, Deed, Span, Steps
 from core.journal.events import Decided, Reconciled, RequestAnswered, RuntimeCalled, WatchDelivered
 from core.journal.sentences import wrote
+from core.journal.terms import term
 from core.kube.requests import APISERVER, NODE
 from core.kube.resources import REGISTRY
 from core.language import marked, retold, tr, trc, trn
@@ -86,8 +88,7 @@ def did(what: Deed, state: State | None = None, steps: Steps = UNSEEN) -> str:
     """What, without who."""
     match what:
         case Reconciled():
-            note = retold(what.note)
-            return note if what.retry_after is None else tr("failed: {note}", note=note)
+            return note(what.note) if what.retry_after is None else tr("failed: {note}", note=note(what.note))
         case Decided():
             return tr("found no node for Pod {pod}: {message}", pod=short(what.pod), message=what.message)
         case RuntimeCalled():
@@ -175,13 +176,13 @@ def handled(work: Reconciled) -> str:
     """The key that a loop had in hand."""
     who, key = work.target, short(work.key)
     if work.note:
-        return tr("{who} handled {key}, and noted: {note}", who=who, key=key, note=retold(work.note))
+        return tr("{who} handled {key}, and noted: {note}", who=who, key=key, note=note(work.note))
     return tr("{who} handled {key}", who=who, key=key)
 
 
 def passed(request: RequestAnswered) -> str:
     """Its way through the API server."""
-    stages = dict.fromkeys(line.stage for line in request.stages)
+    stages = dict.fromkeys(term(line.stage) for line in request.stages)
     return tr("the API server let it pass: {stages}", stages=", ".join(stages))
 
 

@@ -7,7 +7,7 @@ from core.dashboard.inspect.component.panel import switch
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.packet import ends, facts, words
 from core.dashboard.inspect.packet.walking import walk
-from core.dashboard.inspect.panel import ORDERS, Act, Panel, lifecycle
+from core.dashboard.inspect.panel import Act, Panel, lifecycle
 from core.language import marked, tr, trc
 
 JOIN, CUT = marked("Join wire {one} – {other}"), marked("Cut wire {one} – {other}")
@@ -57,7 +57,7 @@ def acts(found: facts.Sent) -> Iterator[Act]:
     if found.proxy is not None and found.receiver.obj["kind"] == "Service":
         name = tr("kube-proxy of {node}", node=found.proxy.node)
         for act in lifecycle(found.proxy.target, found.proxy.state):
-            yield Act(act.verb, act.target, label=tr(ORDERS[act.verb], target=name))
+            yield Act(act.verb, act.target, label=Act(act.verb, name).order)
         yield switch(found.proxy)
 
 

@@ -3,10 +3,12 @@
 from dataclasses import dataclass
 from itertools import groupby
 
+from core.apiserver.section import trace
 from core.dashboard.inspect.moment import Moment, Past
 from core.journal.events import RequestAnswered
 from core.language import retold
 from core.why.requests import each_once
+from core.why.spoken import quoted
 
 LOOKED_AT = 4  # times as many entries as requests: one that waited has two
 
@@ -38,12 +40,13 @@ def stages(request: RequestAnswered) -> list[Stage]:
     begun, total = 0, max(1, request.micros)
     for name, run in groupby(request.stages, key=lambda line: line.stage):
         lines = list(run)
+        said = quoted if name == trace.Stage.AUTHORIZATION else retold  # the reason is in RBAC's own words
         micros = sum(line.micros for line in lines)
         found.append(
             Stage(
                 name=name,
                 verdict="; ".join(retold(line.verdict) for line in lines),
-                who="; ".join(retold(line.who) for line in lines if line.who),
+                who="; ".join(said(line.who) for line in lines if line.who),
                 is_refusal=name == request.refused,
                 micros=micros,
                 left=round(100 * begun / total, 2),

@@ -2,7 +2,7 @@
 
 from core.dashboard.inspect.hands import hands
 from core.dashboard.inspect.moment import Moment
-from core.dashboard.inspect.panel import ORDERS, Act, Panel, Why, lifecycle, well, wrong
+from core.dashboard.inspect.panel import Act, Panel, Why, lifecycle, well, wrong
 from core.dashboard.inspect.silence import stale
 from core.dashboard.inspect.volume import facts, words
 from core.dashboard.inspect.yaml import highlighted
@@ -55,7 +55,7 @@ def _acts(moment: Moment, found: facts.Storage) -> tuple[Act, ...]:
     """What shows how storage holds out: the machine that has it, broken or healed."""
     machines = (f"node/{place.node}" for place in found.places)
     return tuple(
-        Act(act.verb, act.target, label=tr(ORDERS[act.verb], target=act.target.partition("/")[2]))
+        Act(act.verb, act.target, label=Act(act.verb, act.target.partition("/")[2]).order)
         for target in machines
         if target in moment.parts
         for act in lifecycle(target, moment.part(target).state)
@@ -132,7 +132,8 @@ def volumes(moment: Moment, subject: str) -> Panel:
         tone="run",
         why=well(
             tr(
-                "What are they? Disks that pods ask for by claims: a pod goes, its volume stays, and follows the next one."
+                "What are they? Disks that pods ask for by claims: a pod goes, its volume stays, and follows the next "
+                "one."
             )
         ),
         notes=(*stale(moment), *words.note(DISK_DRIVER)),
