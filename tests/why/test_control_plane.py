@@ -50,6 +50,7 @@ def test_member_that_does_not_count_says_why() -> None:
     assert asked(scene(), "member/etcd-2") == ("", "")
 
 
+PLUGIN = "ResourceQuota"
 REFUSALS = {
     "by admission": (
         replace(
@@ -57,9 +58,9 @@ REFUSALS = {
             code=403,
             refused="validating admission",
             message="exceeded quota: small",
-            stages=(Line("validating admission", "no", "ResourceQuota"),),
+            stages=(Line("validating admission", "no", PLUGIN),),
         ),
-        "Why was it refused to create pods web? [fails] Stage validating admission refused it (ResourceQuota): an admission "
+        f"Why was it refused to create pods web? [fails] Stage validating admission refused it ({PLUGIN}): an admission "
         "plugin has something against it. [fails] It said: exceeded quota: small.",
     ),
     "by no role": (replace(REQUEST, code=403, refused="authorization", message="no"), "no role lets ann do that."),

@@ -75,6 +75,11 @@ def walk(verdict: Verdict, *hops: Hop, receiver: str = "", wire: tuple[str, ...]
     return Walk(verdict, list(hops), receiver, wires=[frozenset(wire)] if wire else [])
 
 
+def test_packet_can_end_on_no_node() -> None:
+    text, _ = asked(scene(WEB), PACKET, walk(Verdict.REFUSED, Hop("", "wire", "rejected", "", ())))
+    assert "[fails] On the outside, at wire: rejected." in text
+
+
 def test_packet_says_where_it_ended_and_why_nobody_took_it() -> None:
     rejected = Hop("worker-2", "OUTPUT", "rejected", "", ("-A KUBE-SERVICES -j REJECT",))
     text, worst = asked(scene(WEB), PACKET, walk(Verdict.REFUSED, rejected))

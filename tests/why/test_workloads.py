@@ -172,6 +172,8 @@ def test_job_that_works_says_that_its_pods_do() -> None:
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
     }
     assert "1 pod of it is at work." in asked(scene(job(), pod), "object/jobs.batch/default/sum")[0]
+    other = make_pod("sum-2").owned_by(job()).obj() | {"status": pod["status"]}
+    assert "2 pods of it are at work." in asked(scene(job(), pod, other), "object/jobs.batch/default/sum")[0]
     done = job(conditions=[{"type": "Complete", "status": "True"}])
     assert asked(scene(done), "object/jobs.batch/default/sum") == ("", "")
 

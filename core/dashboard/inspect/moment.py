@@ -29,6 +29,7 @@ from core.journal.happening import Happening
 from core.journal.reading import newest
 from core.journal.terms import term
 from core.kube.objects import Key, Obj
+from core.kube.resources import REGISTRY, Resource
 from core.kube.times import parse_timestamp
 from core.language import marked, tr
 from core.models import PARTITION, Cluster, ProxyMode, Revision, RoleState, State
@@ -42,6 +43,13 @@ class NothingThere(LookupError):
 
 class NotKept(NothingThere):
     """It was there, but nobody wrote down how it was."""
+
+
+def resource_named(name: str) -> Resource:
+    """Raises NothingThere."""
+    if name not in REGISTRY:
+        raise NothingThere(tr("there is no resource {name!r}", name=name))
+    return REGISTRY[name]
 
 
 class Objects(Protocol):

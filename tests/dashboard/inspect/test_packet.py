@@ -30,7 +30,10 @@ WEB = make_service("web").port(80).at("10.96.0.9").obj()
 def test_answer_is_told_with_who_gave_it_and_silence_without() -> None:
     ends = End("pod/default/a", "worker-1", "10.244.1.2", 80, UP), End("service/default/web", "", "10.96.0.9", 80, WEB)
     text, is_wrong = words.why(Sent(1, *ends, 80, Walk(Verdict.ANSWERED, receiver="default/b")))
-    assert text == "What happened? default/a on worker-1 connected to 10.96.0.9:80: answered by default/b."
+    assert (
+        text
+        == f"What happened? default/a on worker-1 connected to {ends[1].address}:{ends[1].port}: answered by default/b."
+    )
     assert not is_wrong
     lost = words.why(Sent(1, *ends, 80, Walk(Verdict.TIMEOUT, receiver="default/b")))
     assert lost.text.endswith("connected to 10.96.0.9:80: timed out.")

@@ -56,6 +56,7 @@ MOUNTED = unique_name(DISK)
 
 WHYS = {
     "nobody uses it": ([bound(), DISK], "No pod now; what is on it stays."),
+    "not attached yet": ([bound(), DISK, user("worker-1"), node("worker-1")], "Who uses it? web."),
     "in use": (
         [bound(), DISK, user("worker-1"), node("worker-1"), attached("worker-1", attached=True)],
         "web, on worker-1, where it is attached.",

@@ -4,9 +4,8 @@ from dataclasses import dataclass
 
 from django.db.models import Count
 
-from core.dashboard.inspect.moment import Moment, NothingThere
+from core.dashboard.inspect.moment import Moment, resource_named
 from core.kube.resources import REGISTRY, Resource
-from core.language import tr
 from core.models import ClusterObject
 
 PANELS = {"pods": "pod", "services": "service", "nodes": "node"}
@@ -39,9 +38,7 @@ def kinds(moment: Moment) -> tuple[Kind, ...]:
 
 def objects(moment: Moment, name: str) -> tuple[Resource, tuple[Named, ...]]:
     """Those of one resource, by namespace and name. Raises NothingThere."""
-    resource = REGISTRY.get(name)
-    if resource is None:
-        raise NothingThere(tr("there is no resource {name!r}", name=name))
+    resource = resource_named(name)
     rows = ClusterObject.objects.filter(cluster=moment.cluster, resource=name).order_by("namespace", "name")
     return resource, tuple(
         Named(own, namespace, subject(name, namespace, own)) for namespace, own in rows.values_list("namespace", "name")

@@ -5,14 +5,13 @@ from dataclasses import dataclass
 from core.dashboard.inspect.autoscaler.facts import scalers_of
 from core.dashboard.inspect.events import Event, events_of
 from core.dashboard.inspect.kin import Owner, children, owners
-from core.dashboard.inspect.moment import Moment, NothingThere
+from core.dashboard.inspect.moment import Moment, resource_named
 from core.dashboard.inspect.pod.brief import Brief, brief
 from core.dashboard.inspect.silence import unheard_nodes
 from core.dashboard.inspect.workload import facts as workloads
 from core.dashboard.inspect.workload.facts import Workload
 from core.kube.objects import Obj, revision_of
-from core.kube.resources import REGISTRY, Resource
-from core.language import tr
+from core.kube.resources import Resource
 
 PODS = "pods"
 
@@ -42,9 +41,7 @@ class Thing:
 def read(moment: Moment, subject: str) -> Thing:
     """`subject`: RESOURCE/NAMESPACE/NAME or RESOURCE/NAME. Raises NothingThere."""
     name, _, rest = subject.partition("/")
-    resource = REGISTRY.get(name)
-    if resource is None:
-        raise NothingThere(tr("there is no resource {name!r}", name=name))
+    resource = resource_named(name)
     namespace, _, name = rest.rpartition("/") if resource.namespaced else ("", "", rest)
     obj, unheard = moment.find(resource.name, namespace, name), unheard_nodes(moment)
     return Thing(
