@@ -56,7 +56,7 @@ function lineOf(entry) {
   return { ...line, key: line.key && `${kind} ${line.key}` };
 }
 
-/** Kind → what its line says: {text, about, names, things, tails, key}; lines of one `key` may be told together. */
+/** Kind → what its line says: {text, about, names, things, tails, key}; lines of one `key` may be told together. What Kubernetes says `isEnglish`. */
 const WORDS = {
   [COMPONENT]: () => null, // its fault, told beside it, says more
   [CLOCK]: ({ say }) => ({ text: say, key: say }),
@@ -66,15 +66,16 @@ const WORDS = {
   [RAFT_VOTE]: ({ say, term }) => ({ text: say, term }),
   [BOUND]: ({ pod, node }) => ofPod(pod, trc('before nodes', 'bound to'), [node]),
   // A choice is none yet: that it is so is told once it is stored.
-  [SCHEDULE]: ({ pod, winner, message }) => (winner ? null : ofPod(pod, shorten(message || tr('no node fits')))),
+  [SCHEDULE]: ({ pod, winner, message }) => (winner ? null : { ...ofPod(pod, shorten(message || tr('no node fits'))), isEnglish: Boolean(message) }),
   [EVENT](entry) {
     const { kind, namespace = '', name, reason, gist = entry.say } = entry;
     if (gist === '') return null; // another entry tells it
     const text = shorten(gist);
-    if (kind === 'Pod') return ofPod(`${namespace}/${name}`, text);
-    if (kind !== 'Node') return { about: name, things: [name], text, key: `${reason} ${name} ${gist}` };
+    const isEnglish = entry.say?.includes(gist); // no gist of ours, but the Event's own message
+    if (kind === 'Pod') return { ...ofPod(`${namespace}/${name}`, text), isEnglish };
+    if (kind !== 'Node') return { about: name, things: [name], text, isEnglish, key: `${reason} ${name} ${gist}` };
     const ofNode = text.replace(`Node ${name} `, '').replaceAll(name, 'it');
-    return { about: name, things: [name], text: ofNode, key: `${reason} ${ofNode}` };
+    return { about: name, things: [name], text: ofNode, isEnglish, key: `${reason} ${ofNode}` };
   },
 };
 

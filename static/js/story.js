@@ -90,7 +90,8 @@ export class Story {
       words.append(about, times);
     }
     const tails = line.tails.length > 3 ? trn('{count} node', '{count} nodes', line.tails.length) : line.tails.join(', ');
-    words.append([line.text, tails].filter(Boolean).join(' ') + often);
+    const text = [line.text, tails].filter(Boolean).join(' ');
+    words.append(line.isEnglish ? Object.assign(document.createElement('span'), { lang: 'en', textContent: text }) : text, often);
     item.append(time, words);
     return item;
   }

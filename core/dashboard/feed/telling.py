@@ -31,7 +31,8 @@ def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
     event: Happening = entry.event
     wire = {name: value for name, value in event.to_wire().items() if name not in event.kept}
     made = {"k": event.kind, "s": entry.seq, "at": entry.time, "actor": event.who, **wire}
-    for name in NOTES.get(type(event), ()):
+    is_read = isinstance(event, Reconciled) and event.loop == "kube-proxy"  # the picture takes a number from its note
+    for name in () if is_read else NOTES.get(type(event), ()):
         if made.get(name):
             made[name] = retold(made[name])
     if root := lineage.root_of(entry):
