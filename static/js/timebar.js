@@ -231,6 +231,7 @@ export class TimeBar {
   }
 
   press(event) {
+    if (!this.range) return; // nothing is drawn yet
     const here = this.at ?? this.now;
     const way = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[event.key];
     const page = (this.range[1] - this.range[0]) / 10;

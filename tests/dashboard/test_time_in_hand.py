@@ -156,6 +156,7 @@ def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(p
 
 
 def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
+    expect(page.locator("#timeline .marks button").first).to_be_visible(timeout=10_000)
     page.get_by_role("slider", name="Moment shown").press("ArrowLeft")
     expect(page.locator("#was")).to_be_visible(timeout=10_000)
     page.locator('#picture [data-inspect="scheduler/"]').click()
