@@ -32,7 +32,7 @@ NOTED = (DATA, *ADDRESS, *ELSEWHERE)
 
 OWN = frozenset(path.stem for path in (HERE / "core/management/commands").glob("[a-z]*.py")) - {"up"}
 # Those that make a login may come first: a machine that others can reach does not start without one.
-BEFORE_ALL = frozenset(["instructor", "member"])
+BEFORE_ALL = frozenset(["instructor", "member", "lab check", "lab messages"])
 # Of Django's commands, those that are about the data. They make a database where there is none, if that is their way.
 OF_DJANGO = frozenset(
     [
@@ -146,7 +146,7 @@ def join(arguments: list[str], environment: MutableMapping[str, str] = os.enviro
     if any(environment.get(name) for name in ELSEWHERE):
         return
     note = choose(environment)
-    needs_database = is_own and command not in BEFORE_ALL
+    needs_database = is_own and not BEFORE_ALL & {command, " ".join(arguments[1:3])}
     if needs_database and DATABASE not in entries(Path(note[DATA])) and not note.get("DATABASE_URL"):
         no_database(Path(note[DATA]))
     for name, value in note.items():

@@ -142,6 +142,10 @@ def test_what_concerns_no_instance_joins_none(start: Start, arguments: list[str]
     assert joined(*arguments) == {}
 
 
+def test_lab_can_be_checked_before_there_is_anything(tmp_path: Path):
+    assert joined("lab", "check", "--data", str(tmp_path / "new"))[instances.DATA] == str(tmp_path / "new")
+
+
 def test_login_can_be_made_before_there_is_anything(tmp_path: Path):
     assert joined("instructor", "grace", "--data", str(tmp_path / "new"))[instances.DATA] == str(tmp_path / "new")
 
