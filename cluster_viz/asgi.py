@@ -10,15 +10,16 @@ import os
 from collections.abc import Awaitable, Callable, MutableMapping
 from typing import Any
 
+import django
 from django.conf import settings
-from django.core.asgi import get_asgi_application
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_viz.settings")
-pages = get_asgi_application()  # sets Django up, so it comes before everything that needs models
+django.setup(set_prefix=False)  # before everything that needs models
 
 # ruff: noqa: E402
 from core.apiserver.http.application import KubernetesApplication
 from core.classroom.sockets import guarded
+from core.dashboard.pages import Pages
 from core.dashboard.routing import websocket_application
 from core.dashboard.static import StaticFiles
 from core.engine.clock import WallClock
@@ -30,7 +31,7 @@ Receive = Callable[[], Awaitable[Any]]
 Send = Callable[[Any], Awaitable[None]]
 
 kubernetes = KubernetesApplication(server_by_name, WallClock().wall)
-dashboard = StaticFiles(pages)
+dashboard = StaticFiles(Pages())
 sockets = guarded(websocket_application)
 
 

@@ -1,0 +1,40 @@
+"""Django's door for ASGI, with threads that stay.
+
+Left alone, Django gives each request a new thread, and so a new connection to the database, which SQLite begins by reading
+all tables' definitions and PostgreSQL with a new process. And it goes back to the event loop around each hook of a
+middleware. All our views are synchronous: here a request is one piece of work for a pool.
+"""
+
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+from asgiref.sync import sync_to_async
+from django.core.handlers.asgi import ASGIHandler
+from django.db import close_old_connections
+from django.http import HttpRequest, HttpResponseBase
+
+THREADS = (
+    48  # at most, and made as they are needed: without a quorum, each student of a class may wait in one for seconds
+)
+
+
+class Pages(ASGIHandler):
+    """Answers pages, commands and the control API."""
+
+    def __init__(self) -> None:
+        self.load_middleware(is_async=False)
+        self._threads = ThreadPoolExecutor(THREADS, "page")
+
+    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+        """As Django's, but for the thread of the request's own. Raises ValueError, which tells a server: no lifespan."""
+        if scope["type"] != "http":
+            raise ValueError(f"pages are HTTP, not {scope['type']}")
+        await self.handle(scope, receive, send)
+
+    async def get_response_async(self, request: HttpRequest) -> HttpResponseBase:
+        """Middleware and view."""
+        return await sync_to_async(self._answer, thread_sensitive=False, executor=self._threads)(request)
+
+    def _answer(self, request: HttpRequest) -> HttpResponseBase:
+        close_old_connections()
+        return self.get_response(request)
