@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from django.db import connection
+from django.db.models import QuerySet
 
 from core.apiserver.access.authentication import authenticate, by_certificate
 from core.apiserver.access.authorization import Authorizer
@@ -32,12 +33,19 @@ from core.kube.errors import ApiError, StoreTimeout
 from core.kube.objects import Obj
 from core.kube.requests import Request, User
 from core.models import PARTITION, Cluster, Component, State
+from core.models.prepared import prepared
 
 BROKEN = (
     f"SELECT 1 FROM core_etcdmember WHERE cluster_id = %s AND state <> '{State.RUNNING}'"
     f" UNION ALL SELECT 1 FROM core_fault WHERE cluster_id = %s AND healed IS NULL AND kind = '{PARTITION}' LIMIT 1"
 )
 RETRIES = 5  # of a request that stated no precondition and met a change it could not see
+
+
+@prepared
+def _served(cluster_id: int) -> QuerySet[Cluster, tuple[int]]:
+    down = Component.objects.filter(cluster_id=cluster_id, target="apiserver").exclude(state=State.RUNNING)
+    return Cluster.objects.filter(pk=cluster_id).exclude(pk__in=down.values("cluster_id")).values_list("pk")
 
 
 class ApiServer:
@@ -94,10 +102,7 @@ class ApiServer:
 
     def is_served(self) -> bool:
         """Whether the cluster is still there and its API server runs."""
-        states = Component.objects.filter(cluster_id=self.cluster_id, target="apiserver")
-        return Cluster.objects.filter(pk=self.cluster_id).exists() and all(
-            state == State.RUNNING for state in states.values_list("state", flat=True)
-        )
+        return bool(_served(self.cluster_id))
 
     def execute(
         self, requests: Sequence[Request], also: Callable[[Section], None] | None = None
@@ -147,14 +152,14 @@ class ApiServer:
 
     def _is_confirmed(self) -> bool:
         """Whether a read now is linearizable. While nothing is broken that is certain; otherwise the quorum is asked."""
-        if not self._is_broken():
+        if not self.is_broken():
             return True
         with self.group.transaction() as section:
             confirmed = section.confirm_read()
         self._publish(section)
         return confirmed
 
-    def _is_broken(self) -> bool:
+    def is_broken(self) -> bool:
         """Whether a member does not run, or a wire is cut."""
         with connection.cursor() as cursor:
             cursor.execute(BROKEN, [self.cluster_id, self.cluster_id])
@@ -203,7 +208,7 @@ class ApiServer:
             is_told = self.watched(section.cluster)
             decisions = [decide(request, batch, Trace(request, self.stopwatch, is_told)) for request in requests]
             stored = settle(decisions, batch, section.propose(batch.ops))
-            if not stored and want_newest(decisions) and self._is_broken() and not section.confirm_read():
+            if not stored and want_newest(decisions) and self.is_broken() and not section.confirm_read():
                 withdraw_reads(decisions)
             outdated = [decision for decision in decisions if decision.is_outdated and attempt < RETRIES]
             self._finish(section, decisions, outdated)

@@ -5,11 +5,13 @@ has a student in its session, and gets that student's cluster and nothing of any
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 from urllib.parse import quote
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.contrib.auth.models import AnonymousUser, User
 from django.contrib.sessions.backends.base import SessionBase
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.urls import Resolver404, ResolverMatch, resolve, reverse
@@ -22,12 +24,15 @@ from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.commands import said
 from core.engine.clock import WallClock
 from core.language import marked, tr
-from core.models import Student, maker
+from core.models import Cluster, Student, maker
+from core.models.prepared import prepared
+from core.models.refusals import NotWritable
+from core.models.turns import turn
 
 KEY = "student"  # in the session
 STRANGER = marked("others can reach this machine, so log in first")
 NOT_YOURS = marked("this is somebody else's")
-SEEN = 10.0  # wall seconds between two notes of when somebody was here
+SEEN = 25.0  # wall seconds between two notes of when somebody was here
 AT_THE_MACHINE = (Act.ENTER, Act.MAKE, Act.TEACH)
 
 
@@ -44,7 +49,18 @@ def is_open(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> bool
 def student_of(session: SessionBase) -> Student | None:
     """Whose session it is; None when nobody joined a class with it."""
     number = session.get(KEY)
-    return Student.objects.select_related("cluster", "classroom").filter(pk=number).first() if number else None
+    student = next(iter(_numbered(number)), None) if number else None
+    if student is not None and student.cluster_id is not None:
+        try:
+            student.cluster = Cluster.read(student.cluster_id)
+        except Cluster.DoesNotExist:
+            student.cluster = None
+    return student
+
+
+@prepared
+def _numbered(number: int) -> QuerySet[Student]:
+    return Student.objects.filter(pk=number)
 
 
 def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser) -> Visitor:
@@ -104,4 +120,5 @@ def _is_open(visitor: Visitor, request: HttpRequest) -> bool:
 def _note(student: Student) -> None:
     now = WallClock().wall()
     if now - student.seen > SEEN:
-        Student.objects.filter(pk=student.pk).update(seen=now)
+        with suppress(NotWritable), turn():
+            Student.objects.filter(pk=student.pk).update(seen=now)

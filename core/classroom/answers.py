@@ -68,7 +68,7 @@ class Believed:
 def polls(classroom: Classroom, say: Say = str) -> list[Poll]:
     """Each question that somebody answered."""
     lab = lab_named(classroom.lab)
-    records = [student.cluster.run.steps for student in _students(classroom)]
+    records = [student.cluster.run.steps for student in classroom.seated]
     found = (
         poll_of(step.title, step.question, records, Reveal(classroom.told.get(step.title, "")), say)
         for step in lab.steps
@@ -108,7 +108,7 @@ def misconceptions(classroom: Classroom) -> list[Believed]:
 def table(classroom: Classroom, say: Say = str) -> Iterator[dict[str, Any]]:
     """A row a student and step that was begun: `FIELDS`. Unknown is None."""
     lab = lab_named(classroom.lab)
-    for student in _students(classroom):
+    for student in classroom.seated:
         for step in lab.steps:
             if record := student.cluster.run.steps.get(step.title):
                 yield {
@@ -146,7 +146,3 @@ def _is_right(step: Step, record: dict[str, Any]) -> bool | None:
         return record["passed"] is not None and record["tries"] == 1
     truth = record.get("truth")
     return step.question.answer.is_met(record["given"], truth["value"]) if truth else None
-
-
-def _students(classroom: Classroom) -> list[Any]:
-    return list(classroom.students.exclude(cluster=None).select_related("cluster__run"))

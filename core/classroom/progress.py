@@ -63,19 +63,18 @@ class Row:
 def rows(classroom: Classroom, now: float) -> list[Row]:
     """Whoever needs help first."""
     lab, health = lab_named(classroom.lab), health_of(classroom)
-    students = classroom.students.exclude(cluster=None).select_related("cluster__run")
-    found = (row_of(student, lab, now, health) for student in students)
+    found = (row_of(student, lab, now, health) for student in classroom.seated)
     return sorted(found, key=lambda row: (-row.need, row.student.name))
 
 
 def health_of(classroom: Classroom) -> Health:
-    """Of all clusters at once: two questions to the database, however many students there are."""
+    """Of all clusters at once: three questions to the database, however many students there are."""
     found = defaultdict(list)
     own = {"cluster__student__classroom": classroom}
     members = EtcdMember.objects.filter(**own).order_by("node_id").values_list("cluster", "name", "state")
-    parts = Component.objects.filter(**own).order_by("id")
-    shown = [*parts.filter(kind="node"), *parts.exclude(kind="node").exclude(state=State.RUNNING)]
-    for cluster, name, state in [*members, *((part.cluster_id, part.target, part.state) for part in shown)]:
+    parts = Component.objects.filter(**own).order_by("id").values_list("cluster", "target", "state")
+    broken = parts.exclude(kind="node").exclude(state=State.RUNNING)
+    for cluster, name, state in [*members, *parts.filter(kind="node"), *broken]:
         found[cluster].append(Part(name, state, SIGNS.get(state, "")))
     return found
 

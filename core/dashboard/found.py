@@ -17,7 +17,7 @@ class UnknownCluster(Http404):
 def cluster_named(name: str) -> Cluster:
     """The cluster called `name`, awake. Raises UnknownCluster."""
     try:
-        cluster = Cluster.objects.get(name=name)
+        cluster = Cluster.named(name)
     except Cluster.DoesNotExist:
         raise UnknownCluster(name) from None
     sleeping.touch(cluster)

@@ -15,7 +15,8 @@ from django.views.decorators.http import require_GET
 
 from core.language import retold
 from core.models import Cluster
-from core.models.refusals import FULL, READ_ONLY, naming_refusals, refusal
+from core.models.refusals import FULL, READ_ONLY, refusal
+from core.models.turns import turn
 
 RETRY_SECONDS = 5
 ROOM_MIN = 1 << 20  # bytes of disk below which the next transaction may not fit
@@ -57,7 +58,7 @@ def why_not() -> str:
     if why := _of_disk():
         return why
     try:
-        with naming_refusals():
+        with turn():
             Cluster.objects.filter(pk__in=Cluster.objects.order_by("pk")[:1]).update(speed=F("speed"))
     except DatabaseError as error:
         return refusal(error)

@@ -13,7 +13,7 @@ from typing import Any
 from django.db import connection, transaction
 from django.db.models import F, Model
 
-from core.etcd.lock import locked, turn
+from core.etcd.lock import locked
 from core.models import (
     Cluster,
     ClusterObject,
@@ -33,6 +33,7 @@ from core.models import (
     VolumeContent,
     maker,
 )
+from core.models.turns import turn
 
 PARTS: tuple[type[Model], ...] = (
     *(Revision, ClusterObject, JournalEntry, Container, Sandbox, Image, KernelTable, VolumeContent),

@@ -15,11 +15,11 @@ from core.engine.clusters import TAKEN, BadCluster, check_name
 from core.engine.past import Forgotten
 from core.engine.rewinding import rewound
 from core.etcd import Group
-from core.etcd.lock import turn
 from core.journal import announce
 from core.journal.events import Continued
 from core.language import noted
 from core.models import Cluster, SavedCheckpoint
+from core.models.turns import turn
 
 NO_DISKS = -1.0
 TOO_OLD = noted(

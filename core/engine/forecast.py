@@ -23,7 +23,7 @@ from core.models import Cluster
 
 NAME = "forecast"
 DEEDS_MAX = 1000  # of a copy
-AHEAD = 360.0  # virtual seconds: a node's death is noticed after 40 and its pods leave after 340
+AHEAD = 360.0  # virtual seconds: a node's death is noticed, and five minutes later its pods leave
 
 
 @dataclass(frozen=True, slots=True)

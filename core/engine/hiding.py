@@ -9,18 +9,26 @@ operator has. Only what our page would know from outside the cluster is left out
 
 from collections.abc import Collection, Mapping
 
+from django.db.models import QuerySet
+
 from core.engine.status import Status, cluster_status
 from core.journal.events import ComponentTurned, Intervened
 from core.journal.happening import Happening
 from core.models import Cluster, LabRun, Programme, State
+from core.models.prepared import prepared
 
 NODE = "node/"
 
 
 def hidden_in(cluster_id: int) -> dict[str, str]:
     """Part → why one may not look into it yet; nothing where one may, and is only not told."""
-    fog = LabRun.objects.filter(cluster_id=cluster_id).values_list("fog", flat=True).first()
-    return dict.fromkeys(Programme.hidden(cluster_id), "") | (fog or {})
+    fog = next((fog for (fog,) in _fog(cluster_id)), {})
+    return dict.fromkeys(Programme.hidden(cluster_id), "") | fog
+
+
+@prepared
+def _fog(cluster_id: int) -> QuerySet[LabRun, tuple[dict[str, str]]]:
+    return LabRun.objects.filter(cluster_id=cluster_id).values_list("fog")
 
 
 def status_shown(cluster: Cluster, *, nodes: bool = True) -> Status:

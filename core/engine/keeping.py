@@ -17,10 +17,10 @@ from core.apiserver.store.watchcache import WatchCache
 from core.client import Agenda, Reconciler
 from core.engine.checkpoint import Checkpoint, take
 from core.engine.clusterfile import Header, read, write
-from core.etcd.lock import turn
 from core.kube.pods import phase_of
 from core.kube.resources import CHATTER
 from core.models import Cluster, Revision, SavedCheckpoint
+from core.models.turns import turn
 
 Why = SavedCheckpoint.Why
 

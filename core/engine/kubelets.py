@@ -7,6 +7,7 @@ is stopped, or whose node is, cannot be reached, and the caller is told so in th
 from collections.abc import Callable, Iterable, Iterator
 
 import orjson
+from django.db.models import QuerySet
 
 from core.engine.contents import volumes_beside
 from core.engine.disks import load_container, load_disk
@@ -20,6 +21,7 @@ from core.kubelet.node import internal_ip
 from core.kubelet.serving import PORT, container_id, read_log
 from core.kubelet.summary import Claimed, summary, use_of
 from core.models import Cluster, ClusterObject, Component, Fault, State, wire_of
+from core.models.prepared import prepared
 
 UNREACHABLE = 'Get "https://{address}/{path}": dial tcp {address}: {why}'
 NO_HOST, REFUSED, TIMEOUT = "connect: no route to host", "connect: connection refused", "i/o timeout"
@@ -72,7 +74,7 @@ class Kubelets:
         return None if text is None else orjson.loads(text)
 
     def _moment(self) -> float:
-        return self.now(Cluster.objects.get(pk=self.cluster_id))
+        return self.now(Cluster.read(self.cluster_id))
 
     def _reach(self, node: str, path: str) -> None:
         """Raises ApiError, in the words of whoever wanted to get `path`."""
@@ -82,11 +84,16 @@ class Kubelets:
 
     def _obstacle(self, node: str) -> str:
         """Why the kubelet of `node` cannot be reached; empty when it can."""
-        rows = Component.objects.filter(cluster_id=self.cluster_id, node=node, kind__in=("node", "kubelet"))
-        states = dict(rows.values_list("kind", "state"))
+        states = dict(_states(self.cluster_id, node))
         if states.get("node", State.STOPPED) == State.STOPPED:
             return NO_HOST
         if states.get("kubelet", State.STOPPED) == State.STOPPED:
             return REFUSED
         is_cut_off = wire_of(node) in Fault.cut_wires(self.cluster_id)
         return TIMEOUT if is_cut_off or State.PAUSED in states.values() else ""
+
+
+@prepared
+def _states(cluster_id: int, node: str) -> QuerySet[Component, tuple[str, str]]:
+    rows = Component.objects.filter(cluster_id=cluster_id, node=node, kind__in=("node", "kubelet"))
+    return rows.values_list("kind", "state")

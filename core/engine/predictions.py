@@ -3,10 +3,10 @@
 from core.cost.telling import Bill
 from core.engine.clock import WallClock
 from core.engine.forecast import Wish
-from core.etcd.lock import turn
 from core.journal.events import Intervened
 from core.journal.reading import newest
 from core.models import Cluster, Prediction
+from core.models.turns import turn
 
 EVER = float("-inf")
 

@@ -12,7 +12,6 @@ from core.client import Agenda, Reconciler
 from core.engine.clock import WallClock
 from core.engine.status import Status
 from core.etcd import Group, group_status
-from core.etcd.lock import turn
 from core.faults import NothingToDo, UnknownTarget, act
 from core.faults.programmes import parse
 from core.faults.programmes.choosing import Field
@@ -23,6 +22,7 @@ from core.kube.objects import labels_of
 from core.kube.wellknown import ZONE
 from core.language import noted, retold
 from core.models import Cluster, ClusterObject, Component, EtcdMember, Programme
+from core.models.turns import turn
 
 ONE_AT_A_TIME = noted("the programme “{title}” runs; stop it first")
 NONE_RUNS = noted("no programme runs in {cluster}")

@@ -39,7 +39,7 @@ def server_of(cluster_id: int) -> ApiServer:
 def server_by_name(name: str) -> ApiServer:
     """The API server of the cluster called `name`, for whoever comes to its door: that wakes it. Raises
     Cluster.DoesNotExist, also after it was deleted."""
-    cluster = Cluster.objects.get(name=name)
+    cluster = Cluster.named(name)
     sleeping.touch(cluster)
     return server_of(cluster.pk)
 

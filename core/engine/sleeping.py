@@ -10,7 +10,7 @@ every node's lease would have run out, and a class would find its pods evicted.
 """
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from math import inf
 
@@ -19,11 +19,12 @@ from django.db.models import Max
 
 from core.engine.clock import WallClock
 from core.etcd import Group
-from core.etcd.lock import locked, turn
+from core.etcd.lock import locked
 from core.journal import announce
 from core.journal.events import ClockSet
 from core.models import Cluster, JournalEntry, Revision, RoleState
 from core.models.refusals import NotWritable
+from core.models.turns import turn
 
 GUESTS_SLEEP = 600.0  # wall seconds without anybody; other clusters sleep only if a setting says after how long
 NOTED_EVERY = 10.0  # wall seconds between two notes that somebody is here
@@ -46,6 +47,14 @@ def keep_awake(cluster_id: int) -> None:
     """The same for who has no row at hand; the cluster may be gone."""
     with suppress(Cluster.DoesNotExist):
         touch(Cluster.read(cluster_id))
+
+
+def touch_all(cluster_ids: Collection[int]) -> None:
+    """The same for many, with one write. Raises NotWritable."""
+    with turn():
+        Cluster.note(cluster_ids, touched=WallClock().wall())
+    for cluster in Cluster.objects.filter(pk__in=cluster_ids).exclude(asleep=None):
+        keep_awake(cluster.pk)
 
 
 def put_to_sleep(cluster: Cluster) -> None:

@@ -8,12 +8,14 @@ from collections.abc import Iterable
 from typing import Any
 
 import orjson
+from django.db.models import QuerySet
 
 from core.etcd import group_status
 from core.kube.objects import is_true
 from core.kube.times import timestamp
 from core.language import marked, tr
 from core.models import Cluster, ClusterObject, Component, Failure, Fault, ProxyMode, State
+from core.models.prepared import prepared
 
 Status = dict[str, Any]
 
@@ -24,14 +26,27 @@ def cluster_status(cluster: Cluster, *, nodes: bool = True) -> Status:
     """The shape of `manage.py status --json` (docs/architecture.md), with the log tails and faults besides.
 
     Without `nodes` no node's object is read, for those who ask many times a second."""
-    cluster.refresh_from_db()
-    components = list(Component.objects.filter(cluster=cluster).order_by("id"))
-    faults = Fault.open(cluster.pk)
-    failures = Failure.objects.filter(cluster=cluster)
+    cluster.reread()
+    components, faults, failures = _components(cluster.pk), _faults(cluster.pk), _failures(cluster.pk)
     status = described(
         cluster, cluster.virtual_time(time.time()), group_status(cluster.pk), components, faults, failures
     )
     return status | {"nodes": _nodes(cluster, components)} if nodes else status
+
+
+@prepared
+def _components(cluster_id: int) -> QuerySet[Component]:
+    return Component.objects.filter(cluster_id=cluster_id).order_by("id")
+
+
+@prepared
+def _faults(cluster_id: int) -> QuerySet[Fault]:
+    return Fault.open(cluster_id)
+
+
+@prepared
+def _failures(cluster_id: int) -> QuerySet[Failure]:
+    return Failure.objects.filter(cluster_id=cluster_id)
 
 
 def etcd_status(cluster: Cluster) -> Status:

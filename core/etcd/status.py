@@ -3,6 +3,8 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from django.db.models import QuerySet
+
 from core.etcd import growth
 from core.etcd.majority import verdict
 from core.etcd.meeting import Wire, are_joined, belonging, cut_wires, leader_of, pairs_of, standings
@@ -14,6 +16,7 @@ from core.etcd.waiting import hears_leader, timer_of
 from core.journal.reading import undone
 from core.language import noted
 from core.models import Revision
+from core.models.prepared import prepared
 
 GONE = noted("one that left")
 TAIL = 12  # log entries shown of each member
@@ -124,6 +127,12 @@ def _tail(log: Log) -> list[tuple[int, int]]:
 
 def _keys(cluster_id: int, members: Sequence[Member]) -> dict[tuple[int, int], str]:
     """(index, term) → the key that an entry shown of some member changed; entries of which nothing came are forgotten."""
-    wanted = {index for member in members for index, _ in _tail(member.log)}
-    rows = Revision.objects.filter(cluster_id=cluster_id, index__in=wanted).values_list("index", "term", "key")
-    return {(index, term): key for index, term, key in rows}
+    spans = {(tail[0][0], tail[-1][0]) for member in members if (tail := _tail(member.log))}
+    return {(index, term): key for span in spans for index, term, key in _entries(cluster_id, *span)}
+
+
+@prepared
+def _entries(cluster_id: int, first: int, last: int) -> QuerySet[Revision, tuple[int, int, str]]:
+    return Revision.objects.filter(cluster_id=cluster_id, index__range=(first, last)).values_list(
+        "index", "term", "key"
+    )

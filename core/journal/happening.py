@@ -6,6 +6,7 @@ Python keeps for itself has a `_` behind it here and none there (`from_`). What 
 
 from collections.abc import Callable, Mapping
 from dataclasses import Field, dataclass, field, fields
+from functools import cache
 from typing import Any, ClassVar, Self
 
 EACH = "each"
@@ -40,14 +41,20 @@ class Happening:
 
     def to_wire(self) -> dict[str, Any]:
         """Its fields as JSON has them."""
-        found = ((wire_name(one), getattr(self, one.name)) for one in fields(type(self)))
+        found = ((wire, getattr(self, name)) for name, wire, _ in self._fields())
         return {name: _plain(value) for name, value in found if value is not None}
 
     @classmethod
     def from_wire(cls, data: Mapping[str, Any]) -> Self:
         """The happening that `to_wire` told of. What another version told beside it is left out."""
-        known = ((one, data[wire_name(one)]) for one in fields(cls) if wire_name(one) in data)
-        return cls(**{one.name: _typed(one, value) for one, value in known})
+        known = ((name, data[wire], make) for name, wire, make in cls._fields() if wire in data)
+        return cls(**{name: value if make is None else tuple(map(make, value)) for name, value, make in known})
+
+    @classmethod
+    @cache
+    def _fields(cls) -> list[tuple[str, str, Callable[[Any], Any] | None]]:
+        """Each field's name, its name on the wire, and what makes its values if it holds a tuple."""
+        return [(one.name, wire_name(one), one.metadata.get(EACH)) for one in fields(cls)]
 
 
 def wire_name(one: Field[Any]) -> str:
@@ -60,8 +67,3 @@ def _plain(value: Any) -> Any:
     if not isinstance(value, tuple):
         return value
     return [list(one) if isinstance(one, tuple) else one for one in value]
-
-
-def _typed(one: Field[Any], value: Any) -> Any:
-    make = one.metadata.get(EACH)
-    return value if make is None else tuple(make(part) for part in value)

@@ -5,11 +5,12 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, Generic, NamedTuple, TypeVar
 
-from django.db.models import Max, Min
+from django.db.models import Max, Min, QuerySet
 
 from core.journal.events import KINDS, UNTOLD, Before
 from core.journal.happening import Happening
 from core.models import JournalEntry
+from core.models.prepared import prepared
 
 H = TypeVar("H", bound=Happening)
 Rows = dict[str, dict[str, Any] | None]
@@ -26,8 +27,25 @@ class Entry(NamedTuple, Generic[H]):
 
 def after(cluster_id: int, seq: int, most: int | None = None) -> list[Entry[Any]]:
     """Everything that is told after entry `seq`, oldest first; `most`: no more than so many."""
+    return _typed(_all_told(cluster_id, seq) if most is None else _told(cluster_id, seq)[:most])
+
+
+def of_kinds(cluster_id: int, seq: int, kinds: Iterable[str]) -> list[Entry[Any]]:
+    """The same, of the kinds with these names only."""
+    return _typed(sorted(row for kind in kinds for row in _told_of(cluster_id, seq, kind)))
+
+
+def _told(cluster_id: int, seq: int) -> QuerySet[JournalEntry, Any]:
     told = JournalEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq).exclude(kind__in=UNTOLD)
-    return _read(told.order_by("seq")[:most])
+    return told.order_by("seq").values_list(*COLUMNS)
+
+
+_all_told = prepared(_told)
+
+
+@prepared
+def _told_of(cluster_id: int, seq: int, kind: str) -> QuerySet[JournalEntry, Any]:
+    return _told(cluster_id, seq).filter(kind=kind)
 
 
 def newest(
@@ -63,10 +81,14 @@ def undone(cluster_id: int, seq: int, table: str, *, notes: int | None = None) -
     return rows
 
 
-def _read(query: Any) -> list[Entry[Any]]:
+def _read(query: QuerySet[JournalEntry]) -> list[Entry[Any]]:
+    return _typed(query.values_list(*COLUMNS))
+
+
+def _typed(rows: Iterable[Any]) -> list[Entry[Any]]:
     """What an older version told in another way is left out: a data folder outlives the program that made it."""
     found = []
-    for seq, time, kind, data in query.values_list(*COLUMNS):
+    for seq, time, kind, data in rows:
         with suppress(KeyError, TypeError):  # the kind is unknown, or a field is missing
             found.append(Entry(seq, time, KINDS[kind].from_wire(data)))
     return found

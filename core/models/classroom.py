@@ -1,5 +1,8 @@
 """A class at its labs: who teaches, who takes part, and in which cluster."""
 
+from functools import cached_property
+from typing import Any
+
 from django.conf import settings
 from django.db import models
 
@@ -36,6 +39,11 @@ class Classroom(models.Model):
 
     def __str__(self) -> str:
         return self.code
+
+    @cached_property
+    def seated(self) -> list[Any]:
+        """The students who have a cluster, each with it and its run: as they were when this was first asked."""
+        return list(self.students.exclude(cluster=None).select_related("cluster__run"))
 
 
 class Student(models.Model):

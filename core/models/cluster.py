@@ -1,13 +1,14 @@
 """A simulated cluster, its virtual clock, and who drives which part of it."""
 
-import json
-from typing import Any
+from collections.abc import Collection
 
 from django.conf import settings
-from django.db import connection, models
+from django.db import models, transaction
+from django.db.models import QuerySet
 
 from core.language import noted
 from core.models import limits
+from core.models.prepared import prepared
 
 
 class Cluster(models.Model):
@@ -78,20 +79,29 @@ class Cluster(models.Model):
     def read(cls, pk: int, *, lock: bool = False) -> "Cluster":
         """The row as it is now, `created_at` deferred. Raises Cluster.DoesNotExist.
 
-        Every critical section and every look of a driver begins with it, and `objects.get` costs more than the rest of a
-        small section; so the statement is built once. `lock`: hold the row until the transaction ends (PostgreSQL).
+        `lock`: hold the row until the transaction ends (PostgreSQL).
         """
-        for_update = " FOR UPDATE" if lock else ""
-        with connection.cursor() as cursor:
-            cursor.execute(f"SELECT {', '.join(COLUMNS)} FROM core_cluster WHERE id = %s{for_update}", [pk])
-            row = cursor.fetchone()
-        if row is None:
-            raise cls.DoesNotExist(f"there is no cluster with the id {pk}")
-        values: dict[str, Any] = dict(zip(COLUMNS, row, strict=True))
-        values |= {name: bool(values[name]) for name in ("paused", "guest")}
-        if isinstance(values["admission"], str):
-            values["admission"] = json.loads(values["admission"])
-        return cls.from_db(connection.alias, COLUMNS, list(values.values()))
+        for row in _locked(pk) if lock else _numbered(pk):
+            return row
+        raise cls.DoesNotExist(f"there is no cluster with the id {pk}")
+
+    @classmethod
+    def named(cls, name: str) -> "Cluster":
+        """The row of the cluster called so. Raises Cluster.DoesNotExist."""
+        for row in _named(name):
+            return row
+        raise cls.DoesNotExist(name)
+
+    def reread(self) -> None:
+        """Take in what others have written into the row. Raises Cluster.DoesNotExist."""
+        vars(self).update(vars(Cluster.read(self.pk)))
+
+    @classmethod
+    def note(cls, ids: Collection[int], **walls: float) -> None:
+        """Write the same times into several rows. They are locked in order, lest two who do so wait for each other."""
+        with transaction.atomic():
+            rows = cls.objects.filter(pk__in=ids).order_by("pk").select_for_update(no_key=True)
+            cls.objects.filter(pk__in=list(rows.values_list("pk", flat=True))).update(**walls)
 
     @classmethod
     def names(cls) -> list[str]:
@@ -139,7 +149,19 @@ class Cluster(models.Model):
         self.clock_anchor = wall
 
 
-COLUMNS = [field.attname for field in Cluster._meta.concrete_fields if field.attname != "created_at"]
+@prepared
+def _numbered(pk: int) -> QuerySet[Cluster]:
+    return Cluster.objects.filter(pk=pk).defer("created_at")
+
+
+@prepared
+def _locked(pk: int) -> QuerySet[Cluster]:
+    return Cluster.objects.filter(pk=pk).defer("created_at").select_for_update()
+
+
+@prepared
+def _named(name: str) -> QuerySet[Cluster]:
+    return Cluster.objects.filter(name=name)
 
 
 class RoleState(models.Model):

@@ -4,8 +4,10 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django.db import models
+from django.db.models import QuerySet
 
 from core.models.cluster import Cluster
+from core.models.prepared import prepared
 from core.models.states import ProxyMode, State
 
 NODES_MAX = 5000
@@ -88,10 +90,14 @@ class Fault(models.Model):
     @classmethod
     def cut_wires(cls, cluster_id: int, time: float | None = None) -> frozenset[frozenset[str]]:
         """The wires that are cut now, or were at a `time`, each as its two ends: a wire has no direction."""
-        cut = cls.open(cluster_id, time).filter(kind=PARTITION)
-        return frozenset(map(frozenset, cut.values_list("target", "peer")))
+        return frozenset(cls.wires_among(_cuts(cluster_id) if time is None else cls.open(cluster_id, time)))
 
     @classmethod
     def wires_among(cls, faults: "Iterable[Fault]") -> list[frozenset[str]]:
         """Those of `faults` that are cut wires, each as its two ends."""
         return [frozenset((fault.target, fault.peer)) for fault in faults if fault.kind == PARTITION]
+
+
+@prepared
+def _cuts(cluster_id: int) -> QuerySet[Fault]:
+    return Fault.open(cluster_id).filter(kind=PARTITION)

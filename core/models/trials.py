@@ -1,8 +1,10 @@
 """What people try on a cluster: programmes of faults that run by themselves, and what was expected of a fault."""
 
 from django.db import models
+from django.db.models import QuerySet
 
 from core.models.cluster import Cluster
+from core.models.prepared import prepared
 
 
 class Programme(models.Model):
@@ -26,13 +28,18 @@ class Programme(models.Model):
     @classmethod
     def running(cls, cluster_id: int) -> "Programme | None":
         """The one that runs, if any does: there is never more than one."""
-        return cls.objects.filter(cluster_id=cluster_id, ended=None).first()
+        return next(iter(_running(cluster_id)), None)
 
     @classmethod
     def hidden(cls, cluster_id: int) -> list[str]:
         """The targets that a blind drill hides."""
         row = cls.running(cluster_id)
         return row.hides if row is not None else []
+
+
+@prepared
+def _running(cluster_id: int) -> QuerySet[Programme]:
+    return Programme.objects.filter(cluster_id=cluster_id, ended=None)
 
 
 class Prediction(models.Model):

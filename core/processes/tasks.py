@@ -13,7 +13,7 @@ from functools import cache
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
-from django.db import close_old_connections, connection
+from django.db import close_old_connections, connection, transaction
 
 from cluster_viz.beat import SWEEP, SWEEP_EVERY
 from cluster_viz.celery import app
@@ -23,9 +23,9 @@ from core.engine.drive import Driver
 from core.engine.fence import Fenced
 from core.engine.host import Host
 from core.engine.roles import ROLES
-from core.etcd.lock import turn
 from core.models import Cluster, RoleState
 from core.models.refusals import NotWritable, Said
+from core.models.turns import turn
 from core.processes.alarm import Alarm
 from core.processes.rests import Rests
 from core.processes.wakeups import line
@@ -46,13 +46,17 @@ STANDING = (
 
 
 class Note(NamedTuple):
-    """What the role's row says, as last written from here: `due` in virtual seconds, written at `wall`."""
+    """What a role's row is to say: `due` in virtual seconds, two revisions, and when it was driven."""
 
+    role: str
     due: float | None
+    seen: int
+    watched_from: int
     wall: float
 
 
-notes: WeakKeyDictionary[Driver, Note] = WeakKeyDictionary()
+notes: WeakKeyDictionary[Driver, Note] = WeakKeyDictionary()  # as last written from here
+unnoted: WeakKeyDictionary[Driver, Note] = WeakKeyDictionary()
 drivers: OrderedDict[tuple[int, str], Driver] = OrderedDict()
 rests = Rests()
 alarm = Alarm(lambda cluster_id, role: line().try_wake(cluster_id, role))
@@ -122,6 +126,7 @@ def driver_of(cluster_id: int, role: str) -> Driver | None:
         return None
     driver = drivers.get(key)
     if driver is None or claimed_by != owner():
+        let_go(key)
         let_go_of_others()
         driver = drivers[key] = Driver(Host(cluster_id, (role,), WallClock(), owner()))
         if len(drivers) > HOSTS_MAX:
@@ -132,7 +137,8 @@ def driver_of(cluster_id: int, role: str) -> Driver | None:
 
 def let_go(key: tuple[int, str]) -> None:
     """Drop the caches of a cluster."""
-    if drivers.pop(key, None) is not None:
+    if (driver := drivers.pop(key, None)) is not None:
+        unnoted.pop(driver, None)
         memory.dropped()
 
 
@@ -162,20 +168,21 @@ def note(driver: Driver, role: str, due: float | None, wall: float) -> None:
 
     Not after each of many small drives: a note that is due too early, or has seen too little, makes the sweep wake the role
     once for nothing. One that is due too late would lose a timer with this process, so an earlier one is noted at once.
+    The others wait for each other: with many clusters at work, a turn for each note would be every second turn.
     """
     host = driver.host
+    unnoted[driver] = Note(role, due, host.informers.revision, host.server.cache.loaded_at, wall)
     noted = notes.get(driver)
     is_earlier = noted is not None and due is not None and (noted.due is None or due < noted.due)
-    if noted is not None and not is_earlier and wall - noted.wall < NOTE_EVERY:
+    if noted is not None and not is_earlier and wall - max(one.wall for one in notes.values()) < NOTE_EVERY:
         return
-    notes[driver] = Note(due, wall)
-    with turn():
-        RoleState.objects.filter(cluster_id=host.cluster_id, role=role, owner=owner()).update(
-            due_at=due,
-            seen_revision=host.informers.revision,
-            watched_from=host.server.cache.loaded_at,
-            driven_at=wall,
-        )
+    with turn(), transaction.atomic():
+        for each, one in unnoted.items():
+            RoleState.objects.filter(cluster_id=each.host.cluster_id, role=one.role, owner=owner()).update(
+                due_at=one.due, seen_revision=one.seen, watched_from=one.watched_from, driven_at=one.wall
+            )
+    notes.update(unnoted)
+    unnoted.clear()
 
 
 @app.task(name=SWEEP)
@@ -185,11 +192,11 @@ def sweep() -> None:
     wall = time.time()
     line().note_sweep(wall)
     sleeping.let_sleep()
+    states = {(state.cluster_id, state.role): state for state in RoleState.objects.all()}
     for cluster in Cluster.objects.filter(paused=False, asleep=None):
         horizon = cluster.virtual_time(wall + LOOKAHEAD / 2)
-        states = {state.role: state for state in RoleState.objects.filter(cluster=cluster)}
         for role in ROLES:
-            if is_overdue(states.get(role), cluster.revision, horizon, wall):
+            if is_overdue(states.get((cluster.pk, role)), cluster.revision, horizon, wall):
                 line().try_wake(cluster.pk, role)
 
 

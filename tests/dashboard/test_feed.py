@@ -10,6 +10,7 @@ from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 
 from core.apiserver.server import ApiServer
+from core.dashboard.feed import scribe
 from core.dashboard.feed.broadcast import BATCH_SECONDS, QUEUE_MAX, RESET, SHARE, TICK_SECONDS, Subscriber, pause
 from core.dashboard.feed.consumers import NOT_SENT, ClusterConsumer
 from core.dashboard.routing import websocket_application
@@ -18,6 +19,7 @@ from core.engine.servers import server_of
 from core.kube.requests import ADMIN, Request
 from core.models import Cluster
 from core.models.refusals import READ_ONLY, NotWritable
+from core.models.turns import turn
 from tests.world import World
 
 
@@ -87,7 +89,8 @@ async def test_socket_that_cannot_tell_is_closed_so_that_the_page_opens_another(
         raise ValueError("too much")
 
     monkeypatch.setattr(ClusterConsumer, "send", refuse)
-    _, communicator = await watched_world()
+    world, communicator = await watched_world()
+    await sync_to_async(lambda: server_of(world.cluster.pk).read(Request("list", "pods", user=ADMIN)))()
     assert await communicator.receive_output(5) == {"type": "websocket.close", "code": NOT_SENT}
     await communicator.disconnect()
 
@@ -113,6 +116,27 @@ async def test_a_picture_lives_on_while_nothing_can_be_written(monkeypatch: pyte
     for _ in range(2):
         assert await told(communicator, lambda message: message["t"] == "tick")
     await communicator.disconnect()
+
+
+async def test_a_picture_does_not_stand_in_line_with_those_who_write() -> None:
+    world, communicator = await watched_world()
+    await told(communicator, lambda message: True)
+    with turn():
+        await sync_to_async(lambda: server_of(world.cluster.pk).read(Request("list", "pods", user=ADMIN)))()
+        for _ in range(2):
+            assert await told(communicator, lambda message: message["t"] == "tick")
+    await told(communicator, lambda message: any(one["k"] == "request" for one in message.get("journal", ())))
+    await communicator.disconnect()
+
+
+def test_one_scribe_marks_all_that_are_watched_and_wakes_those_in_front(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(scribe, "WATCH_EVERY", -1)
+    front, back, closed = (World(name, members=1, workers=0).cluster for name in ("front", "back", "closed"))
+    for cluster in (front, back, closed):
+        sleeping.put_to_sleep(cluster)
+    scribe.Scribe().write([server_of(front.pk), server_of(back.pk)], [front.pk])
+    found = {row.name: (bool(row.watched_until), row.asleep is None) for row in Cluster.objects.all()}
+    assert found == {"front": (True, True), "back": (True, False), "closed": (False, False)}
 
 
 async def test_open_socket_marks_the_cluster_as_watched() -> None:

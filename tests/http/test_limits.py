@@ -3,16 +3,19 @@
 import asyncio
 import time
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from statistics import median
 
 import pytest
+from django.db import connections
 
 from core.apiserver.access.kubeconfig import issue_token
 from core.apiserver.http import rates
 from core.apiserver.http.application import KubernetesApplication
 from core.apiserver.http.rates import Rates
 from core.engine.clock import ManualClock
+from core.faults import act
 from core.models import Cluster, limits
 from core.models.limits import GUEST
 from tests.builders import make_pod
@@ -62,6 +65,27 @@ def test_neighbour_of_a_student_who_floods_is_answered_in_time(student: Client, 
     )  # to ask again at once wins nothing
     assert {reply.code for reply, _ in calm} == {200}
     assert median(seconds for _, seconds in calm) < rates.HELD / 2
+
+
+def test_who_waits_for_a_quorum_holds_up_no_neighbour(
+    application: KubernetesApplication, student: Client, neighbour: Client, cluster: Cluster, clock: ManualClock
+) -> None:
+    async def do(verb: str) -> None:
+        await asyncio.wrap_future(application.writers.submit(act, cluster, verb, "etcd-0", now=clock.now))
+
+    async def both() -> None:
+        await asyncio.gather(ask(student), ask(neighbour))
+        await do("kill")
+        waiting = asyncio.create_task(ask(student))
+        assert [(await ask(neighbour))[0].code for _ in range(3)] == [200] * 3
+        assert not waiting.done()
+        await do("restart")
+        clock.time += 10
+        await waiting
+
+    with ThreadPoolExecutor(1) as application.patient:
+        asyncio.run(both())
+        application.patient.submit(connections.close_all)
 
 
 def test_tokens_come_back_with_time(cluster: Cluster) -> None:

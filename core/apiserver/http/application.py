@@ -25,6 +25,7 @@ Receive = Callable[[], Awaitable[MutableMapping[str, Any]]]
 Send = Callable[[MutableMapping[str, Any]], Awaitable[None]]
 
 READERS, WRITERS = 4, 16  # threads; each has a database connection of its own
+PATIENT = 48  # threads for who may wait seconds for a quorum, as a whole class does in one lab; made as they are needed
 BULKY = 256 * 1024  # bytes; JSON takes up to fifty times its size once it is read, so larger bodies are
 BULKY_WRITERS = 2  # dealt with by these threads only
 BODIES_MAX = 64 * 1024 * 1024  # bytes of bodies that arrive or wait at once, twenty of the largest
@@ -84,6 +85,7 @@ class KubernetesApplication:
         self.bulky = writers or ThreadPoolExecutor(BULKY_WRITERS, "api-bulky")
         self.readers = readers or ThreadPoolExecutor(READERS, "api-read")
         self.writers = writers or ThreadPoolExecutor(WRITERS, "api-write")
+        self.patient = writers or ThreadPoolExecutor(PATIENT, "api-patient")
         self.door = Door(lookup, wall, self.readers)
         self.inflight: Counter[str] = Counter()  # cluster → requests
         self.bodies = 0  # bytes of them in memory
@@ -159,13 +161,16 @@ class KubernetesApplication:
         )
 
     async def answer(self, incoming: Incoming) -> Answer:
-        """In a thread of the right kind: bodies in bulk may only hold up each other, and no cluster takes all places."""
+        """In a thread of the right kind: bodies in bulk may only hold up each other, so may requests to broken clusters, and
+        no cluster takes all places."""
         if self.inflight.total() >= INFLIGHT_MAX:
             return of_error(TooManyRequests(TOO_MANY, retry_after=1))
         name = meant_by(incoming.raw_path)
         if self.inflight[name] >= self.door.directory.places(name):
             return too_many_requests()
         threads = self.readers if incoming.method in READING else self.writers
+        if not self.door.directory.is_prompt(name):
+            threads = self.patient
         if len(incoming.body) > BULKY:
             threads = self.bulky
         self.inflight[name] += 1

@@ -25,12 +25,13 @@ DOWN = "the API server of this cluster is not running"
 
 
 class Entry(NamedTuple):
-    """A cluster that can be asked. `until` is monotonic."""
+    """A cluster that can be asked. `until` is monotonic; `is_whole`: no member is down and no wire cut."""
 
     server: ApiServer
     batcher: Batcher
     cluster: Cluster
     until: float
+    is_whole: bool
 
 
 class Directory:
@@ -54,6 +55,11 @@ class Directory:
         entry = self._entries.get(name)
         return entry.cluster.limits.places if entry else inf
 
+    def is_prompt(self, name: str) -> bool:
+        """Whether it is known that its requests need not wait for a quorum."""
+        entry = self._entries.get(name)
+        return entry is not None and entry.is_whole
+
     def forget(self, name: str) -> None:
         """Look the cluster up anew at the next request."""
         self._entries.pop(name, None)
@@ -66,12 +72,12 @@ class Directory:
     def _look(self, name: str) -> Entry:
         try:
             server = self.lookup(name)
-            cluster = Cluster.objects.get(pk=server.cluster_id)
+            cluster = Cluster.read(server.cluster_id)
         except Cluster.DoesNotExist:
             raise self.missing(name) from None
         if not server.is_served():
             raise Unavailable(DOWN, retry_after=1)
-        return Entry(server, self._batcher(server), cluster, time.monotonic() + REMEMBERED)
+        return Entry(server, self._batcher(server), cluster, time.monotonic() + REMEMBERED, not server.is_broken())
 
     def _batcher(self, server: ApiServer) -> Batcher:
         batcher = self._batchers.get(server.cluster_id)

@@ -13,6 +13,8 @@ from heapq import nlargest
 from operator import attrgetter
 from typing import Literal, NamedTuple
 
+from django.db.models import QuerySet
+
 from core.apiserver.store.stored import Stored
 from core.etcd import Change, changes_since
 from core.kube.errors import Expired
@@ -20,6 +22,7 @@ from core.kube.objects import Key, Obj
 from core.kube.remembering import remembered
 from core.kube.resources import resource_of_key
 from core.models import Cluster, ClusterObject
+from core.models.prepared import prepared
 
 WINDOW = 10_000  # changes kept for watchers that resume
 WINDOW_BYTES = (
@@ -139,7 +142,7 @@ class WatchCache:
         newest   the cluster's revision, from whoever has just read its row
         """
         if newest is None:
-            newest = Cluster.objects.filter(pk=self.cluster_id).values_list("revision", flat=True).first()
+            newest = next((revision for (revision,) in _newest(self.cluster_id)), None)
         if newest is None or newest <= self.revision:
             return  # there is nothing new, or the cluster is gone
         with self.lock:
@@ -232,3 +235,8 @@ class WatchCache:
         self._weigh()
         self.versions = dict.fromkeys(self.objects.keys() | self.versions.keys(), revision)
         self.revision = self.loaded_at = self.window_start = revision
+
+
+@prepared
+def _newest(cluster_id: int) -> QuerySet[Cluster, tuple[int]]:
+    return Cluster.objects.filter(pk=cluster_id).values_list("revision")

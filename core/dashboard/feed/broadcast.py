@@ -6,8 +6,7 @@ ms, and more rarely where a whole class is looked at. Where nothing is new a tic
 not tell a browser that its server lives. The queues are bounded: a browser too slow for the flood is told to take a new
 snapshot instead of being buffered for.
 Channels' group_send is not used on purpose: it costs a thread hop per message and socket, and falls a second behind
-with a hundred sockets. While somebody looks, the cluster is marked as watched, so that fine detail is journaled; and
-it stays awake, if the page is in the foreground.
+with a hundred sockets. A broadcast only reads: what looking writes is the scribe's (`scribe.py`).
 """
 
 import asyncio
@@ -15,7 +14,7 @@ import logging
 import time
 from collections.abc import Callable
 from concurrent.futures import Executor, ThreadPoolExecutor
-from contextlib import suppress
+from functools import partial
 from typing import Any, TypeVar
 
 import orjson
@@ -24,27 +23,26 @@ from django.db import close_old_connections
 from core.apiserver.server import ApiServer
 from core.dashboard.feed.batches import Position
 from core.dashboard.feed.reading import StatusReader, TooOld, read_batch, status_at, status_of
+from core.dashboard.feed.scribe import Scribe, mark_watched
 from core.dashboard.feed.uses import UseReader
-from core.engine.clock import WallClock
-from core.engine.sleeping import keep_awake
 from core.journal.tail import POLL
 from core.kube.errors import Expired
 from core.language import language, speaking
 from core.models import Cluster
-from core.models.refusals import NotWritable, naming_refusals
 
 logger = logging.getLogger(__name__)
 
 BATCH_SECONDS = 0.05
 SHARE = 0.25  # of the process that all broadcasts together may take: the answers of the APIs come from it, too
+FEW = 10  # broadcasts; more of them ask no more often, all together, for what has to be asked for
 TICK_SECONDS = 1.0  # without news, after which the sockets are told that there is none (see static/js/pulse.js)
-WATCH_EVERY, WATCH_FOR = 5.0, 15.0
-ASIDES_EVERY = 0.25  # a section each time there are any
+WRITE_EVERY = 0.25  # seconds between two turns of the scribe
 QUEUE_MAX = 64  # batches: three seconds of a flood
 
 RESET, GONE, TICK = '{"t":"reset"}', '{"t":"gone"}', '{"t":"tick"}'
 
 _threads = ThreadPoolExecutor(2, thread_name_prefix="feed")
+_writer = ThreadPoolExecutor(1, thread_name_prefix="scribe")
 T = TypeVar("T")
 
 
@@ -87,7 +85,6 @@ class Broadcast:
         self.at: Position | None = None
         self.status: dict[str, Any] = {}
         self.uses = UseReader(server)
-        self._marked = self._told_asides = 0.0  # when these were last written
         self._cost = 0.0  # processor seconds of the last reading
         self._parts = StatusReader()
         self._follower = server.tail.follow()
@@ -113,6 +110,8 @@ class Broadcast:
             broadcasts.pop((self._loop, self.server.cluster_id, self.language), None)
             self.server.tail.leave(self._follower)
             self._task.cancel()
+            if not _broadcasts_in(self._loop) and self._loop in _scribes:
+                _scribes.pop(self._loop).cancel()
 
     async def _run(self) -> None:
         told = 0.0
@@ -155,34 +154,21 @@ class Broadcast:
             self._cost = time.thread_time() - began
 
     def _made(self) -> dict[str, Any] | None:
-        self._write()
-        cluster = Cluster.objects.get(pk=self.server.cluster_id)
+        cluster = Cluster.read(self.server.cluster_id)
         if self.at is None:
             self.at = Position(self.server.revision, cluster.journal_seq)
         made = read_batch(self.server, self.at)
         self.at = Position(*made["at"])
-        status = self._parts.read(cluster) | {"uses": self.uses.read()}
+        leisure = max(1, len(broadcasts) / FEW)
+        status = self._parts.read(cluster, leisure) | {"uses": self.uses.read(leisure)}
         if changed := {part: value for part, value in status.items() if value != self.status.get(part)}:
             self.status, made["status"], made["status_at"] = status, changed, list(status_at(cluster))
         return made if made["objects"] or made["journal"] or "counts" in made or "status" in made else None
 
-    def _write(self) -> None:
-        """What looking writes, if anything can be written: that somebody watches, and now and then what was only
-        read."""
-        now = time.monotonic()
-        if now - self._marked > WATCH_EVERY:
-            self._marked = now
-            mark_watched(self.server.cluster_id)
-            if any(not subscriber.is_hidden for subscriber in tuple(self.subscribers)):
-                keep_awake(self.server.cluster_id)
-        if now - self._told_asides > ASIDES_EVERY:
-            self._told_asides = now
-            with suppress(NotWritable), naming_refusals():
-                self.server.tell_asides()
-
     def _catch_up(self, since: Position) -> dict[str, Any]:
         past = read_batch(self.server, since)
-        cluster = Cluster.objects.get(pk=self.server.cluster_id)
+        cluster = Cluster.read(self.server.cluster_id)
+        mark_watched(cluster)
         status = status_of(cluster) | {"uses": self.uses.known}
         return past | {"status": status, "status_at": list(status_at(cluster))}
 
@@ -192,13 +178,8 @@ def pause(cost: float, count: int) -> float:
     return min(TICK_SECONDS, max(BATCH_SECONDS, cost * count / SHARE))
 
 
-def mark_watched(cluster_id: int) -> None:
-    """Somebody looks: fine detail is journaled for a while, if anything can be written."""
-    with suppress(NotWritable), naming_refusals():
-        Cluster.objects.filter(pk=cluster_id).update(watched_until=WallClock().wall() + WATCH_FOR)
-
-
 broadcasts: dict[tuple[asyncio.AbstractEventLoop, int, str], Broadcast] = {}
+_scribes: dict[asyncio.AbstractEventLoop, asyncio.Task[None]] = {}
 
 
 def broadcast_of(server: ApiServer) -> Broadcast:
@@ -206,7 +187,27 @@ def broadcast_of(server: ApiServer) -> Broadcast:
     key = (asyncio.get_running_loop(), server.cluster_id, language())
     if key not in broadcasts:
         broadcasts[key] = Broadcast(server)
+    if key[0] not in _scribes:
+        _scribes[key[0]] = asyncio.create_task(_keep_writing(key[0]))
     return broadcasts[key]
+
+
+def _broadcasts_in(loop: asyncio.AbstractEventLoop) -> list[Broadcast]:
+    return [broadcast for key, broadcast in broadcasts.items() if key[0] is loop]
+
+
+async def _keep_writing(loop: asyncio.AbstractEventLoop) -> None:
+    """Give a scribe its turns, until the last socket of the event loop is closed."""
+    scribe = Scribe()
+    while True:
+        await asyncio.sleep(WRITE_EVERY)
+        told = _broadcasts_in(loop)
+        attended = {one.server.cluster_id for one in told if not all(each.is_hidden for each in one.subscribers)}
+        try:
+            await in_thread(partial(scribe.write, {one.server for one in told}, attended), _writer)
+        except Exception:
+            logger.exception("that somebody watches could not be written")
+            await asyncio.sleep(POLL)
 
 
 async def in_thread(function: Callable[[], T], threads: Executor = _threads) -> T:

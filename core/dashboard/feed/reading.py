@@ -30,7 +30,7 @@ class TooOld(Exception):
 
 def read_batch(server: ApiServer, since: Position) -> Batch:
     """Everything after `since`. Raises TooOld, Cluster.DoesNotExist; kube.errors.Expired means TooOld too."""
-    cluster = Cluster.objects.get(pk=server.cluster_id)
+    cluster = Cluster.read(server.cluster_id)
     if cluster.revision < since.revision or cluster.journal_seq < since.seq:
         raise TooOld  # this is another cluster of the same name
     if max(cluster.revision - since.revision, cluster.journal_seq - since.seq) > BEHIND_MAX:
@@ -51,7 +51,7 @@ _lineages: WeakKeyDictionary[ApiServer, Lineage] = WeakKeyDictionary()
 def lineage_of(server: ApiServer, changes: Sequence[WatchEvent] = ()) -> Lineage:
     """Who began what, up to the newest change: of `changes` where they join on to what is known, else read anew."""
     lineage = _lineages.setdefault(server, Lineage())
-    if not changes or changes[0].revision > lineage.revision + 1:
+    if (changes[0].revision - 1 if changes else server.revision) > lineage.revision:
         lineage.follow(_links(Revision.objects.filter(cluster_id=server.cluster_id, revision__gt=lineage.revision)))
     lineage.follow(map(link_of, changes))
     return lineage
@@ -100,11 +100,11 @@ class StatusReader:
         self._known: Status = {}
         self._at = (-1, 0.0)  # topology, and when that was read
 
-    def read(self, cluster: Cluster) -> Status:
-        """As it is now."""
+    def read(self, cluster: Cluster, leisure: float = 1) -> Status:
+        """As it is now. `leisure`: so many times as rarely is read what nobody announces."""
         wall = WallClock().wall()
         topology, read_at = self._at
-        if topology == cluster.topology and 0 <= wall - read_at < ANEW_EVERY:
+        if topology == cluster.topology and 0 <= wall - read_at < ANEW_EVERY * leisure:
             self._known = self._known | {"etcd": drawn(etcd_status(cluster))}
         else:
             self._known, self._at = status_of(cluster), (cluster.topology, wall)

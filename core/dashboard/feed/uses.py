@@ -23,9 +23,9 @@ class UseReader:
         self.known: Uses = {}
         self.read_at = 0.0
 
-    def read(self) -> Uses:
-        """As of a few seconds ago at most; whose kubelet does not answer is left out."""
-        if self.server.kubelets is not None and time.monotonic() - self.read_at > EVERY:
+    def read(self, leisure: float = 1) -> Uses:
+        """As of a few seconds ago at most, times `leisure`; whose kubelet does not answer is left out."""
+        if self.server.kubelets is not None and time.monotonic() - self.read_at > EVERY * leisure:
             self.read_at = time.monotonic()
             nodes = {node["metadata"]["name"]: node for node in self.server.cache.all("nodes")}
             uses = self.server.kubelets.uses(nodes) if len(nodes) <= NODES_MAX else {}

@@ -12,9 +12,9 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
 from core.dashboard import gallery
-from core.dashboard.feed.broadcast import mark_watched
 from core.dashboard.feed.replay import STEPS
 from core.dashboard.feed.replay import replay as replay_of
+from core.dashboard.feed.scribe import mark_watched
 from core.dashboard.feed.snapshot import snapshot as picture_of
 from core.dashboard.feed.snapshot import snapshot_then
 from core.dashboard.feed.timeline import timeline as timeline_of
@@ -40,7 +40,7 @@ def stage(request: HttpRequest, name: str) -> HttpResponse:
 
 def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
     """What the template of the stage wants. Somebody looks from now on."""
-    mark_watched(cluster.pk)
+    mark_watched(cluster)
     visitor = visitor_of(request)
     return {
         "cluster": cluster,

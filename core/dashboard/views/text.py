@@ -7,7 +7,7 @@ from django.shortcuts import render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
-from core.dashboard.feed.broadcast import mark_watched
+from core.dashboard.feed.scribe import mark_watched
 from core.dashboard.found import cluster_named
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.twin import log
@@ -25,7 +25,7 @@ from core.models import Cluster
 def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
     """The page, or its tables for htmx. With `?at=` it tells of that moment."""
     cluster = cluster_named(name)
-    mark_watched(cluster.pk)
+    mark_watched(cluster)
     if request.htmx:
         return twin(request, cluster)
     try:

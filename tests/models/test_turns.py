@@ -1,0 +1,59 @@
+"""Who writes next. Two lines before one file are two processes: a lock on a file belongs to whoever opened it."""
+
+import fcntl
+from threading import Thread
+
+import pytest
+
+from core.models import turns
+from core.models.turns import Line
+from tests.machine import eventually
+
+
+def is_locked(path):
+    with open(path) as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return True
+    return False
+
+
+@pytest.mark.parametrize(
+    ("together", "order"),
+    [(600, ["person", "person", "worker"]), (-1, ["worker", "person", "person"])],
+    ids=["those of a process go together", "but not for long"],
+)
+def test_who_is_next(tmp_path, monkeypatch, together, order):
+    monkeypatch.setattr(turns, "TOGETHER", together)
+    web, worker, wrote = Line(f"{tmp_path}/db"), Line(f"{tmp_path}/db"), []
+
+    def write(line, who):
+        with line.turn():
+            wrote.append(who)
+
+    threads = [Thread(target=write, args=one) for one in ((worker, "worker"), (web, "person"), (web, "person"))]
+    with web.turn():
+        for thread in threads:
+            thread.start()
+        eventually(lambda: len(web._waiting) == 2 and is_locked(tmp_path / "db.next"), every=0.001)
+        assert wrote == []
+    for thread in threads:
+        thread.join()
+    assert wrote == order
+    assert not is_locked(tmp_path / "db.turn")
+
+
+def test_a_turn_lasts_until_the_outermost_ends_or_fails(tmp_path):
+    line, held = Line(f"{tmp_path}/db"), []
+
+    def write():
+        with line.turn():
+            with line.turn():
+                pass
+            held.append(is_locked(tmp_path / "db.turn"))
+            raise KeyError
+
+    with pytest.raises(KeyError):
+        write()
+    assert (held, is_locked(tmp_path / "db.turn")) == ([True], False)
