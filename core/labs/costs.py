@@ -61,17 +61,19 @@ def _ends(expression: Expression) -> bool:
         "history": [WRITE] * ENTRIES,
         "journal": [{"at": 1.0, "kind": "raft.role", "member": "etcd-0", "role": "leader", "term": 2}] * ENTRIES,
         "parts": {"scheduler": "running"},
+        "members": ["etcd-0"],
         "roles": {"etcd-0": "leader"},
         "cuts": [],
         "answers": {},
     }
+    values = {name: run[name] for name in expression.names}
     child = os.fork()
     if not child:
         try:
             resource.setrlimit(resource.RLIMIT_CPU, (SECONDS, SECONDS))
             signal.alarm(15 * SECONDS)  # should it hang without working
             with suppress(Exception):
-                expression.of({name: run[name] for name in expression.names}, lambda *_: [])
+                expression.of(values, lambda *_: [])
         finally:
             os._exit(0)
     return os.waitpid(child, 0)[1] == 0

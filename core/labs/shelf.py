@@ -63,25 +63,30 @@ def shelf() -> Shelf:
 
 
 def lab_named(name: str) -> Lab:
-    """Raises UnknownLab."""
+    """Raises UnknownLab. Each look at a desk asks, so the files of other labs are left alone."""
+    for folder in folders(name):
+        lab = _read(folder, _written(folder))
+        if isinstance(lab, Lab) and lab.name == name:
+            return lab
     labs, problems = shelf()
-    if name not in labs:
-        why = next((f": {why}" for folder, why in problems.items() if folder.endswith(name)), "")
-        raise UnknownLab(
-            tr("there is no lab {name!r}{why}; there are: {names}", name=name, why=why, names=", ".join(labs))
-        )
-    return labs[name]
+    why = next((f": {why}" for folder, why in problems.items() if folder.endswith(name)), "")
+    raise UnknownLab(tr("there is no lab {name!r}{why}; there are: {names}", name=name, why=why, names=", ".join(labs)))
 
 
-def folders() -> Iterator[Path]:
-    """Every folder with a lab in it."""
-    packs = sorted(path for path in brought().glob("[!.]*") if path.is_dir())
-    for home in (CATALOGUE, *settings.LABS, *packs):
-        yield from sorted(path.parent for path in Path(home).glob(f"[!.]*/{CARD}"))
+def folders(ending: str = "") -> Iterator[Path]:
+    """Every folder with a lab in it, whose name has this `ending`."""
+    for home in _homes():
+        found = (path for path in Path(home).glob("[!.]*") if path.name.endswith(ending))
+        yield from sorted(path for path in found if (path / CARD).exists())
+
+
+def _homes() -> Iterator[Path]:
+    yield from (CATALOGUE, *settings.LABS)
+    yield from sorted(path for path in brought().glob("[!.]*") if path.is_dir())
 
 
 def _written(folder: Path) -> tuple[int, ...]:
-    """When its files were. Each look at a desk asks that of every lab, hence no `Path`."""
+    """When its files were. 0 for one that is not there."""
     paths = (f"{folder}/{name}" for name in PARTS)
     return tuple(os.stat(path).st_mtime_ns if os.access(path, os.F_OK) else 0 for path in paths)
 

@@ -5,17 +5,22 @@ Only what an expression names is read: a check is asked after every change, and 
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from operator import attrgetter
+from sys import maxsize
 from typing import Any
 
 import orjson
+from django.db.models import QuerySet
 
 from core.dashboard.feed.reading import name_of
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.packet.facts import read as send
-from core.journal.reading import after
+from core.journal.reading import after, of_kinds
 from core.kube.resources import CHATTER
 from core.labs.expressions import RESOURCES, Expression
+from core.labs.sieves import only, passes
 from core.models import Revision
+from core.models.prepared import prepared
 from core.network.topology import Verdict
 
 CONNECTIONS = 10
@@ -35,25 +40,16 @@ class Mark:
 @dataclass(frozen=True, slots=True)
 class View:
     """A run, seen from the beginning of a step. `answers` are those to the questions before. `sent`: who answered ten
-    packets, by their two ends; of the past that is not kept, so it is told by who was there. `known`: what was read for
-    one clause, and serves the next."""
+    packets, by their two ends; of the past that is not kept, so it is told by who was there."""
 
     moment: Moment
     since: Mark
     answers: Mapping[str, Any] = field(default_factory=dict)
     sent: dict[str, list[str]] = field(default_factory=dict)
-    known: dict[str, Any] = field(default_factory=dict)
 
     def ask(self, expression: Expression) -> Any:
         """What the expression comes to. Raises NotYet, BadExpression."""
-        return expression.of({name: self._read(name, expression) for name in expression.names}, self._connect)
-
-    def _read(self, name: str, expression: Expression) -> Any:
-        if name == "objects":  # of which each expression wants others
-            return _objects(self, expression)
-        if name not in self.known:
-            self.known[name] = READ[name](self, expression)
-        return self.known[name]
+        return expression.of({name: READ[name](self, expression) for name in expression.names}, self._connect)
 
     def _connect(self, sender: str, receiver: str) -> list[str]:
         """Who answers ten connections, one after the other."""
@@ -81,14 +77,15 @@ def _objects(view: View, expression: Expression) -> dict[str, Any]:
 
 
 def _history(view: View, expression: Expression) -> list[dict[str, Any]]:
-    later = Revision.objects.filter(cluster=view.moment.cluster, revision__gt=view.since.revision)
-    if view.moment.is_past:
-        later = later.filter(revision__lte=view.moment.cluster.revision)
-    rows = list(later.exclude(resource__in=CHATTER).order_by("revision")[:HISTORY_MAX])
-    gone = {row.prev_revision for row in rows if row.value is None}
-    last = dict(
-        Revision.objects.filter(cluster=view.moment.cluster, revision__in=gone).values_list("revision", "value")
-    )
+    cluster, sieves = view.moment.cluster, expression.sieves["history"]
+    span = cluster.pk, view.since.revision, cluster.revision if view.moment.is_past else maxsize
+    match only(sieves, "resource"):
+        case None:
+            rows = list(_written(*span)[:HISTORY_MAX])
+        case resources:
+            rows = sorted((row for one in resources for row in _written_of(*span, one)), key=attrgetter("revision"))
+    gone = [row.prev_revision for row in rows if row.value is None]
+    last = _values(cluster.pk, gone) if gone else {}
     return [
         {
             "at": view.clock(row.time),
@@ -102,16 +99,33 @@ def _history(view: View, expression: Expression) -> list[dict[str, Any]]:
     ]
 
 
+def _written(cluster_id: int, since: int, until: int) -> QuerySet[Revision]:
+    later = Revision.objects.filter(cluster_id=cluster_id, revision__gt=since, revision__lte=until)
+    return later.exclude(resource__in=CHATTER).order_by("revision")
+
+
+@prepared
+def _written_of(cluster_id: int, since: int, until: int, resource: str) -> QuerySet[Revision]:
+    return _written(cluster_id, since, until).filter(resource=resource)[:HISTORY_MAX]
+
+
+def _values(cluster_id: int, revisions: list[int]) -> dict[Any, str | None]:
+    return dict(Revision.objects.filter(cluster_id=cluster_id, revision__in=revisions).values_list("revision", "value"))
+
+
 def _named(row: Revision) -> dict[str, str]:
     namespace, _, name = name_of(row.key, row.resource).rpartition("/")
     return {"namespace": namespace, "name": name}
 
 
 def _journal(view: View, expression: Expression) -> list[dict[str, Any]]:
-    entries = after(view.moment.cluster.pk, view.since.seq)
+    sieves, since = expression.sieves["journal"], (view.moment.cluster.pk, view.since.seq)
+    kinds = only(sieves, "kind")
+    entries = after(*since) if kinds is None else of_kinds(*since, kinds)
     if view.moment.is_past:
         entries = [entry for entry in entries if entry.seq <= view.moment.cluster.journal_seq]
-    return [{**entry.event.to_wire(), "kind": entry.event.kind, "at": view.clock(entry.time)} for entry in entries]
+    told = ({**entry.event.to_wire(), "kind": entry.event.kind, "at": view.clock(entry.time)} for entry in entries)
+    return [one for one in told if passes(one, sieves)]
 
 
 def _parts(view: View, expression: Expression) -> dict[str, str]:

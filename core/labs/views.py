@@ -5,10 +5,14 @@ after each deed of the student.
 """
 
 from collections.abc import Callable
+from hashlib import sha256
+from threading import Semaphore
 from typing import Any, NamedTuple
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.cache import get_conditional_response
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
@@ -26,8 +30,12 @@ from core.labs.sitting import Fact, Gone, Sitting
 from core.labs.step import Standing, Step, Verdict
 from core.labs.steps import Diagnose
 from core.labs.text import html
-from core.language import retold, tr
+from core.language import language, retold, tr
 from core.models import Cluster, LabRun
+from core.models.prepared import prepared
+
+# Python runs one thread at a time, and each in turn: forty that judge would leave pictures and kubectl a fortieth.
+_judges = Semaphore(2)
 
 
 class Mark(NamedTuple):
@@ -77,8 +85,15 @@ def desk(request: HttpRequest, name: str) -> HttpResponse:
 
 @require_GET
 def step(request: HttpRequest, name: str) -> HttpResponse:
-    """The column alone, as htmx puts it into the page."""
-    return column(request, sitting_in(cluster_named(name)))
+    """The column alone, as htmx puts it into the page; mostly the browser has it already, and is told so."""
+    with _judges:
+        sitting = sitting_in(cluster_named(name))
+        shown = sitting.judge(), sitting.facts(), sitting.step, sitting.run.steps, id(sitting.lab)
+        reader = language(), request.META.get("CSRF_COOKIE")
+        tag = f'"{sha256(repr((shown, reader)).encode()).hexdigest()}"'
+        response = get_conditional_response(request, tag) or column(request, sitting)
+    response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
+    return response
 
 
 @require_POST
@@ -131,8 +146,15 @@ def column(request: HttpRequest, sitting: Sitting, problem: str = "") -> HttpRes
 
 def sitting_in(cluster: Cluster) -> Sitting:
     """Raises Http404 where no lab is."""
-    run = get_object_or_404(LabRun.objects.select_related("cluster"), cluster=cluster)
-    return Sitting(run, lab_named(run.lab))
+    for run in _runs(cluster.pk):
+        run.cluster = cluster
+        return Sitting(run, lab_named(run.lab))
+    raise Http404
+
+
+@prepared
+def _runs(cluster_id: int) -> QuerySet[LabRun]:
+    return LabRun.objects.filter(cluster_id=cluster_id)
 
 
 def told(sitting: Sitting) -> dict[str, Any]:

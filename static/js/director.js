@@ -145,5 +145,5 @@ export class Director {
 
 const goneAt = (dot) => dot.at + 1 + FADE;
 
-/** What a person does while the clock stands. */
-const isDeed = ({ k, stepped }) => k === WRITE || k === FAULT || (k === CLOCK && stepped);
+/** What a person does, also while the clock stands. */
+export const isDeed = ({ k, stepped }) => k === WRITE || k === FAULT || (k === CLOCK && stepped);

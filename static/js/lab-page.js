@@ -2,26 +2,24 @@
 // asked for anew when the cluster moved on, and a thing that is clicked in the picture is an answer.
 import { Draft } from './editor/drafts.js';
 import './lab-code.js';
+import { Asking } from './asking.js';
 import { listenForOrders } from './sorting.js';
-
-const EVERY = 900; // milliseconds between two looks at how the step stands
-const SHARE = 0.2; // of the time may go into waiting for answers: when a whole class works, the server is asked more rarely
 
 const column = document.getElementById('lab');
 const heading = () => column.querySelector('article h3');
 let title = heading().textContent;
-let due = null;
-let pause = EVERY;
+const asking = new Asking(performance.now());
 
-document.addEventListener('told', () => {
-  due ??= setTimeout(async () => {
-    due = null;
-    if (document.hidden) return;
-    const began = performance.now();
+document.addEventListener('told', () => asking.hear());
+document.addEventListener('deed', () => asking.hurry(performance.now()));
+setInterval(async () => {
+  if (document.hidden || !asking.begin(performance.now())) return;
+  try {
     await window.htmx.ajax('GET', column.dataset.step, { source: column, target: column, swap: 'innerMorph' });
-    pause = Math.max(EVERY, (performance.now() - began) / SHARE);
-  }, pause);
-});
+  } finally {
+    asking.end(performance.now());
+  }
+}, 100);
 
 /** Another step begins at its top. */
 document.addEventListener('htmx:after:swap', () => {

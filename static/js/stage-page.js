@@ -1,6 +1,7 @@
 // The stage: joins the feed, the play, the picture, the time bar and the inspector. Here is wiring only.
 import { say } from './commands.js';
 import { bind } from './controls.js';
+import { isDeed } from './director.js';
 import { Guide } from './guide.js';
 import { Inspector } from './inspector.js';
 import { Past } from './past.js';
@@ -59,6 +60,7 @@ const feed = new Feed(snapshot, socket, {
   },
   batch(batch) {
     room.hear(batch);
+    if (batch.journal?.some(isDeed)) document.dispatchEvent(new Event('deed'));
     if (missed) missed.push(batch);
     else if (!past.isOn) play.hear(batch);
   },

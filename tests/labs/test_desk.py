@@ -1,8 +1,13 @@
 """The desk: a lab begun from the shelf, in a cluster of its own, with all that is done kept at once."""
 
+from collections.abc import Callable
+from functools import partial
+
 import pytest
 from django.test import Client
 
+from core.engine.clock import WallClock
+from core.faults import act
 from core.labs.shelf import lab_named, shelf
 from core.labs.sitting import Sitting
 from core.models import Cluster, Component, LabRun
@@ -108,3 +113,18 @@ def test_where_there_is_no_lab_that_is_said(client: Client, desk: str) -> None:
     assert client.post("/labs/nothing/").status_code == 404
     assert client.get("/clusters/other/lab/").status_code == 404
     assert client.post(f"{desk}do/dance").status_code == 404
+
+
+def test_column_is_sent_again_only_when_it_is_another(client: Client, desk: str) -> None:
+    def after(change: Callable[[], object]) -> int:
+        known = client.get(f"{desk}step").headers["ETag"]
+        change()
+        return client.get(f"{desk}step", headers={"If-None-Match": known}).status_code
+
+    client.get(desk)
+    assert after(lambda: None) == 304
+    for deed in (("on",), ("answer", "lost"), ("on",), ("hint",), ("to", "0"), ("to", "2")):
+        assert after(partial(column, client, desk, *deed)) == 200, deed
+    assert after(lambda: None) == 304
+    assert after(lambda: act(Cluster.objects.get(), "kill", "etcd-0", now=WallClock().now)) == 200
+    assert after(lambda: client.get("/?lang=de")) == 200

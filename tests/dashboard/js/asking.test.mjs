@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Asking } from '../../../static/js/asking.js';
+
+/** One that asked at 1000, was answered after `took`, and has heard news since. */
+function answered(took) {
+  const asking = new Asking(0);
+  asking.hear();
+  assert.ok(asking.begin(1000));
+  asking.hear();
+  assert.ok(!asking.begin(3000), 'one at a time');
+  asking.end(1000 + took);
+  return asking;
+}
+
+test('without news a desk asks nothing', () => assert.ok(!new Asking(0).begin(60_000)));
+
+test('the longer it waited, the later it asks again, within bounds', () => {
+  assert.deepEqual([20, 200, 2000].map((took) => answered(took).due), [1920, 6200, 11_000]);
+});
+
+test('what its student did is judged at once, however busy the server is', () => {
+  const asking = answered(500);
+  assert.ok(!asking.begin(3000));
+  asking.hurry(3000);
+  assert.ok(asking.begin(3000));
+});
