@@ -9,7 +9,6 @@ export class Far {
   constructor(canvas) {
     this.canvas = canvas;
     this.context = canvas.getContext('2d');
-    this.isEmpty = true;
   }
 
   /** Whether it was painted long enough ago to be painted again because something changed. */
@@ -19,7 +18,8 @@ export class Far {
 
   /** Paint the nodes of a far plan, `scale` pixels of the screen for each of the picture's; of any other plan nothing. */
   paint(state, plan, now, scale) {
-    if (!plan.isFar && this.isEmpty) return;
+    this.canvas.style.visibility = plan.isFar ? '' : 'hidden';
+    if (!plan.isFar) return;
     this.painted = performance.now();
     const ratio = scale * (devicePixelRatio || 1);
     const [wide, high] = [Math.round(plan.width * ratio), Math.round(plan.height * ratio)];
@@ -27,8 +27,6 @@ export class Far {
     const { context } = this;
     context.setTransform(1, 0, 0, 1, 0, 0);
     context.clearRect(0, 0, wide, high);
-    this.isEmpty = !plan.isFar;
-    if (this.isEmpty) return;
     const close = (ratio * plan.width) / plan.seen.w;
     context.setTransform(close / plan.detail, 0, 0, close / plan.detail, -plan.seen.x * close, -plan.seen.y * close);
     this.colours ??= this.readColours();

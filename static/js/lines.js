@@ -1,7 +1,7 @@
 // What happened, as lines: what happens to many alike is one line that says of how many. Pure.
 //
 // A line is made as its entries come, and keeps count of all of them: what was kept is never taken for what happened.
-import { BOUND, CLOCK, COMPONENT, EVENT, FAULT, RAFT_ELECTION, RAFT_ROLE, RAFT_VOTE, ROLES, SCHEDULE, WRITE } from './events.gen.js';
+import { BOUND, CLOCK, COMPONENT, DROPPED, EVENT, FAULT, RAFT_ELECTION, RAFT_ROLE, RAFT_VOTE, ROLES, SCHEDULE, WRITE } from './events.gen.js';
 import { tr, trc, trn } from './language.js';
 import { podName } from './words.js';
 
@@ -27,7 +27,10 @@ export const lines = (entries) => entries.reduce(addLine, []).reverse();
 
 const union = (some, more) => [...some, ...more.filter((one) => !some.includes(one))];
 
+const leftOut = (count) => ({ count, text: trn('{count} more Event, in the panels of their objects', '{count} more Events, in the panels of their objects', count) });
+
 function merged(like, line) {
+  if (like.kind === DROPPED) return { ...like, ...leftOut(like.count + line.count) };
   return {
     ...like, names: union(like.names, line.names), tails: union(like.tails, line.tails), things: union(like.things, line.things),
     many: like.many + 1, subject: line.subject, about: like.about === line.about ? like.about : shared(like.about, line.about),
@@ -59,6 +62,7 @@ function lineOf(entry) {
 /** Kind → what its line says: {text, about, names, things, tails, key}; lines of one `key` may be told together. What Kubernetes says `isEnglish`. */
 const WORDS = {
   [COMPONENT]: () => null, // its fault, told beside it, says more
+  [DROPPED]: ({ say, count }) => ({ text: say, count, key: 'Events' }),
   [CLOCK]: ({ say }) => ({ text: say, key: say }),
   [WRITE]: ({ actor, name, say }) => ({ about: actor, things: [name], text: say.replace(`${actor} `, ''), key: say }),
   [RAFT_ELECTION]: ({ say, term }) => ({ text: say, term }),

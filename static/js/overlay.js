@@ -30,6 +30,7 @@ export class Overlay {
   }
 
   readColours() {
+    this.painted = null;
     for (const tone of ['etcd', 'api', 'bad', 'watch', 'net', 'panel']) {
       this.canvas.style.color = `var(--dot-${tone})`;
       this.colours[tone] = plainColour(getComputedStyle(this.canvas).color); // a canvas knows no custom properties
@@ -38,6 +39,10 @@ export class Overlay {
 
   /** `dots` are hops with their progress, `flows` ways with what passed in a second (see director.js); `plan` is the picture's. */
   paint(dots, flows, plan) {
+    // A canvas that was touched is laid over the picture anew, which without a GPU takes half of a frame.
+    const painted = JSON.stringify([dots.map(({ from, to, kind, progress }) => [from, to, kind, progress]), flows]);
+    if (painted === this.painted && (plan === this.plan || !(dots.length + flows.length))) return;
+    this.painted = painted;
     if (plan !== this.plan) this.ways.clear();
     this.plan = plan;
     this.context.clearRect(...this.seen);

@@ -17,9 +17,10 @@ export class Pace {
     this.next = 0;
   }
 
-  /** It was drawn at `from`, and the browser had the next frame ready at `until`. */
-  took(from, until) {
+  /** It was drawn at `from`, and the browser had the next frame ready at `until`. Of a flood nobody reads every state. */
+  took(from, until, isFlood = false) {
     const cost = until - from;
-    this.next = cost > SMOOTH ? until + Math.min(MOST, SHARE * cost) : 0;
+    if (cost <= SMOOTH) this.next = 0;
+    else this.next = until + (isFlood ? MOST : Math.min(MOST, SHARE * cost));
   }
 }

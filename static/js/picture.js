@@ -12,6 +12,8 @@ import { follow } from './spotlight.js';
 import { Story } from './story.js';
 import { TopBar } from './topbar.js';
 
+const CROWD = 150; // pods from which nothing fades: each frame of a fading paints all of the picture anew
+
 export class Picture {
   constructor(page) {
     this.page = page;
@@ -47,10 +49,11 @@ export class Picture {
     this.stale.clear();
     if (regions?.size === 0) return false;
     const wants = (region) => !regions || regions.has(region);
+    this.stage.svg.classList.toggle('crowded', state.tables.pods?.size >= CROWD);
+    if (wants('top')) this.drawTop(state); // first: it measures, and would wait for all that was changed before
     this.stage.draw(state, this.size, now, regions, this.view);
     this.cover();
     if (wants('story')) this.story.draw(state);
-    if (wants('top')) this.drawTop(state);
     rove(this.stage.svg);
     veil(state);
     follow();

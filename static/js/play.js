@@ -19,6 +19,7 @@ export class Play {
     this.guide = null; // who leads through what can be played
     this.frame = null;
     this.pace = new Pace();
+    this.flows = [];
     this.ticks = 0;
     this.seen = 0; // the newest entry of the journal that the picture has told
   }
@@ -82,10 +83,11 @@ export class Play {
     const wall = performance.now();
     this.follow(wall);
     const isDue = this.pace.isDue(wall);
-    if (isDue && this.picture.draw(this.state, this.now(wall))) requestAnimationFrame(() => this.pace.took(wall, performance.now()));
+    if (isDue && this.picture.draw(this.state, this.now(wall))) requestAnimationFrame(() => this.pace.took(wall, performance.now(), this.director.isFlowing));
     this.guide?.narrate(this.state);
     const [flying, led] = [this.director.flying(wall), this.guide?.frame(wall, (byHand) => this.director.paceOf(byHand))];
-    this.picture.move(led ?? flying, led ? [] : this.director.flows.shown(wall), this.director.behind);
+    if (isDue) this.flows = this.director.flows.shown(wall); // their numbers stand still as long as the picture
+    this.picture.move(led ?? flying, led ? [] : this.flows, this.director.behind);
     if (!isDue || this.director.isBusy || this.guide?.isBusy) this.go();
   }
 }

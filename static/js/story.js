@@ -21,7 +21,7 @@ export class Story {
     const newest = told.find((line) => line.kind === WRITE)?.id;
     const keep = new Map();
     told.forEach((line, i) => {
-      const words = JSON.stringify([line.at, line.names, line.tails, line.many, line.after.map((one) => [one.id, one.many, one.names.length])]);
+      const words = JSON.stringify([line.at, line.text, line.names, line.tails, line.many, line.after.map((one) => [one.id, one.many, one.names.length])]);
       let item = this.kept.get(line.id);
       if (!item || item.dataset.words !== words) {
         const fresh = FOLDED[line.kind] ? this.chapter(line, state) : this.item(line, state);

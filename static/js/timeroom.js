@@ -44,7 +44,7 @@ export class TimeRoom {
   hear(batch) {
     if (this.timeline) this.timeline = extend(this.timeline, batch, performance.now());
     else this.waiting.push([batch, performance.now()]);
-    this.draw();
+    if (!this.play.director.isFlowing || batch.status?.clock) this.draw(); // a flood is drawn with the next second
   }
 
   now() {

@@ -70,3 +70,8 @@ test('pods bound to several nodes name each node once', () => {
 
 test('an Event another entry tells is left out', () => assert.equal(lines([{ ...started(1, 'a'), gist: '' }]).length, 0));
 test('a long text is cut at its first sentence', () => assert.equal(shorten('It is so. And more.'), 'It is so'));
+
+test('those left out of one batch after the other are one line', () => {
+  const left = (s, count) => ({ k: 'dropped', s, at: 1001, of: 'event', count, say: `${count} more Events` });
+  assert.deepEqual(lines([left(60, 48), left(70, 88)]).map((line) => line.text + counted(line).join('')), ['136 more Events, in the panels of their objects']);
+});

@@ -18,3 +18,9 @@ test('a heavy one leaves two thirds of the time to what moves, and comes before 
   pace.took(1000, 9000); // the page was out of sight
   assert.ok(pace.isDue(9250));
 });
+
+test('in a flood a heavy one is drawn four times a second', () => {
+  const pace = new Pace();
+  pace.took(100, 130, true);
+  assert.deepEqual([379, 380].map((now) => pace.isDue(now)), [false, true]);
+});
