@@ -53,10 +53,11 @@ bench: setup ## measure this machine against the budgets (all, or FIGURES="…")
 	@$(PY) -m bench $(FIGURES)
 
 bench-ui: setup ## the figures of the stage in a browser: frames, their cost, first paint, weight
-	@$(PY) -m bench event_to_pixel_p99_ms fps cpu_ms_per_frame fps_20_nodes cpu_ms_per_frame_20_nodes first_paint_1000_nodes_s page_kib
+	@$(PY) -m bench event_to_pixel_p99_ms fps cpu_ms_per_frame fps_20_nodes cpu_ms_per_frame_20_nodes first_paint_1000_nodes_s page_kib \
+	  prediction_s pictures_100_cpu_percent scrub_max_ms fork_demo_s reset_demo_s
 
 bench-class: setup ## a class of STUDENTS (40) that rolls out at once, and how long a cluster takes to wake
-	@STUDENTS=$(or $(STUDENTS),40) $(PY) -m bench wake_s class_join_s class_api_p95_ms class_event_to_browser_p95_ms class_verdict_p95_ms class_console_s class_rss_mib
+	@STUDENTS=$(or $(STUDENTS),40) $(PY) -m bench wake_s class_join_s class_api_p95_ms class_event_to_browser_p95_ms class_verdict_p95_ms class_console_s class_rollout_s class_rss_mib
 
 profile: setup ## where the microseconds of a write go, by stage
 	@$(PY) -m bench.profile

@@ -15,6 +15,7 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -30,10 +31,12 @@ from tests.machine import eventually, is_ready
 
 STUDENTS = int(os.environ.get("STUDENTS", "40"))
 LAB = "why-three"
+STEPS_BEFORE = 2  # the first one that is judged by what happens in the cluster
 SECONDS = 30.0  # of work
+PATIENCE = 300.0  # seconds more for who has not seen the first rollout end
 PAUSE = 1.0  # a student's, between two looks
 REPLICAS = 10
-STEP_SHARE = 0.2  # as static/js/lab-page.js has it
+STEP_SHARE, RARELY, EAGER = 0.04, 8.0, 3.0  # as static/js/asking.js has them
 CONSOLE_EVERY = 1.0  # hx-trigger of templates/classroom/console.html
 PODS = "/api/v1/namespaces/default/pods"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
@@ -47,10 +50,12 @@ class Browser(requests.Session):
         super().__init__()
         self.trust_env = False
         self.url = url
+        self.tags: dict[str, str | None] = {}  # of what it has in its cache
 
     def look(self, path: str, **headers: str) -> requests.Response:
-        answer = self.get(f"{self.url}{path}", headers=headers, timeout=60)
+        answer = self.get(f"{self.url}{path}", headers={**headers, "If-None-Match": self.tags.get(path)}, timeout=60)
         answer.raise_for_status()
+        self.tags[path] = answer.headers.get("ETag")
         return answer
 
     def press(self, path: str, **fields: Any) -> str:
@@ -63,13 +68,14 @@ class Browser(requests.Session):
 
 class Student:
     """Joins, and works. `api`, `verdicts`: seconds that answers took; `written`: revision → when its write was answered;
-    `told`: what the page was told, and when."""
+    `told`: what the page was told, and when; `rollout`: seconds until the first pods were all seen ready."""
 
     def __init__(self, url: str, code: str, name: str) -> None:
         self.browser = Browser(url)
         self.browser.look(f"/join/{code}")
         self.desk = self.browser.press("/join/", code=code, name=name)
         self.cluster = self.desk.split("/")[2]
+        self.rollout = inf
         self.api: list[float] = []
         self.verdicts: list[float] = []
         self.written: dict[int, float] = {}
@@ -78,6 +84,9 @@ class Student:
     def open_desk(self, folder: str) -> None:
         """The page, its kubeconfig, and its socket, which is listened to from now on."""
         self.browser.look(self.desk)
+        for _ in range(STEPS_BEFORE):
+            self.browser.press(f"{self.desk}do/on")
+        self.browser.look(f"{self.desk}step")
         config = yaml.safe_load(self.browser.look(f"/clusters/{self.cluster}/kubeconfig").text)
         server, user = config["clusters"][0]["cluster"], config["users"][0]["user"]
         authority = Path(folder) / f"{self.cluster}.ca"
@@ -116,25 +125,28 @@ class Student:
 
     def work(self, until: float) -> None:
         """Roll out, look how it goes, roll out again; and have the step judged."""
+        applied = time.monotonic()
         self.ask("POST", DEPLOYMENTS, json=deployment(REPLICAS))
-        turn, due = 0, 0.0
-        while time.monotonic() < until:
+        turn, asked, due = 0, 0.0, 0.0
+        while time.monotonic() < until + (PATIENCE if self.rollout == inf else 0):
             time.sleep(PAUSE)
             turn += 1
             pods = self.ask("GET", PODS)["items"]
-            if (began := time.monotonic()) >= due:
+            if (began := time.monotonic()) >= due or asked < max(self.written.values()) + EAGER:
                 self.browser.look(f"{self.desk}step")
                 self.verdicts.append(time.monotonic() - began)
-                due = time.monotonic() + self.verdicts[-1] / STEP_SHARE
-            if turn % 5 == 0 and sum(map(is_ready, pods)) >= REPLICAS:
+                asked, due = began, time.monotonic() + min(RARELY, self.verdicts[-1] / STEP_SHARE)
+            if sum(is_ready(pod) for pod in pods if pod["metadata"]["name"].startswith("bench-")) < REPLICAS:
+                continue
+            self.rollout = min(self.rollout, began - applied)
+            if turn % 5 == 0:
                 self.ask("PATCH", f"{DEPLOYMENTS}/bench", json=rolled(turn), headers=MERGE)
 
     def waits(self) -> Iterator[float]:
-        """Seconds from the answer to each write until the page was told of it."""
+        """Seconds from the answer to each write until the page was told of it; until now, where it never was."""
         for revision, answered in self.written.items():
-            heard = next((at for reached, at in self.told if reached >= revision), None)
-            if heard is not None:
-                yield max(0.0, heard - answered)
+            heard = next((at for reached, at in self.told if reached >= revision), time.monotonic())
+            yield max(0.0, heard - answered)
 
 
 def rolled(turn: int) -> dict[str, Any]:
@@ -186,6 +198,7 @@ def figures(url: str, count: int = STUDENTS, rss: Any = None) -> Iterator[tuple[
         yield "class_event_to_browser_p95_ms", 1000 * p95([each for student in students for each in student.waits()])
         yield "class_verdict_p95_ms", 1000 * p95([each for student in students for each in student.verdicts])
         yield "class_console_s", CONSOLE_EVERY + p95(looks)
+        yield "class_rollout_s", p95([student.rollout for student in students])
         if rss is not None:
             yield "class_rss_mib", rss()
 

@@ -13,7 +13,7 @@ from typing import Any
 import orjson
 import requests
 
-from bench import browser, classroom, copying, restarting
+from bench import browser, classroom, copying, looking, restarting
 from bench.manifests import config_map, deployment
 from tests.machine import ClusterClient, Machine, eventually, is_ready
 
@@ -68,11 +68,15 @@ BUDGETS = {
     "reset_1000_pods_s": Budget(high=5),
     "export_1000_pods_s": Budget(high=5),
     "import_1000_pods_s": Budget(high=10),
+    "prediction_s": Budget(high=3),
+    "pictures_100_cpu_percent": Budget(high=50),
+    "scrub_max_ms": Budget(high=300),
     "class_join_s": Budget(high=2),
     "class_api_p95_ms": Budget(high=500),
     "class_event_to_browser_p95_ms": Budget(high=2000),
     "class_verdict_p95_ms": Budget(high=1000),
     "class_console_s": Budget(high=2),
+    "class_rollout_s": Budget(high=30),
     "class_rss_mib": Budget(high=1536),
     "wake_s": Budget(high=1),
 }
@@ -88,6 +92,7 @@ SEEN = {
     "page_kib",
 }
 BIG = {"mib_per_node", "pods_per_second_1000_nodes", "rss_mib_1000_nodes_10000_pods"}
+LOOKING = {"prediction_s", "pictures_100_cpu_percent", "scrub_max_ms"}
 RESTART = {"restart_ready_s"}
 MANY = {"clusters_40_idle_cpu_percent", "clusters_40_rss_mib"}
 COPYING = {name for name in BUDGETS if name.startswith(("fork", "reset", "export", "import"))}
@@ -100,29 +105,21 @@ NAPS = 3  # times that a cluster is put to sleep and woken
 
 def measure(wanted: set[str]) -> Iterator[tuple[str, float]]:
     """Each figure as it is known; the machines are started as far as somebody wants their figures."""
-    if not wanted or wanted - BIG - SEEN - RESTART - MANY - COPYING - CLASS:
-        with Machine() as machine:
-            yield from ((name, value) for name, value in _figures(machine) if not wanted or name in wanted)
-    if not wanted or wanted & SEEN:
-        with Machine() as machine:
-            yield from (
-                (name, value) for name, value in browser.figures(machine, wanted) if not wanted or name in wanted
-            )
-    if not wanted or wanted & BIG:
-        with Machine("--no-demo") as machine:
-            yield from ((name, value) for name, value in _big_figures(machine) if not wanted or name in wanted)
-    if not wanted or wanted & RESTART:
-        with Machine() as machine:
-            yield "restart_ready_s", restarting.ready_seconds(machine)
-    if not wanted or wanted & COPYING:
-        with Machine() as machine:
-            yield from ((name, value) for name, value in copying.figures(machine) if not wanted or name in wanted)
-    if not wanted or wanted & MANY:
-        with Machine("--no-demo") as machine:
-            yield from ((name, value) for name, value in _many_figures(machine) if not wanted or name in wanted)
-    if not wanted or wanted & CLASS:
-        with Machine("--no-demo") as machine:
-            yield from ((name, value) for name, value in _class_figures(machine) if not wanted or name in wanted)
+    special: list[tuple[set[str], tuple[str, ...], Any]] = [
+        # which figures, the options of their machine, who measures them
+        (SEEN, (), lambda machine: browser.figures(machine, wanted)),
+        (LOOKING, (), lambda machine: looking.figures(machine, partial(cpu_percent, machine))),
+        (BIG, ("--no-demo",), _big_figures),
+        (RESTART, (), lambda machine: [("restart_ready_s", restarting.ready_seconds(machine))]),
+        (COPYING, (), copying.figures),
+        (MANY, ("--no-demo",), _many_figures),
+        (CLASS, ("--no-demo",), _class_figures),
+    ]
+    plain = set(BUDGETS).difference(*(names for names, _, _ in special))
+    for names, options, figures in [(plain, (), _figures), *special]:
+        if not wanted or wanted & names:
+            with Machine(*options) as machine:
+                yield from ((name, value) for name, value in figures(machine) if not wanted or name in wanted)
 
 
 def _class_figures(machine: Machine) -> Iterator[tuple[str, float]]:
