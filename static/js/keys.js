@@ -59,13 +59,19 @@ export function listenInPicture(svg, open) {
   });
 }
 
+/** Whether a key is meant for the browser. On many keyboards brackets are typed with AltGr or Option. Pure. */
+export const isCommand = ({ key, ctrlKey, metaKey, altKey }) => Boolean(metaKey || ('[]'.includes(key) ? ctrlKey && !altKey : ctrlKey || altKey));
+
+/** What was typed. Where ` is an accent that waits for its letter, the browser does not say which accent it is. Pure. */
+export const signOf = ({ key, code }) => (key === 'Dead' && ['Backquote', 'Equal'].includes(code) ? '`' : key);
+
 /** `bindings`: key → function, anywhere but in a field. */
 export function listenEverywhere(bindings) {
   document.addEventListener('keydown', (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input, textarea, select, dialog[open], [contenteditable]')) return;
+    if (isCommand(event) || event.target.closest('input, textarea, select, dialog[open], [contenteditable]')) return;
     if (event.key.startsWith('Page') && event.target.closest('#side')) return; // a panel scrolls
     if (event.key === ' ' && event.target.closest('button, a, summary')) return;
-    const action = bindings[event.key];
+    const action = bindings[signOf(event)];
     if (!action) return;
     event.preventDefault();
     action();
