@@ -26,7 +26,7 @@ from core.models.turns import turn
 
 ONE_AT_A_TIME = noted("the programme “{title}” runs; stop it first")
 NONE_RUNS = noted("no programme runs in {cluster}")
-FOUND = noted("{target}: that is it. You were wrong {guesses} times before")
+FOUND = noted("{target}: that is it. Wrong guesses before it: {guesses}")
 FOUND_AT_ONCE = noted("{target}: that is it, at the first guess")
 NOT_FOUND = noted("{target} is not what was broken; look again")
 NOTHING_HIDDEN = noted("nothing is hidden in {cluster}")

@@ -62,7 +62,7 @@ class KubeProxy(Reconciler):
         disk.notes.put(Rules(table.text, table.rules, table.services, disk.boot, self.now))
         return Result(
             note=noted_n(
-                "wrote {rules} rules for {count} services",
+                "wrote {rules} rules for {count} service",
                 "wrote {rules} rules for {count} services",
                 table.services,
                 rules=table.rules,

@@ -57,7 +57,7 @@ def lacking(view: View, pod: Thing, reason: str) -> Iterator[Clause]:
         )
         return
     free = bare(resource, max(freest.free, 0))
-    yield fails(tr("{subject} asks for {amount}; the largest node has {free} free", free=free, **asks), *shown)
+    yield fails(tr("{subject} asks for {amount}; the node with most room has {free} free", free=free, **asks), *shown)
     where = f"node/{largest.node}", "status.allocatable"
     if largest.all < asked:
         yield fails(

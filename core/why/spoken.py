@@ -26,11 +26,6 @@ def ago(seconds: float | None) -> str:
     return tr("never") if seconds is None else tr("{span} ago", span=span(seconds))
 
 
-def counted(number: int, noun: str) -> str:
-    """`1 pod`, `3 pods`."""
-    return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
-
-
 def capitalized(text: str) -> str:
     """The first letter large, the others as they are: `The kubelet`, where `capitalize` would spoil names."""
     return text[:1].upper() + text[1:]

@@ -5,7 +5,7 @@ const RING = { x: 56, y: 56, radius: 30, disc: 11 };
 const NODES = { x: 112, y: 8, width: 224, gap: 6, height: 28, row: 33 };
 const DOT = { size: 5, step: 7, x: 6, y: 5 };
 const ROLES = { L: 'leader', F: 'follower', V: 'candidate', X: 'down', '?': 'unknown' };
-const SIGNS = { L: 'L', F: 'F', V: 'V', X: '✕', '?': '?' };
+const SIGNS = { L: 'L', F: 'F', V: 'C', X: '✕', '?': '?' };
 const STATES = { '+': '', x: 'dead', '-': 'not' };
 
 /** The frame that shows at `seconds` of the recording: the last one that had begun. Pure. */

@@ -82,7 +82,7 @@ def test_pending_pod_says_why_and_leads_to_the_node_that_is_too_small(machine: M
     demo.post(path, make_pod("big").asks(cpu="64").obj()).raise_for_status()
     page.locator('#picture [data-inspect="pod/default/big"]').first.click()
     panel = page.locator("#inspector")
-    expect(panel.locator(".why")).to_contain_text("It asks for 64 CPU; the largest node has", timeout=15_000)
+    expect(panel.locator(".why")).to_contain_text("It asks for 64 CPU; the node with most room has", timeout=15_000)
     expect(panel.locator(".reasons .next")).to_contain_text("the scheduler tries it again")
     panel.locator(".why a.proof").click()
     expect(panel.locator(".kick")).to_have_text("worker node")

@@ -105,5 +105,5 @@ def test_a_blind_drill_hides_what_it_broke_until_it_is_found(world):
     other = "kube-proxy/worker-1" if hidden != "kube-proxy/worker-1" else "scheduler"
     with pytest.raises(NothingToDo, match="look again"):
         programmes.guess(world.cluster, other)
-    assert programmes.guess(world.cluster, hidden).endswith("wrong 1 times before")
+    assert programmes.guess(world.cluster, hidden).endswith("Wrong guesses before it: 1")
     assert Programme.running(world.cluster.pk) is None

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 from django.db import OperationalError, connection
 
-from core.etcd.lock import turn
 from core.models import Cluster
 from core.models.refusals import FULL, READ_ONLY, NotWritable, Said, naming_refusals, refusal
+from core.models.turns import turn
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -59,7 +59,7 @@ RETOLD = {
     "deleted {name}": "hat {name} gelöscht",
     "grace 0.5 s": "Frist 0,5 s",
     "got 10.0.0.1": "hat 10.0.0.1 bekommen",
-    "created 1 pods": "hat 1 Pod angelegt",
+    "created 1 pod": "hat 1 Pod angelegt",
     "created 2 pods": "hat 2 Pods angelegt",
     "charged to a, b": "angerechnet auf a, b",
     "“Full disk” began": "„Volle Platte“ hat begonnen",

@@ -36,7 +36,7 @@ PENDING: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...], str]] = {
         ],
         {"journal": [past(Decided("default/web"), age=12)]},
         (
-            "Why is it Pending? [fails] It asks for 64 CPU; the largest node has 3.8 free.",
+            "Why is it Pending? [fails] It asks for 64 CPU; the node with most room has 3.8 free.",
             "Waiting does not help: no node has more than 4 CPU, even empty.",
             "12 s ago the scheduler looked at 1 node, and none would do.",
             "→ In 4 min 48 s: the scheduler tries it again, or sooner, when a change may help.",
@@ -51,7 +51,7 @@ PENDING: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...], str]] = {
         ],
         {"journal": [past(BackedOff("default/web", NOW + 3, 2))]},
         (
-            "It asks for 6Gi of memory; the largest node has 5Gi free.",
+            "It asks for 6Gi of memory; the node with most room has 5Gi free.",
             "It would fit if pods left worker-1, which has 8Gi of memory in all.",
             "→ In 3 s: the scheduler tries it again.",
         ),
@@ -247,7 +247,7 @@ def test_claim_that_waits_for_the_pod_is_no_reason() -> None:
     """The scheduler has to choose first, so the reason is with the nodes."""
     waiting = make_claim(storageClassName="standard"), make_class("standard", "WaitForFirstConsumer")
     pod = tried(claiming(make_pod("web").asks(cpu="64")), "1 Insufficient cpu")
-    assert "the largest node has 4 free" in asked(scene(pod, NODE, *waiting), POD)[0]
+    assert "the node with most room has 4 free" in asked(scene(pod, NODE, *waiting), POD)[0]
 
 
 def waiting(reason: str, message: str = "") -> dict[str, Any]:

@@ -103,7 +103,7 @@ CASES = {
         5,
         POD,
         (
-            "It asks for 64 CPU; the largest node has 4 free.",
+            "It asks for 64 CPU; the node with most room has 4 free.",
             "5 s ago the scheduler looked at 1 node",
             "→ In 4 min 55 s",
         ),
@@ -194,7 +194,7 @@ CASES = {
         [create("deployments.apps", make_deployment(3, resources={"requests": {"cpu": "1500m"}}))],
         5,
         WEB,
-        ("Why are only 2 of 3 ready?", "is Pending.", "asks for 1.5 CPU; the largest node has 1 free."),
+        ("Why are only 2 of 3 ready?", "is Pending.", "asks for 1.5 CPU; the node with most room has 1 free."),
         [patch("deployments.apps", "web", {"spec": {"replicas": 2}})],
     ),
     "job not ending": Case(

@@ -16,7 +16,6 @@ VALUE_MAX = 80  # characters
 
 span = register.filter(spoken.span)
 ago = register.filter(spoken.ago)
-counted = register.filter(spoken.counted)
 capitalized = spoken.capitalized
 
 
