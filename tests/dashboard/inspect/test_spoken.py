@@ -26,10 +26,6 @@ def test_clock_counts_hours_on() -> None:
     assert clock(100 * 3600) == "100:00:00"
 
 
-def test_one_of_a_kind_has_no_plural() -> None:
-
-
-
 def test_names_within_a_sentence_keep_their_letters() -> None:
     assert capitalized("the API server") == "The API server"
     assert capitalized("") == ""
