@@ -21,6 +21,7 @@ from core.engine.status import cluster_status
 from core.faults import act
 from core.models import ApiToken, Cluster, Prediction, Programme
 from tests.builders import make_pod
+from tests.controllers.workloads.test_autoscaler import make_hpa
 from tests.world import World
 
 ROOT = Path(__file__).resolve().parent.parent.parent
@@ -84,6 +85,7 @@ def test_what_the_program_itself_wrote_is_never_refused():
     world = World(workers=3)
     for example in sorted((ROOT / "docs" / "examples").glob("*.yaml")):
         world.apply(example)
+    world.create("horizontalpodautoscalers.autoscaling", make_hpa("new"))  # whose metrics are null at first
     world.run(40)
     act(world.cluster, "kill", "node/worker-1", now=world.clock.now)
     world.run(400)

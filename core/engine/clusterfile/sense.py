@@ -4,7 +4,9 @@ The program trusts what is in its database. So what a stranger's file would put 
 have written: objects that its API server takes, a log that Raft could have, records that its runtimes know.
 """
 
+import json
 from collections.abc import Callable, Mapping
+from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -13,6 +15,8 @@ from django.db.models import Model
 
 from core.apimachinery.compiled import validator
 from core.apimachinery.decode import check
+from core.apimachinery.schema import conform
+from core.apimachinery.structs import completed
 from core.apimachinery.validation import validate_create
 from core.apiserver.admission.registry import PLUGINS
 from core.engine.checkpoint import Checkpoint
@@ -27,8 +31,9 @@ from core.etcd.raft import Log, Memory
 from core.faults.burdens import REQUESTS_MAX, RESOURCES
 from core.faults.joining import NEW_MEMBER, NEW_NODE
 from core.journal import KINDS
+from core.kube.errors import BadRequest
 from core.kube.numbers import count
-from core.kube.resources import REGISTRY, resource_of_key
+from core.kube.resources import REGISTRY, Resource, resource_of_key
 from core.language import noted
 from core.models import (
     KILL_POD,
@@ -226,7 +231,7 @@ def _as_of(key: str, text: str) -> Any:
     obj = _parsed(text)
     if (obj.get("apiVersion"), obj.get("kind")) != (resource.api_version, resource.kind) or "metadata" not in obj:
         raise _Nonsense(noted("the object under {key} is no {kind}", key=key, kind=resource.kind))
-    if not validator(resource).is_valid(obj):
+    if not (validator(resource).is_valid(obj) or _is_as_written(resource, obj)):
         raise _Nonsense(
             noted(
                 "the {kind} under {key} has fields of the wrong type, or some that nobody knows",
@@ -235,6 +240,16 @@ def _as_of(key: str, text: str) -> Any:
             )
         )
     return obj
+
+
+def _is_as_written(resource: Resource, obj: Any) -> bool:
+    """Whether the API server would store just this. It writes nulls that no schema has: a new autoscaler's metrics."""
+    again = deepcopy(obj)
+    try:
+        conform(resource, again)
+    except BadRequest:
+        return False
+    return json.dumps(completed(resource, again), sort_keys=True) == json.dumps(obj, sort_keys=True)  # 1.0 is not 1
 
 
 def a_revision(row: Row, known: _Known) -> None:
