@@ -11,7 +11,7 @@ export const bounded = (width, room) => Math.round(Math.max(LEAST, Math.min(widt
 
 /** Bind the edge; answers how to move it by so many pixels to the left. */
 export function bindEdge(page = document.body) {
-  const edge = document.getElementById('edge');
+  const edge = document.querySelector('#edge > div');
   const side = document.getElementById('side');
   const grow = () => Number(getComputedStyle(page).getPropertyValue('--grow')) || 1;
   const room = () => innerWidth / grow();

@@ -293,7 +293,7 @@ function drawDecision(pen, state, room, top) {
   rows.forEach(([node, score, why], i) => {
     const y = top + 57 + i * 19;
     const won = node === decision.winner;
-    const said = score === null ? (why ? refusal(why) : tr('only one ◂')) : `${Math.round(score)}${won ? ' ◂' : ''}`;
+    const said = score === null ? (why ? refusal(why) : fit([tr('only one ◂'), '◂'], room.w - 2 * MARGIN - names - 8, 'mono small')) : `${Math.round(score)}${won ? ' ◂' : ''}`;
     const end = room.x + room.w - MARGIN - width(said, 'mono small') - 8;
     pen.text(`node-${i}`, room.x + MARGIN, y, fit(node, Math.min(names, end - room.x - MARGIN), 'small strong'), `small${won ? ' tone-sch strong' : score === null ? ' mute' : ''}`);
     pen.text(`score-${i}`, room.x + room.w - MARGIN, y, said, `mono small end${won ? ' tone-sch strong' : ' mute'}`);

@@ -99,7 +99,7 @@ function drawRoom(pen, state, plan, spot, facts) {
     if (sign) inside.text('sign', x + w - side, y + 25, sign, `small end tone-${facts.tone}`);
     if (!isSpoken) return;
     const after = x + side + 10 + width(name, 'label');
-    const words = fit([...believed, ''], Math.max(0, right - after), 'small');
+    const words = fit([...believed, facts.tone === 'bad' ? facts.node.word : '', ''], Math.max(0, right - after), 'small');
     inside.text('words', after, y + 25, words, `small ${facts.tone === 'ok' ? 'mute' : `tone-${facts.tone}`}`);
   });
   if (facts.machine !== 'absent') PARTS_DRAWN[plan.parts]?.(pen, state, spot, facts);
