@@ -6,7 +6,9 @@ from dataclasses import dataclass
 
 from core.engine import demo
 from core.faults import act
+from core.models import Cluster
 from tests.builders import make_pod, make_service
+from tests.controllers.workloads.test_autoscaler import make_hpa
 from tests.volumes import make_claim
 from tests.world import World
 
@@ -69,6 +71,21 @@ def in_trouble() -> World:
     world.create("persistentvolumeclaims", make_claim(storageClassName="late"))
     world.create("services", make_service("shop").selects(app="wep").port(80).obj())
     world.run(40)
+    return world
+
+
+def eventful() -> World:
+    """Something for every kind of panel: those troubles, a volume in use, an autoscaler, and a node that is lost."""
+    world = in_trouble()
+    Cluster.objects.filter(pk=world.cluster.pk).update(watched_until=float("inf"))  # so requests and queues are noted
+    keeper = make_pod("keeper")
+    keeper.spec["volumes"] = [{"name": "files", "persistentVolumeClaim": {"claimName": "files"}}]
+    world.create("persistentvolumeclaims", make_claim("files"))
+    world.create("pods", keeper.obj())
+    world.create("horizontalpodautoscalers.autoscaling", make_hpa(least=3))
+    world.run(30)
+    act(world.cluster, "kill", "node/worker-1", by="test", now=world.clock.now)
+    world.run(60)
     return world
 
 

@@ -2,22 +2,18 @@
 
 What is kept is small: enough to see that something moved, vanished or changed its colour, and too little for a browser's
 next version to matter. `pytest tests/dashboard/pictures --rewrite` writes those that differ: look at each.
+At one of the sizes, in turn, axe-core judges the page, too.
 """
 
 import base64
-from collections.abc import Iterator
+from itertools import cycle
 from pathlib import Path
-from typing import Any
 
 import pytest
-from django.core.management import call_command
 from playwright.sync_api import Browser, Page, expect
 
-from core.engine.checkpoint import take
-from core.engine.clusterfile import Header, write
-from core.models import Cluster
+from tests.axe import violations
 from tests.dashboard.pictures.states import STATES, Story, slug
-from tests.machine import Machine
 
 pytestmark = pytest.mark.slow
 
@@ -29,6 +25,7 @@ SIZES = {
     "projector": (3840, 2160, "light"),
     "phone": (390, 844, "dark"),
 }
+JUDGED = dict(zip(STATES, cycle(("laptop", "screen", "phone"))))
 SMALL = 3  # pixels become one
 REST = "() => new Promise((done) => setTimeout(done, 500))"  # a heavy picture is drawn anew four times a second
 TOLERANCE = 0.03  # of a picture may be others: letters of another version, a line more of the story
@@ -37,29 +34,8 @@ COMPARE = (Path(__file__).parent / "compare.js").read_text()
 
 
 @pytest.fixture(scope="module")
-def files(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[Story, Path]:
-    """What each story left behind, as the file of a cluster that stands still. All are told before there is a browser, for
-    beside its loop nobody may ask the database."""
-    folder, told = tmp_path_factory.mktemp("stories"), {}
-    with django_db_blocker.unblock():
-        call_command("migrate", verbosity=0)  # there are tables only where another file's tests want them
-        for name, state in STATES.items():
-            if state.story not in told:
-                world = state.story()
-                Cluster.objects.filter(pk=world.cluster.pk).update(paused=True)
-                told[state.story] = folder / f"{slug(name)}.cvz"
-                told[state.story].write_bytes(write(take(world.cluster, now=world.now), Header(slug(name))))
-                world.cluster.delete()
-    return told
-
-
-@pytest.fixture(scope="module")
-def album(files: dict[Story, Path]) -> Iterator[str]:
-    """The address of a machine that has these clusters."""
-    with Machine("--no-demo") as machine:
-        for file in files.values():
-            machine.manage("cluster", "import", str(file))
-        yield f"http://127.0.0.1:{machine.port}/"
+def stories() -> dict[str, Story]:
+    return {name: state.story for name, state in STATES.items()}
 
 
 @pytest.fixture(scope="module")
@@ -85,6 +61,8 @@ def test_looks_as_it_did(
         page.emulate_media(color_scheme="dark" if scheme == "dark" else "light", reduced_motion="reduce")
         page.set_viewport_size({"width": width, "height": height})
         page.evaluate(REST)
+        if size == JUDGED[name]:
+            problems += violations(page)
         file = KNOWN / slug(name) / f"{size}.webp"
         seen = url("png", page.screenshot(animations="disabled"))
         others, small = judge.evaluate(COMPARE, [seen, url("webp", file.read_bytes()) if file.exists() else "", SMALL])
@@ -94,7 +72,7 @@ def test_looks_as_it_did(
             file.write_bytes(base64.b64decode(small.partition(",")[2]))
             changed[str(file)] = f"{others:.1%}"
     page.close()
-    assert not problems
+    assert not problems, "\n".join(problems)
     assert rewrite or not changed, f"other than it was; now {changed}"
 
 

@@ -1,0 +1,19 @@
+"""What axe-core finds on an open page: by WCAG 2.2 AA, and by what it calls best practice. No rule is off."""
+
+from axe_playwright_python.base import AXE_SCRIPT
+from playwright.sync_api import Page
+
+RUN = """async (within) => {
+  await document.fonts.ready;
+  const rules = { 'target-size': { enabled: true } }; // what WCAG 2.2 added has to be asked for
+  const { violations } = await axe.run(within || document, { rules, resultTypes: ['violations'], preload: false });
+  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target}: ${node.failureSummary}`));
+}"""
+
+
+def violations(page: Page, within: str = "") -> list[str]:
+    """Of the page with its frames, or of what the selector `within` names."""
+    for frame in page.frames:
+        if not frame.evaluate("'axe' in window"):
+            frame.evaluate(AXE_SCRIPT)
+    return [" ".join(found.split()) for found in page.evaluate(RUN, within)]

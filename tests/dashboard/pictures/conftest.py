@@ -1,0 +1,42 @@
+"""A machine with the clusters that a file of tests names in its fixture `stories`."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from django.core.management import call_command
+
+from core.engine.checkpoint import take
+from core.engine.clusterfile import Header, write
+from core.models import Cluster
+from tests.dashboard.pictures.states import Story, slug
+from tests.machine import Machine
+
+
+@pytest.fixture(scope="module")
+def files(
+    stories: dict[str, Story], django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pytest.TempPathFactory
+) -> dict[Story, Path]:
+    """What each story left behind, as the file of a cluster that stands still. All are told before there is a browser, for
+    beside its loop nobody may ask the database."""
+    folder, told = tmp_path_factory.mktemp("stories"), {}
+    with django_db_blocker.unblock():
+        call_command("migrate", verbosity=0)  # there are tables only where another file's tests want them
+        for name, story in stories.items():
+            if story not in told:
+                world = story()
+                Cluster.objects.filter(pk=world.cluster.pk).update(paused=True)
+                told[story] = folder / f"{slug(name)}.cvz"
+                told[story].write_bytes(write(take(world.cluster, now=world.now), Header(slug(name))))
+                world.cluster.delete()
+    return told
+
+
+@pytest.fixture(scope="module")
+def album(files: dict[Story, Path]) -> Iterator[str]:
+    """The address of a machine that has these clusters."""
+    with Machine("--no-demo") as machine:
+        for file in files.values():
+            machine.manage("cluster", "import", str(file))
+        yield f"http://127.0.0.1:{machine.port}/"

@@ -1,0 +1,294 @@
+"""Every page and every panel can be used by whoever sees little or nothing, has no steady hand, or knows no English.
+
+axe-core finds nothing, no script fails, nothing is wider than the window, and what is German is all German. Sizes, schemes
+and languages are dealt out, not multiplied. The states of the picture are judged in test_pictures.py.
+"""
+
+import re
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from django.template.loader import render_to_string
+from playwright.sync_api import Browser, WebSocketRoute, expect
+
+from core.dashboard.inspect.registry import PANELS
+from tests.axe import violations
+from tests.dashboard.pictures.states import Story, eventful
+from tests.language.english import english_in
+from tests.machine import ROOT, eventually
+
+pytestmark = pytest.mark.slow
+
+LOOKS = {
+    # name → width, height, is dark, language
+    "laptop": (1280, 800, False, "de"),
+    "screen": (1920, 1080, True, "en"),
+    "phone": (390, 844, True, "de"),
+}
+STAGE, WEB = "clusters/eventful/", "deployments.apps/default/web"
+SUBJECTS = {
+    # kind of panel → what it is opened for
+    **dict.fromkeys(("everything", "etcd", "keys", "apiserver", "controllers", "scheduler", "volumes", "chaos"), ""),
+    **dict.fromkeys(("workloads", "services", "workers", "moments", "apply", "sharing"), ""),
+    **dict.fromkeys(("object", "versions", "edit", "delete"), WEB),
+    "values": "pods/default/lone",
+    "member": "etcd-0",
+    "controller": "replicaset",
+    "attempt": "default/keeper",
+    "node": "worker-2",
+    "component": "kubelet/worker-2",
+    "pod": "default/keeper",
+    "container": "default/lone/app",
+    "service": "default/web",
+    "autoscaler": "default/web",
+    "claim": "default/files",
+    "storageclass": "standard",
+    "predict": "kill/node/worker-2",
+    "fault": "node/worker-1",
+    "volume": r"/(pvc-[\w-]+)",
+    "attachment": r"/(csi-\w+)",
+    "follow": r"follow/(\d+)",
+    "packet": ",service/default/web,,1",
+    "terminal": "",
+}
+TOLD_BY = {
+    # where the cluster makes up the name: the panel in which the pattern above finds it
+    "volume": "everything/persistentvolumes",
+    "attachment": "everything/volumeattachments.storage.k8s.io",
+    "follow": f"versions/{WEB}",
+}
+PAGES = {
+    # template → address, look
+    "dashboard/api_docs.html": ("api/docs", "phone"),
+    "dashboard/text.html": (f"{STAGE}text/", "phone"),
+    "labs/labs.html": ("labs/", "laptop"),
+    "labs/own.html": ("own-labs/", "phone"),
+    "classroom/login.html": ("login/", "laptop"),
+    "classroom/no-link.html": ("shared/none/", "screen"),
+    "404.html": ("nowhere", "laptop"),
+}
+MISHAPS = ("403.html", "403_csrf.html", "500.html")  # no address leads to these
+
+
+class Visitor:
+    """Somebody at a browser, who notes all that is wrong on the way."""
+
+    def __init__(self, browser: Browser, home: str, look: str, *, is_new: bool = False) -> None:
+        width, height, is_dark, self.language = LOOKS[look]
+        self.page = browser.new_page(
+            base_url=home,
+            viewport={"width": width, "height": height},
+            color_scheme="dark" if is_dark else "light",
+            locale=self.language,
+            reduced_motion="reduce",
+        )
+        self.found: list[str] = []
+        self.page.on("pageerror", lambda error: self.found.append(str(error)))
+        if not is_new:
+            self.page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
+
+    def see(self, selector: str) -> None:
+        expect(self.page.locator(selector).first).to_be_visible(timeout=30_000)
+
+    def press(self, selector: str, then: str) -> None:
+        self.page.locator(selector).first.click()
+        self.see(then)
+
+    def enter(self, address: str = STAGE) -> None:
+        self.page.goto(address)
+        self.see("#picture .hit")
+
+    def open(self, subject: str) -> None:
+        """A panel, on the stage that is open."""
+        self.page.evaluate("(to) => { document.querySelector('#inspector h2')?.remove(); location.hash = to }", subject)
+        self.see("#inspector h2:focus" if subject != "terminal/" else "#inspector h2")
+
+    def judge(self, name: str, within: str = "") -> None:
+        """A page is called as its template is."""
+        part = self.page.locator(within or "html")
+        found = violations(self.page, within)
+        if part.evaluate("(part) => part.scrollWidth > part.clientWidth + 1"):
+            found.append("wider than its room")
+        if self.language == "de":
+            found += [f"English: {text}" for text in english_in(part.evaluate("(part) => part.outerHTML"))]
+        self.found += [f"{name}: {each}" for each in found]
+
+
+Visit = Callable[..., Visitor]
+
+
+@pytest.fixture(scope="module")
+def stories() -> dict[str, Story]:
+    return {"eventful": eventful}
+
+
+@pytest.fixture
+def visit(album: str, browser: Browser) -> Iterator[Visit]:
+    """Lets visitors in; none of them may have found anything in the end."""
+    visitors: list[Visitor] = []
+
+    def let_in(look: str, *, is_new: bool = False) -> Visitor:
+        visitors.append(Visitor(browser, album, look, is_new=is_new))
+        return visitors[-1]
+
+    yield let_in
+    for visitor in visitors:
+        visitor.page.close()
+    found = [each for visitor in visitors for each in visitor.found]
+    assert not found, "\n".join(found)
+
+
+def test_no_panel_and_no_page_is_forgotten() -> None:
+    folder, whole = ROOT / "templates", re.compile(r"{% extends .*dashboard/(base|stage)\.html|<html")
+    pages = {str(path.relative_to(folder)) for path in folder.rglob("*.html") if whole.search(path.read_text())}
+    on_the_way = re.findall(r'\.judge\("(\S+\.html)"\)', Path(__file__).read_text())
+    assert pages - {"dashboard/base.html"} == {*PAGES, *MISHAPS, *on_the_way}
+    assert SUBJECTS.keys() == PANELS.keys()
+
+
+@pytest.mark.parametrize(("look", "kinds"), [("laptop", list(SUBJECTS)[::2]), ("phone", list(SUBJECTS)[1::2])])
+def test_panels(visit: Visit, look: str, kinds: list[str]) -> None:
+    one = visit(look)
+    one.enter()
+    for kind in kinds:
+        subject = f"{kind}/{SUBJECTS[kind]}"
+        if kind in TOLD_BY:
+            told = one.page.request.get(f"{STAGE}inspect/{TOLD_BY[kind]}").text()
+            subject = f"{kind}/{re.findall(SUBJECTS[kind], told)[0]}"
+        one.open(subject)
+        assert one.page.locator("#inspector .facts").count(), f"there is no {subject}"
+        if kind in ("apply", "edit"):
+            one.see(".cm-editor")
+        one.judge(kind, "#inspector")
+
+
+@pytest.mark.parametrize("look", LOOKS)
+def test_pages_that_have_an_address(visit: Visit, look: str) -> None:
+    one = visit(look)
+    for template, (address, dealt) in PAGES.items():
+        if dealt == look:
+            answer = one.page.goto(address)
+            assert answer is not None
+            assert answer.ok != (template in ("404.html", "classroom/no-link.html")), address
+            one.judge(template)
+
+
+def test_mishaps(visit: Visit) -> None:
+    one = visit("screen")
+    pages = {template: render_to_string(template, {"exception": "not so"}) for template in MISHAPS}
+    one.page.route(
+        "**/*.html", lambda route: route.fulfill(body=pages[Path(route.request.url).name], content_type="text/html")
+    )
+    for template in MISHAPS:
+        one.page.goto(template)
+        one.judge(template)
+
+
+def test_what_opens_over_the_stage(visit: Visit) -> None:
+    one = visit("laptop", is_new=True)
+    one.enter()
+    one.see("#pointers > button")
+    one.judge("dashboard/stage.html")
+    one.page.keyboard.press("Escape")
+    for opener, opened in (
+        ("#faults", "#faults + .sheet"),
+        ("#more summary", "#more .sheet"),
+        ("[data-help]", "#help"),
+    ):
+        one.press(opener, opened)
+        one.judge(opener, opened)
+        one.page.keyboard.press("Escape")
+    one.open("pod/default/nobody")
+    one.judge("nothing there", "#inspector")
+    one.open("packet/,service/default/web,,1")
+    one.see("#guide")
+    one.judge("what is played", "#guide")
+    one.page.click("[data-guide=end]")
+    one.open("apply/")
+    one.page.locator(".cm-content").fill("apiVersion: v1\nkind: Pod\nmetadata: {name: Odd}\nspec: {containers: 3}")
+    one.press("[data-verb=try]", ".outcome .faults")
+    one.judge("an error in the editor", "#inspector")
+    one.open("terminal/")
+    one.see("#shell .xterm-rows :text('$')")
+    one.judge("the terminal", "#shell")
+
+
+def test_stage_mode_and_a_server_that_is_lost(visit: Visit) -> None:
+    one = visit("screen")
+    lines: list[WebSocketRoute] = []
+    one.page.route_web_socket(re.compile("/ws/"), lambda line: lines.append(line))
+    one.enter(f"{STAGE}?big=yes")
+    one.judge("stage mode")
+    one.page.click("[data-big-button]")
+    one.page.emulate_media(color_scheme="light")  # where what is pale is the harder to read
+    lines[-1].close()
+    one.see(".veil.lost")
+    one.judge("lost")
+    eventually(lambda: one.page.title() and len(lines) > 1)  # only while the page is asked does a new line come in
+    lines[-1].send('{"t": "gone"}')
+    one.see(".gone-veil")
+    one.judge("gone")
+
+
+def test_a_bill_and_a_link(visit: Visit) -> None:
+    one = visit("phone")
+    one.enter()
+    one.open("sharing/")
+    one.press("#make-link", ".address input")
+    one.judge("a link", "#inspector")
+    link = one.page.input_value(".address input")
+    one.open("fault/node/worker-1")
+    one.page.goto(one.page.get_attribute("#inspector a[href*='/faults/']", "href") or "")
+    one.judge("dashboard/bill.html")
+    one.enter(link)
+    one.judge("looking on")
+    one.page.goto(f"{link.partition('?')[0]}labs/")
+    one.judge("classroom/not-yours.html")
+
+
+def test_two_endings_home_and_a_script(visit: Visit) -> None:
+    one = visit("laptop")
+    one.enter(f"{STAGE}?at=118")
+    one.press("#was [data-part]", "#differing")
+    for side in one.page.locator("iframe").all():
+        side.content_frame.locator("#picture .hit").first.wait_for()
+    one.judge("dashboard/compare.html")
+    one.page.goto("")
+    one.judge("dashboard/home.html")
+    one.press("[data-delete] button", "#question")
+    one.judge("really delete?", "#question")
+    one.page.keyboard.press("Escape")
+    one.press("[action^='/scripts/'] button", "#picture .hit")
+    one.judge("labs/showing.html")
+
+
+def test_a_class(visit: Visit) -> None:
+    teacher, student = visit("laptop"), visit("phone")
+    teacher.page.goto("class/")
+    teacher.judge("classroom/classes.html")
+    teacher.page.select_option("[name=lab]", "why-three")
+    teacher.press("form:has([name=lab]) button", ".typed-code")
+    code = teacher.page.inner_text(".typed-code")
+    teacher.page.goto(f"class/{code}/projector/")
+    teacher.judge("nobody on the projector")
+
+    student.page.goto(f"join/{code}")
+    student.judge("classroom/join.html")
+    student.page.fill("[name=name]", "Ada")
+    student.press("main button", "#picture .hit")
+    student.press("#lab-on", "#lab [type=radio]")
+    student.page.get_by_role("radio").first.check()
+    student.judge("labs/desk.html")
+    with student.page.expect_response("**/lab/do/*"):
+        student.page.locator("#lab .question button").first.click()
+    student.page.goto("me/")
+    student.judge("classroom/me.html")
+
+    teacher.page.goto(f"class/{code}/")
+    teacher.press("[value=guesses]", ".polls meter")
+    teacher.press(".students button", ".students button[value='']")
+    teacher.judge("classroom/console.html")
+    teacher.page.goto(f"class/{code}/projector/")
+    teacher.page.frame_locator("iframe").locator("#picture .hit").first.wait_for()
+    teacher.judge("classroom/projector.html")
