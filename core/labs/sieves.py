@@ -1,7 +1,7 @@
 """What of `journal` or `history` an expression can be about, read from its text.
 
-A watched cluster journals some ten entries a second, and CEL looks at ten thousand things at most: whoever thought for a
-quarter of an hour could never pass. But nearly every expression begins `journal.exists(e, e.kind == 'fault' && …`, and comes
+A watched cluster journals every heartbeat and message, and CEL looks at ten thousand things at most: whoever thought for
+long enough could never pass. But nearly every expression begins `journal.exists(e, e.kind == 'fault' && …`, and comes
 to the same if it is given the faults alone.
 """
 
