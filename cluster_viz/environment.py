@@ -11,6 +11,7 @@ from urllib.parse import quote, urlsplit
 
 import dj_database_url
 
+UNITS = {"minutes": 60, "days": 86_400}
 DATABASE = "cluster-viz.sqlite3"  # in the data folder
 REDIS_SCHEMES = ("redis", "rediss", "unix")
 
@@ -35,16 +36,16 @@ def port_of(name: str, default: str) -> int:
         raise refuse(f"{name}: {error}") from None
 
 
-def minutes_of(name: str) -> float:
-    """From the environment, in seconds; for ever when nothing is said there."""
-    text = os.environ.get(name) or "inf"
+def seconds_of(name: str, unit: str, default: str = "inf") -> float:
+    """A time that the environment gives in one of UNITS; `inf` is for ever."""
+    text = os.environ.get(name) or default
     try:
-        minutes = float(text)
+        number = float(text)
     except ValueError:
-        minutes = 0.0
-    if not minutes > 0:
-        raise refuse(f"{name}: {text!r} is no number of minutes")
-    return 60 * minutes
+        number = 0.0
+    if not number > 0:
+        raise refuse(f"{name}: {text!r} is no number of {unit}")
+    return UNITS[unit] * number
 
 
 def data_folder(default: Path) -> Path:

@@ -79,6 +79,7 @@ TEMPLATES = [
                 "core.dashboard.languages",
                 "core.dashboard.inspect.spoken",  # numbers as a learner reads them
                 "core.dashboard.moments",  # links to moments of the past
+                "core.dashboard.views.kubectl",  # the line that leads into a cluster
                 "core.labs.scripts.shelf",  # what can be shown to an audience
                 "core.labs.translations",
                 "core.labs.moments",
@@ -91,7 +92,10 @@ TEMPLATES = [
 KUBECTL = os.environ.get("CLUSTER_VIZ_KUBECTL", shutil.which("kubectl") or "")
 
 # Wall seconds without anybody after which any cluster sleeps; without it only those of a class do (core.engine.sleeping).
-SLEEP_AFTER = environment.minutes_of("CLUSTER_VIZ_SLEEP")
+SLEEP_AFTER = environment.seconds_of("CLUSTER_VIZ_SLEEP", "minutes")
+
+# Wall seconds without anybody after which a class is deleted (core.classroom.retention).
+KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")
 
 # Labs of one's own, besides those that ship (core.labs.shelf).
 LABS = [Path(folder)] if (folder := os.environ.get("CLUSTER_VIZ_LABS")) else []

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_GET, require_http_methods, requ
 from core.classroom import answers, progress, roster
 from core.classroom.access import KEY, student_of
 from core.classroom.acts import ACTS, Overtaken, act, last_act
+from core.classroom.retention import forget_the_old, kept_until
 from core.classroom.roster import NotJoined
 from core.classroom.tries import Tries
 from core.dashboard.api.faults import person
@@ -37,7 +38,9 @@ def classes(request: HtmxHttpRequest) -> HttpResponse:
     if request.method == "POST":
         user = request.user if request.user.is_authenticated else None
         return redirect("class", roster.open_class(lab_named(request.POST.get("lab", "")), user).code)
-    context = {"classes": Classroom.objects.order_by("-opened"), "labs": shelf().labs.values()}
+    forget_the_old()
+    kept = [(classroom, kept_until(classroom)) for classroom in Classroom.objects.order_by("-opened")]
+    context = {"classes": kept, "labs": shelf().labs.values()}
     return render(request, "classroom/classes.html", context)
 
 
@@ -164,7 +167,8 @@ def me(request: HtmxHttpRequest) -> HttpResponse:
         with speaking(ENGLISH):
             return JsonResponse({"name": student.name, "joined": student.joined, "answers": _kept(student)})
     kept = _kept(student, lab_named(student.classroom.lab).translations.say)
-    return render(request, "classroom/me.html", {"student": student, "kept": kept, "fields": answers.FIELDS})
+    context = {"student": student, "kept": kept, "until": kept_until(student.classroom)}
+    return render(request, "classroom/me.html", context)
 
 
 def _kept(student: Student, say: Say = str) -> list[dict[str, object]]:

@@ -6,7 +6,7 @@ from io import StringIO
 import pytest
 from django.core.management import call_command
 
-from cluster_viz.environment import minutes_of
+from cluster_viz.environment import seconds_of
 from core.engine import checkpoint, clusters, control, programmes, servers, sleeping
 from core.engine.clock import WallClock
 from core.faults.programmes import text_of
@@ -66,12 +66,12 @@ def test_other_clusters_sleep_only_where_the_setting_says_so(cluster, settings):
 
 
 def test_setting_is_minutes(monkeypatch):
-    assert minutes_of("CLUSTER_VIZ_SLEEP") == float("inf")
+    assert seconds_of("CLUSTER_VIZ_SLEEP", "minutes") == float("inf")
     monkeypatch.setenv("CLUSTER_VIZ_SLEEP", "30")
-    assert minutes_of("CLUSTER_VIZ_SLEEP") == 1800
+    assert seconds_of("CLUSTER_VIZ_SLEEP", "minutes") == 1800
     monkeypatch.setenv("CLUSTER_VIZ_SLEEP", "soon")
     with pytest.raises(SystemExit, match="'soon' is no number of minutes"):
-        minutes_of("CLUSTER_VIZ_SLEEP")
+        seconds_of("CLUSTER_VIZ_SLEEP", "minutes")
 
 
 def test_whoever_is_there_keeps_it_awake(cluster):

@@ -17,6 +17,7 @@ from django.db.migrations.loader import MigrationLoader
 
 from cluster_viz import instances
 from cluster_viz.environment import port, unusable
+from core.classroom.retention import forget_the_old
 from core.engine.addresses import web_url
 from core.engine.kubeconfigs import keep_all
 from core.engine.sleeping import go_on_after_a_rest
@@ -170,6 +171,7 @@ def prepare_database() -> None:
                 " choose another --data"
             )
         call_command("migrate", verbosity=0, interactive=False)
+        forget_the_old()
         keep_all()
         go_on_after_a_rest()
     except DatabaseError as error:
