@@ -8,9 +8,9 @@ def web_url() -> str:
     return f"http://{_host()}:{settings.WEB_PORT}"
 
 
-def api_url() -> str:
-    """Of the Kubernetes API; a cluster's is at `/clusters/NAME` there."""
-    return f"https://{_host()}:{settings.API_PORT}"
+def api_url(host: str = "") -> str:
+    """Of the Kubernetes API, for who knows this machine as `host`; a cluster's is at `/clusters/NAME` there."""
+    return f"https://{host or _host()}:{settings.API_PORT}"
 
 
 def _host() -> str:

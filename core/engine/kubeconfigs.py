@@ -52,6 +52,15 @@ def keep(cluster: Cluster) -> Path:
     return path
 
 
+def for_afar(cluster: Cluster, host: str) -> str:
+    """A kubeconfig for a day's work on another machine, from which this one is reached as `host`.
+
+    No certificate can know every address of a laptop, so the client is told to expect a name that it always has.
+    """
+    token = issue_token(cluster, *KNOWN_USERS[USER], WallClock().wall())
+    return kubeconfig_with(cluster, USER, token, api_url(host), authority_pem(settings.DATA_DIR), "kubernetes")
+
+
 def keep_quietly(cluster: Cluster) -> None:
     """A cluster without its file is a cluster all the same."""
     try:

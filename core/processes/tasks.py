@@ -32,7 +32,7 @@ from core.processes.wakeups import line
 
 logger = logging.getLogger(__name__)
 
-HOSTS_MAX = 64  # clusters whose caches one worker keeps: a class of forty, and what else there is
+HOSTS_MAX = 256  # clusters whose caches one worker keeps: the largest class, and what else there is
 LOOKAHEAD = 6.0  # wall seconds: timers within it are this worker's alarm, later ones the sweep's business
 
 NOTE_EVERY = 1.0  # wall seconds

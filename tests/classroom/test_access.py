@@ -1,16 +1,20 @@
 """Who gets in when others can reach the machine."""
 
 import runpy
+import time
+from hashlib import sha256
 from typing import Any
 
 import pytest
+import yaml
 from django.contrib.auth.models import User
 from django.core.management import call_command
 from django.test import Client
 
+from core.apiserver.http.certificates import ALWAYS
 from core.classroom import roster
 from core.labs.shelf import lab_named
-from core.models import Cluster
+from core.models import ApiToken, Cluster
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -104,3 +108,23 @@ def test_command_makes_a_login_that_works(
     assert client.login(username="grace", password=capsys.readouterr().out.split()[-1])
     assert client.get("/class/").status_code == classes
     assert client.get("/").status_code == 200
+
+
+@pytest.mark.parametrize("address", ["192.0.2.7", "127.0.0.1"], ids=["from a laptop", "through a server in front"])
+def test_student_takes_a_kubeconfig_to_the_own_laptop(settings: Any, address: str) -> None:
+    settings.ALLOWED_HOSTS = ["*"]
+    classroom, laptop = roster.open_class(lab_named("why-three")), Client(REMOTE_ADDR=address, HTTP_HOST="192.0.2.1:80")
+    others = f"/clusters/{roster.join(classroom, 'Bob').cluster}/kubeconfig"
+    assert laptop.get(others).status_code == 302
+    desk = laptop.post("/join/", {"code": classroom.code, "name": "Ada"}).headers["Location"]
+    name = desk.split("/")[2]
+    assert laptop.get(others).status_code == 403
+    assert f"KUBECONFIG=~/Downloads/{name}.yaml" in laptop.get(desk).content.decode()
+    own = f"/clusters/{name}/kubeconfig"
+    assert laptop.get(own, headers={"Sec-Fetch-Site": "cross-site"}).status_code == 403
+    config = yaml.safe_load(laptop.get(own).content)
+    door, token = config["clusters"][0]["cluster"], config["users"][0]["user"]["token"]
+    assert door["server"] == f"https://192.0.2.1:{settings.API_PORT}/clusters/{name}"
+    assert door["tls-server-name"] in ALWAYS
+    kept = ApiToken.objects.get(digest=sha256(token.encode()).hexdigest())
+    assert (kept.cluster.name, round((kept.expires - time.time()) / 3600)) == (name, 12)

@@ -55,8 +55,10 @@ def kubeconfig(cluster: Cluster, user: str, groups: Sequence[str], server_url: s
     return kubeconfig_with(cluster, user, token, server_url, ca_pem)
 
 
-def kubeconfig_with(cluster: Cluster, user: str, token: str, server_url: str, ca_pem: bytes) -> str:
-    """The YAML text with the token given."""
+def kubeconfig_with(
+    cluster: Cluster, user: str, token: str, server_url: str, ca_pem: bytes, certified: str = ""
+) -> str:
+    """The YAML text with the token given. `certified`: the name in the server's certificate, if the URL has another."""
     name = f"{user}@{cluster.name}"
     content = {
         "apiVersion": "v1",
@@ -68,6 +70,7 @@ def kubeconfig_with(cluster: Cluster, user: str, token: str, server_url: str, ca
                 "cluster": {
                     "server": f"{server_url.rstrip('/')}/clusters/{cluster.name}",
                     "certificate-authority-data": base64.b64encode(ca_pem).decode(),
+                    **({"tls-server-name": certified} if certified else {}),
                 },
             }
         ],

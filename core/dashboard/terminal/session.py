@@ -22,7 +22,7 @@ from core.language import language, marked, speaking, tr
 from core.models import Cluster
 
 KUBECTL, BUILTIN, EDIT = ("kubectl", "k"), "builtin", "edit"
-THREADS = 4  # commands that are built in wait for the store here, and hold up nobody but each other
+THREADS = 40  # at most: commands that are built in wait for the store here, those of a whole class at once
 OUTPUT_MAX = 2 << 20  # characters of one command
 SECONDS, FOLLOWING_SECONDS = 60.0, 3600.0  # that a command may take; one that waits for things to happen
 WAITING = ("rollout", "wait", "drain", "delete")

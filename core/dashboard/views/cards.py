@@ -10,7 +10,6 @@ from core.dashboard.feed.pods import tone_of
 from core.dashboard.views.miniature import Miniature, miniature
 from core.engine.clock import WallClock
 from core.engine.hiding import status_shown
-from core.engine.kubeconfigs import export_line
 from core.engine.servers import server_of
 from core.engine.status import Status
 from core.kube.objects import Obj
@@ -20,12 +19,11 @@ from core.models import Cluster, ClusterObject, Programme
 
 @dataclass(frozen=True, slots=True)
 class Card:
-    """`kubectl` is the line that leads kubectl into it; `ready` counts nodes, `running` pods. `asleep`: for how many wall
+    """`ready` counts nodes, `running` pods. `asleep`: for how many wall
     seconds, None when it is awake; `waits` is the chaos programme that rests with it."""
 
     cluster: Cluster
     status: Status
-    kubectl: str
     miniature: Miniature
     ready: int
     pods: int
@@ -42,7 +40,6 @@ def card_of(cluster: Cluster) -> Card:
     return Card(
         cluster=cluster,
         status=status,
-        kubectl=export_line(cluster.name),
         miniature=miniature(status["etcd"]["members"], status["nodes"], tones),
         ready=sum(node["ready"] for node in status["nodes"]),
         pods=sum(map(len, tones.values())),

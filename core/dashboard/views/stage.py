@@ -23,7 +23,6 @@ from core.dashboard.moments import number_in, seconds_on_clock, time_asked
 from core.dashboard.people.rights import Act
 from core.dashboard.people.visitor import visitor_of
 from core.dashboard.security import BESIDE, framed
-from core.engine.kubeconfigs import export_line
 from core.engine.past import Forgotten
 from core.engine.servers import server_of
 from core.models import Cluster
@@ -46,7 +45,7 @@ def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
         "cluster": cluster,
         "whose": visitor.whose(cluster),
         "may": visitor.offered(cluster.name),
-        "kubectl": export_line(cluster.name) if Act.WORK in visitor.rights(cluster.name) else "",
+        "kubectl": Act.WORK in visitor.rights(cluster.name),
         "beside": "beside" in request.GET,
         "tries": suggestions(request.GET.get("start", ""), cluster.name),
     }

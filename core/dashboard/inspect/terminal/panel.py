@@ -2,7 +2,6 @@
 
 from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.panel import Panel, well
-from core.engine.kubeconfigs import export_line
 from core.language import marked, tr
 
 WHAT = marked(
@@ -27,5 +26,5 @@ def terminal(moment: Moment, subject: str) -> Panel:
         title=tr("Terminal"),
         tone="api",
         why=well(tr(WHAT)),
-        rows={"tries": TRIES, "line": export_line(moment.cluster.name)},
+        rows={"tries": TRIES},
     )
