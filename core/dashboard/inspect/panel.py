@@ -12,6 +12,7 @@ from core.language import marked, tr
 from core.models import State
 from core.why.spoken import capitalized
 
+STRENGTHENS = ("promote", "replicate")  # they heal, though nothing was broken
 LABELS = {
     # verb → what its button says
     "kill": marked("Kill"),
@@ -95,7 +96,7 @@ class Act:
     @property
     def cost(self) -> str:
         """The panel that tells what came of that which it mends; nothing if it mends nothing."""
-        return f"fault/{self.target}" if self.tone == HEALS else ""
+        return f"fault/{self.target}" if self.tone == HEALS and self.verb not in STRENGTHENS else ""
 
     @property
     def tone(self) -> str:

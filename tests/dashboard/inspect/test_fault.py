@@ -9,6 +9,7 @@ from core.cost import reckon
 from core.cost.telling import Bill, bill_of
 from core.dashboard.inspect.fault.panel import fault, predict
 from core.dashboard.inspect.moment import NothingThere
+from core.dashboard.inspect.panel import Act
 from core.dashboard.inspect.trials import Trials
 from core.journal.events import Intervened
 from core.models import Prediction
@@ -133,3 +134,7 @@ def test_what_else_was_done_meanwhile_is_named():
     named = "etcd-0 (cut off), etcd-3 (added)"
     assert first == f"Meanwhile this was done as well, and its cost is not told apart: {named}."
     assert fault(moment(bill(*DEAD_NODE, healed)), "1").rows["remarks"] == (simulated,)
+
+
+def test_only_what_mends_a_fault_leads_to_its_bill() -> None:
+    assert [Act(verb, "scheduler").cost for verb in ("restart", "replicate", "kill")] == ["fault/scheduler", "", ""]
