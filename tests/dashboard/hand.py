@@ -17,7 +17,7 @@ STEPS_MAX = 200
 
 def client_of(world: World, login: str = "") -> Client:
     server = world.host.server
-    return Client(Entry(server, Batcher(server, time.monotonic, 0.0), world.cluster, 0.0), user_of(login))
+    return Client(Entry(server, Batcher(server, time.monotonic, 0.0), world.cluster, 0.0, True), user_of(login))
 
 
 def kubectl(world: World, typed: str, *, steps: int = STEPS_MAX) -> str:

@@ -235,7 +235,7 @@ async def test_only_so_many_run_at_once(spy: None, monkeypatch: pytest.MonkeyPat
     opened = await terminal()
     pieces = opened.run("kubectl get forever")
     await anext(pieces)
-    assert await told(opened, "kubectl get pods") == f"error: {real.TOO_MANY}\n"
+    assert await told(opened, "kubectl get pods") == f"error: {real.TOO_MANY.format(most=1)}\n"
     await pieces.aclose()
     await opened.close()
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from core.dashboard.feed.broadcast import mark_watched
+from core.dashboard.feed.scribe import mark_watched
 from core.dashboard.inspect.node.facts import Node
 from core.dashboard.inspect.node.words import draining
 from core.dashboard.inspect.scheduler.facts import Scheduler
@@ -59,7 +59,7 @@ FAULTS = (
 def crowded() -> World:
     """With one of each: a pod with a volume and a probe, one that crashes, one that fits nowhere."""
     world = working_world("lab")
-    mark_watched(world.cluster.pk)
+    mark_watched(world.cluster)
     keeper, crasher = make_pod("keeper").image("nginx:1.27"), make_pod("crasher").image("busybox")
     keeper.spec["volumes"] = [{"name": "files", "persistentVolumeClaim": {"claimName": "data"}}]
     keeper.container["readinessProbe"] = {"tcpSocket": {"port": 80}}
