@@ -39,7 +39,7 @@ def clock(seconds: float) -> str:
 @register.filter
 def breakable(name: str) -> SafeString:
     """A long name that goes on in the next line after `/` and `:`, not in the middle of a word."""
-    return mark_safe(re.sub("([/:])", r"\1<wbr>", escape(name)))
+    return mark_safe(re.sub("([/:])", r"\1<wbr>", escape(str(name))))
 
 
 @register.filter

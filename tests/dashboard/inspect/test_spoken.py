@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
+from django.template import Context, Template
 
 from core.dashboard.inspect.spoken import ago, breakable, capitalized, clock, span
 
@@ -33,3 +34,7 @@ def test_names_within_a_sentence_keep_their_letters() -> None:
 
 def test_long_name_breaks_between_its_parts_and_stays_text() -> None:
     assert breakable("pods/default/<web>") == "pods/<wbr>default/<wbr>&lt;web&gt;"
+
+
+def test_what_a_template_translates_can_be_broken_too() -> None:
+    assert Template("{{ path|default:_('the object')|breakable }}").render(Context()) == "the object"
