@@ -4,6 +4,7 @@ import gzip
 from pathlib import Path
 
 import pytest
+from channels.testing import HttpCommunicator
 from django.conf import settings
 from django.core.handlers.asgi import ASGIHandler
 from django.http.response import HttpResponseBase
@@ -55,3 +56,9 @@ def test_font_is_left_as_it_is() -> None:
 
 def test_pages_are_compressed_too(client: Client) -> None:
     assert client.get("/", headers={"Accept-Encoding": "gzip"}).headers["Content-Encoding"] == "gzip"
+
+
+@pytest.mark.parametrize("path", [MODULE, "js", "js/none.js", "../manage.py", "/etc/passwd", "a%00b", "x" * 300])
+async def test_only_what_lies_there_is_found(path: str) -> None:
+    answer = await HttpCommunicator(FILES, "GET", f"/static/{path}").get_response(30)
+    assert answer["status"] == (200 if path == MODULE else 404)
