@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import requests
 from django.core.management import call_command
 
 from core.engine.checkpoint import take
@@ -37,6 +38,8 @@ def files(
 def album(files: dict[Story, Path]) -> Iterator[str]:
     """The address of a machine that has these clusters."""
     with Machine("--no-demo") as machine:
+        home, packed = f"http://127.0.0.1:{machine.port}/", {"Content-Type": "application/gzip"}
         for file in files.values():
-            machine.manage("cluster", "import", str(file))
-        yield f"http://127.0.0.1:{machine.port}/"
+            address = f"{home}api/clusters/{file.stem}/file"
+            requests.post(address, file.read_bytes(), headers=packed, timeout=120).raise_for_status()
+        yield home

@@ -56,7 +56,7 @@ def test_looks_as_it_did(
     page.goto(album + state.address.format(files[state.story].stem))
     expect(page.locator(state.sign).first).to_be_visible(timeout=20_000)
     page.wait_for_load_state("networkidle")
-    changed = {}
+    changed, camera = {}, page.context.new_cdp_session(page)
     for size, (width, height, scheme) in SIZES.items():
         page.emulate_media(color_scheme="dark" if scheme == "dark" else "light", reduced_motion="reduce")
         page.set_viewport_size({"width": width, "height": height})
@@ -64,8 +64,9 @@ def test_looks_as_it_did(
         if size == JUDGED[name]:
             problems += violations(page)
         file = KNOWN / slug(name) / f"{size}.webp"
-        seen = url("png", page.screenshot(animations="disabled"))
-        others, small = judge.evaluate(COMPARE, [seen, url("webp", file.read_bytes()) if file.exists() else "", SMALL])
+        seen = camera.send("Page.captureScreenshot", {"format": "jpeg", "quality": 90})["data"]  # PNG takes seconds
+        known = url("webp", file.read_bytes()) if file.exists() else ""
+        others, small = judge.evaluate(COMPARE, [f"data:image/jpeg;base64,{seen}", known, SMALL, TOLERANCE])
         if others > TOLERANCE:
             file = file if rewrite else tmp_path / f"{size}.webp"
             file.parent.mkdir(parents=True, exist_ok=True)
