@@ -36,7 +36,7 @@ SECONDS = 30.0  # of work
 PATIENCE = 300.0  # seconds more for who has not seen the first rollout end
 PAUSE = 1.0  # a student's, between two looks
 REPLICAS = 10
-STEP_SHARE, RARELY, EAGER = 0.04, 8.0, 3.0  # as static/js/asking.js has them
+PROMPT, STEP_SHARE, RARELY, EAGER = 0.15, 0.04, 8.0, 3.0  # as static/js/asking.js has them
 CONSOLE_EVERY = 1.0  # hx-trigger of templates/classroom/console.html
 PODS = "/api/v1/namespaces/default/pods"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
@@ -135,7 +135,7 @@ class Student:
             if (began := time.monotonic()) >= due or asked < max(self.written.values()) + EAGER:
                 self.browser.look(f"{self.desk}step")
                 self.verdicts.append(time.monotonic() - began)
-                asked, due = began, time.monotonic() + min(RARELY, self.verdicts[-1] / STEP_SHARE)
+                asked, due = began, time.monotonic() + min(RARELY, (self.verdicts[-1] - PROMPT) / STEP_SHARE)
             if sum(is_ready(pod) for pod in pods if pod["metadata"]["name"].startswith("bench-")) < REPLICAS:
                 continue
             self.rollout = min(self.rollout, began - applied)

@@ -2,7 +2,8 @@
 // so one that waits long asks rarely, but for the moments after its student did something. Pure: the time is handed in.
 const EVERY = 900; // milliseconds between two looks, at least
 const RARELY = 8000; // and at most
-const SHARE = 0.04; // of the time may go into waiting for answers
+const PROMPT = 150; // milliseconds that an answer may take where nobody else is there
+const SHARE = 0.04; // of the time may go into waiting longer than that
 const EAGER = 3000; // milliseconds after a deed in which that does not count
 
 export class Asking {
@@ -37,7 +38,7 @@ export class Asking {
 
   get due() {
     if (this.answered === null) return this.asked + RARELY;
-    const polite = this.asked < this.eagerUntil ? 0 : (this.answered - this.asked) / SHARE;
+    const polite = this.asked < this.eagerUntil ? 0 : (this.answered - this.asked - PROMPT) / SHARE;
     return this.answered + Math.min(RARELY, Math.max(EVERY, polite));
   }
 }

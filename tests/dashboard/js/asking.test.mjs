@@ -16,7 +16,7 @@ function answered(took) {
 test('without news a desk asks nothing', () => assert.ok(!new Asking(0).begin(60_000)));
 
 test('the longer it waited, the later it asks again, within bounds', () => {
-  assert.deepEqual([20, 200, 2000].map((took) => answered(took).due), [1920, 6200, 11_000]);
+  assert.deepEqual([150, 350, 2000].map((took) => answered(took).due), [2050, 6350, 11_000]);
 });
 
 test('what its student did is judged at once, however busy the server is', () => {
