@@ -19,6 +19,7 @@ export function mount(form) {
   const left = draft.read();
   if (left && area.value === server.text) restore(left); // nothing was written before the editor came
   const afresh = form.querySelector('[data-afresh]');
+  let refused = { text: null, faults: [] }; // what the API server said, and of which text
 
   const view = new EditorView({ state: EditorState.create({ doc: area.value, extensions: extensions() }) });
   area.hidden = true;
@@ -71,7 +72,8 @@ export function mount(form) {
     if (!text.trim()) return [];
     try {
       const answer = await fetch(form.dataset.check, { method: 'POST', body: new URLSearchParams({ text }), headers: { 'X-CSRFToken': token() } });
-      return answer.ok ? underlined((await answer.json()).faults) : [];
+      const faults = answer.ok ? (await answer.json()).faults : [];
+      return underlined(refused.text === text && refused.faults.length ? refused.faults : faults); // that may have come first, and knows more
     } catch {
       return []; // the page says itself that nobody answers
     }
@@ -96,7 +98,8 @@ export function mount(form) {
       write(text.value);
       note();
     }
-    view.dispatch(setDiagnostics(view.state, underlined(JSON.parse(outcome.dataset.marks || '[]'))));
+    refused = { text: view.state.doc.toString(), faults: JSON.parse(outcome.dataset.marks || '[]') };
+    view.dispatch(setDiagnostics(view.state, underlined(refused.faults)));
   }
 
   /** An example comes in the place of nothing, or of another example; else behind what is there. */
