@@ -5,9 +5,13 @@ import gc
 import pytest
 from django.db.models.signals import post_migrate
 from hypothesis import settings
+from playwright.sync_api import expect
 
 settings.register_profile("shared", deadline=None)  # how long one example takes says how busy the machine is
 settings.load_profile("shared")
+
+PATIENCE = 15_000  # milliseconds for a page, of which two run at a time; a test of a promised time names its own
+expect.set_options(timeout=PATIENCE)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

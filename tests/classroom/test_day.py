@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
+from tests.conftest import PATIENCE
 from tests.machine import Machine
 
 pytestmark = pytest.mark.slow
@@ -34,7 +35,7 @@ def browser() -> Iterator[Browser]:
         started = play.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox", "--disable-gpu"])
         expect.set_options(timeout=90_000)  # seven pages on two cores, which others may want too
         yield started
-        expect.set_options(timeout=None)
+        expect.set_options(timeout=PATIENCE)
         started.close()
 
 

@@ -86,12 +86,25 @@ def test_a_packet_walks_beside_the_rules_that_it_meets(page: Page) -> None:
     expect(page.locator(".chains .taken")).to_have_count(2)
 
 
+# In the page, frame by frame: the rollout goes on, so a moment later the picture is behind again.
+CATCH_UP = """async () => {
+  const late = document.getElementById('late');
+  for (const until = Date.now() + 20_000; late.hidden && Date.now() < until;) await new Promise(requestAnimationFrame);
+  const said = late.hidden ? '' : late.textContent.trim();
+  for (let frames = 0; frames < 4 && !late.hidden; frames += 1) {
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'c', bubbles: true }));
+    await new Promise(requestAnimationFrame);
+  }
+  return [said, late.hidden];
+}"""
+
+
 def test_picture_that_is_behind_says_so_and_catches_up(machine: Machine, page: Page) -> None:
     demo, path = machine.cluster("demo"), "/apis/apps/v1/namespaces/default/deployments"
     demo.post(path, deployment(3, "late")).raise_for_status()
-    expect(page.locator("#late")).to_have_text(re.compile(r"picture \d\.\d s behind · catch up"), timeout=10_000)
-    page.keyboard.press("c")
-    expect(page.locator("#late")).to_be_hidden()
+    said, is_hidden = page.evaluate(CATCH_UP)
+    assert re.fullmatch(r"picture \d+\.\d s behind · catch up", said)
+    assert is_hidden
     expect(page.locator("#picture .pod", has_text="late")).to_have_count(3)
     demo.session.delete(f"{demo.url}{path}/late", timeout=30).raise_for_status()
 

@@ -57,12 +57,8 @@ def test_looks_as_it_did(
     expect(page.locator(state.sign).first).to_be_visible(timeout=20_000)
     page.wait_for_load_state("networkidle")
     changed, camera = {}, page.context.new_cdp_session(page)
-    for size, (width, height, scheme) in SIZES.items():
-        page.emulate_media(color_scheme="dark" if scheme == "dark" else "light", reduced_motion="reduce")
-        page.set_viewport_size({"width": width, "height": height})
-        page.evaluate(REST)
-        if size == JUDGED[name]:
-            problems += violations(page)
+    for size in SIZES:
+        show(page, size)
         file = KNOWN / slug(name) / f"{size}.webp"
         seen = camera.send("Page.captureScreenshot", {"format": "jpeg", "quality": 90})["data"]  # PNG takes seconds
         known = url("webp", file.read_bytes()) if file.exists() else ""
@@ -72,9 +68,20 @@ def test_looks_as_it_did(
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_bytes(base64.b64decode(small.partition(",")[2]))
             changed[str(file)] = f"{others:.1%}"
+    show(page, JUDGED[name])  # last: axe holds the page up, which then takes its server for silent
+    problems += violations(page)
     page.close()
     assert not problems, "\n".join(problems)
     assert rewrite or not changed, f"other than it was; now {changed}"
+
+
+def show(page: Page, size: str) -> None:
+    """At one of SIZES, and at rest."""
+    width, height, scheme = SIZES[size]
+    page.emulate_media(color_scheme="dark" if scheme == "dark" else "light", reduced_motion="reduce")
+    page.set_viewport_size({"width": width, "height": height})
+    page.evaluate(REST)
+    expect(page.get_by_text("server is silent").first).to_be_hidden()
 
 
 def url(kind: str, picture: bytes) -> str:
