@@ -60,7 +60,7 @@ export class Shell {
       out: ({ text }) => this.write(text),
       open: ({ subject }) => this.open(subject),
       words: (found) => this.complete(found),
-      done: () => { this.isBusy = false; this.ask(); },
+      done: () => this.ask(),
     };
     answers[message.t]?.(message);
   }
@@ -79,9 +79,11 @@ export class Shell {
     this.terminal.write(text);
   }
 
-  /** A new prompt, on a line of its own. */
+  /** A new prompt, on a line of its own. What is typed until it stands there waits for it. */
   ask() {
+    this.isBusy = true;
     this.terminal.write('', () => {
+      this.isBusy = false;
       if (this.terminal.buffer.active.cursorX) this.write('\n');
       this.state = EMPTY;
       this.row = 0;
