@@ -22,7 +22,7 @@ from core.dashboard.terminal.session import Opened, Session
 from core.kube.errors import ApiError
 from core.models import Cluster
 
-OPEN_MAX = 50  # terminals of a process
+OPEN_MAX = 250  # terminals of a process: those of the largest class, and some
 OTHER_SITE, TOO_MANY = 4403, 4429  # close codes
 
 _open: set["TerminalConsumer"] = set()

@@ -28,7 +28,7 @@ from core.kube.requests import User
 from core.language import marked, tr
 from core.models import Cluster
 
-RUNNING_MAX = 8  # at once, of all terminals of a process
+RUNNING_MAX = 48  # at once, of all terminals of a process: each of a class may have a `get -w` open
 CHUNK = 16_384  # bytes
 LIMITS = {
     resource.RLIMIT_CORE: 0,
