@@ -22,8 +22,7 @@ setup: ## make the virtual environment with a Python from 3.11 on (PYTHON) and i
 test: setup ## run every test, installing what they need (Debian: chromium, iptables, postgresql)
 	@tests/prepare
 	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow"
-	@$(PY) -m pytest -q -n 2 --dist loadfile -m "slow and not alone"
-	@$(PY) -m pytest -q -m alone
+	@$(PY) -m pytest -q -n 2 --dist loadfile -m slow
 
 test-fast: setup ## run the tests that answer within a moment: no processes, browsers or kernels, no whole stories, no search at random
 	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long"

@@ -12,7 +12,7 @@ from tests.labs.player import Player
 from tests.labs.test_catalogue import CATALOGUE
 from tests.machine import Machine
 
-pytestmark = [pytest.mark.slow, pytest.mark.alone]
+pytestmark = pytest.mark.slow
 
 LABS = sorted(CATALOGUE.glob("[0-9]*"))
 HANDS = {"02-why-three": Finger, "06-five-wanted": Keys}
