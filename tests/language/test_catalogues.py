@@ -12,6 +12,8 @@ from core.language import retold, speaking
 from core.language.notes import NOTED, Mould
 from docs.messages import CALLS, OTHERS, ROOT, files, gathered, updated
 
+pytestmark = pytest.mark.long
+
 PLACE = re.compile(r"\{\w+(?:[!:][^{}]*)?\}|%\(\w+\)s|</?\w+[^<>]*>")
 SAID_NOW = ("tr", "trn", "trc", "retold", "decimal")
 messages = cache(gathered)
