@@ -200,10 +200,13 @@ class Sitting:
             record = self.record(step)
             if not isinstance(step, Predict) or record is None or record.given is None:
                 continue
-            view = self.view(place, self.moment)
             with suppress(BadExpression):  # nobody will ever know then: the guess has taught what it could
-                if record.truth is None and (truth := step.question.known(view)):
-                    record = replace(record, truth=truth, judged=self._here(), sent=view.sent)
+                if record.truth is None and step.question.known(self.view(place, self.moment)):
+                    # Objects and journal are read one after the other while the cluster goes on, so one of them may
+                    # have been from before it happened. What is kept for good is read once more: all of it afterwards.
+                    self.refresh()
+                    view = self.view(place, self.moment)
+                    record = replace(record, truth=step.question.known(view), judged=self._here(), sent=view.sent)
                     self._keep(step, record)
             if record.truth:
                 found.append(Fact(step.question, record.given, record.truth))

@@ -1,6 +1,7 @@
 """Every lab that ships: its solution gets through, and each wrong way is stopped by the clause it breaks."""
 
 import io
+import re
 from pathlib import Path
 
 import pytest
@@ -8,19 +9,24 @@ import pytest
 import core.labs
 from core.labs.grading import grade
 from tests.labs import words
+from tests.labs.onlooker import Onlooker
 from tests.scenarios import transcript
 
 pytestmark = pytest.mark.long
 
 CATALOGUE = Path(core.labs.__file__).parent / "catalogue"
 SCRIPTS = sorted(CATALOGUE.glob("*/*.txt"))
+FACT = re.compile(r"^(\w+): (?:right|wrong): said .*; was (.*)$", re.MULTILINE)
 
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("path", SCRIPTS, ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_script(path: Path, rewrite: bool) -> None:
+def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     desk = words.Desk(path.parent)
-    transcript.run(path, lambda said, given: words.execute(desk, said, given), rewrite=rewrite)
+    onlooker = Onlooker(desk, monkeypatch)
+    transcript.run(path, onlooker.execute, rewrite=rewrite)
+    truths = dict(FACT.findall(path.with_stem("solution").read_text()))
+    assert onlooker.truths == {name: {truths[name]} for name in onlooker.truths}, "whenever one looks, on any way"
     outputs = [exchange.expected for exchange in transcript.parse(path.read_text()) if exchange.command]
     if path.stem == "solution":
         assert outputs[-1] == ["the end"], "a solution goes the whole way"
