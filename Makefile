@@ -8,7 +8,7 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup test test-fast scenarios soak lint format types bench bench-ui bench-class profile assets messages docs check clean
+.PHONY: help run setup test test-fast scenarios soak lint format types bench bench-ui bench-class bench-lecture profile assets messages docs check clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
@@ -57,6 +57,10 @@ bench-ui: setup ## the figures of the stage in a browser: frames, their cost, fi
 
 bench-class: setup ## a class of STUDENTS (40) that rolls out at once, and how long a cluster takes to wake
 	@STUDENTS=$(or $(STUDENTS),40) $(PY) -m bench wake_s class_join_s class_api_p95_ms class_event_to_browser_p95_ms class_verdict_p95_ms class_console_s class_rollout_s class_rss_mib
+
+bench-lecture: setup ## the same with STUDENTS (200) on PostgreSQL and four workers; takes ten minutes
+	@tests/prepare
+	@STUDENTS=$(or $(STUDENTS),200) $(PY) -m bench.lecture
 
 profile: setup ## where the microseconds of a write go, by stage
 	@$(PY) -m bench.profile

@@ -212,11 +212,11 @@ def p95(waits: list[float]) -> float:
     return statistics.quantiles(waits, n=20)[18] if len(waits) > 1 else waits[0]
 
 
-def main() -> None:
-    """`python -m bench.classroom URL STUDENTS`, for an instance that runs."""
-    for name, value in figures(sys.argv[1], int(sys.argv[2])):
+def tell(url: str, count: int) -> None:
+    """The figures of an instance that runs."""
+    for name, value in figures(url, count):
         print(f"{name:36} {value:12.2f}", flush=True)
 
 
 if __name__ == "__main__":
-    main()
+    tell(sys.argv[1], int(sys.argv[2]))

@@ -13,7 +13,7 @@ import pytest
 
 from tests.machine import ROOT, eventually
 from tests.ports import free_port, take
-from tests.system.test_postgres import ROLES
+from tests.scaleout import ROLES
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(400)]
 

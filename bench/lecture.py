@@ -1,0 +1,18 @@
+"""A lecture hall: the class of `classroom.py` on PostgreSQL and four workers, all of which are started here."""
+
+from bench import classroom
+from tests.scaleout import ROLES, scaled_out
+
+
+def main() -> None:
+    """The figures, and then whatever the processes complained of."""
+    print(f"{classroom.STUDENTS} students join, one a second; then they work", flush=True)
+    with scaled_out(ROLES | {"more-control-plane": "control-plane"}) as machine:
+        try:
+            classroom.tell(f"http://127.0.0.1:{machine.port}", classroom.STUDENTS)
+        finally:
+            print(machine.log())
+
+
+if __name__ == "__main__":
+    main()
