@@ -1,6 +1,7 @@
 """Making and deleting clusters: the rows a cluster starts with, its first objects, and its kubeconfig."""
 
 import time
+from contextlib import suppress
 
 from django.db import IntegrityError, transaction
 
@@ -10,6 +11,7 @@ from core.apiserver.server import ApiServer
 from core.engine import kubeconfigs
 from core.engine.checkpoint import empty
 from core.engine.clock import HEAD_START, Clock, WallClock
+from core.etcd.lock import locked
 from core.etcd.members import MEMBERS_MAX, founders
 from core.journal import announce_end
 from core.kube.errors import ApiError
@@ -125,9 +127,10 @@ def _components(cluster: Cluster, workers: int) -> list[Component]:
 
 
 def delete(cluster: Cluster) -> None:
-    """Delete a cluster and everything in it."""
-    empty(cluster)
+    """Delete a cluster and everything in it, at one stroke: nobody writes into it meanwhile, or sees half of it."""
     pk = cluster.pk
-    cluster.delete()
+    with suppress(Cluster.DoesNotExist), locked(pk):
+        empty(cluster)
+        cluster.delete()
     kubeconfigs.drop(cluster.name)
     announce_end(pk)
