@@ -16,7 +16,7 @@ from django.conf import settings
 
 from core.engine.roles import ROLES
 from core.models import Cluster, RoleState
-from core.processes.wakeups import SWEPT, home, mark
+from core.processes.wakeups import ALIVE, SWEPT, home, mark
 
 SUPERVISOR = "core.processes.supervisor"
 MARKS = {
@@ -103,6 +103,7 @@ def ask_redis(cluster_id: int, roles: Iterable[str] = ROLES) -> Broker | None:
             pipeline.exists(mark(cluster_id, role))
         info, sweep, *rest = pipeline.execute()
         homes = {role: raw.decode() for role, raw in zip(roles, rest[::2], strict=True) if raw}
+        homes = {role: queue for role, queue in homes.items() if server.exists(ALIVE + queue)}
         queues = [*roles, *homes.values()]
         for queue in queues:
             pipeline.llen(queue)

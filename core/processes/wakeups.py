@@ -1,11 +1,13 @@
 """Wake-ups: one deduplicated Celery task per (cluster, role), and the line that tells other processes of commits.
 
-Redis holds nothing that matters. A wake-up is `SET wake:… NX` and, if that was new, one task; the task deletes the mark
+Redis holds nothing that matters. A wake-up is a mark `wake:…` and, if that was new, one task; the task deletes the mark
 before it looks, so a commit after that wakes again. A lost task, mark or announcement costs at most one sweep (tasks.py),
 because what is due is derived from the database. While Redis is away, commits go on and nothing is published.
 
-Caches stay warm: the worker that drove a (cluster, role) last is its home for a while, and wake-ups go to that worker's own
+Caches stay warm: the worker that drove a (cluster, role) last is its home while it lives, and wake-ups go to its own
 queue. With one worker a role that changes nothing; with several, clusters spread over them and stay where they are.
+
+Neither mark nor home may run out merely because the line is long: each would make more work just when there is too much.
 """
 
 import atexit
@@ -24,10 +26,22 @@ from core.processes.publisher import Publisher
 logger = logging.getLogger(__name__)
 
 MARK_SECONDS = 10  # a mark that outlives its lost task blocks the next wake-up no longer than this
-HOME_SECONDS = 15  # after a worker fell silent, its clusters go to whoever is free
+TURN_SECONDS = 0.5  # and this for each task before it in line: a slice, and the round that ends it
+ALIVE_SECONDS = 15  # after a worker fell silent, its clusters go to whoever is free
+HOME_SECONDS = 600  # after which the home of a cluster that sleeps or is gone is forgotten
 AWAY_SECONDS = 1.0  # after a failure Redis is left alone this long, so that commits do not queue behind time-outs
 DRIVE_TASK = "core.processes.tasks.drive"
 SWEPT = "swept"  # the key of the last sweep's wall seconds, to look at only
+ALIVE = "alive:"  # with a worker's own queue, the key that says that it drove something lately
+
+CLAIM = f"""
+local queue = redis.call('GET', KEYS[2])
+if not queue or redis.call('EXISTS', '{ALIVE}' .. queue) == 0 then queue = ARGV[1] end
+if redis.call('GET', KEYS[1]) == queue then return false end
+redis.call('SET', KEYS[1], queue, 'EX', math.ceil({MARK_SECONDS} + {TURN_SECONDS} * redis.call('LLEN', queue)))
+return queue
+"""
+"""Of a mark, a home and a role, in one round trip: the queue that a task is owed to; nothing when one waits there."""
 
 
 class Wakeups:
@@ -36,6 +50,7 @@ class Wakeups:
     def __init__(self, url: str) -> None:
         self.redis = redis.Redis.from_url(url, socket_timeout=2, socket_connect_timeout=1)
         self.url = url
+        self._claim = self.redis.register_script(CLAIM)
         self._away_until = 0.0
         self._quiet: tuple[int, str] | None = None
         self.speaker = Speaker()
@@ -60,12 +75,8 @@ class Wakeups:
 
     def wake(self, cluster_id: int, role: str) -> None:
         """Have a worker drive `role` of the cluster soon; many wake-ups before it does are one."""
-        pipeline = self.redis.pipeline(transaction=False)
-        pipeline.set(mark(cluster_id, role), 1, nx=True, ex=MARK_SECONDS)
-        pipeline.get(home(cluster_id, role))
-        is_new, queue = pipeline.execute()
-        if is_new:
-            app.send_task(DRIVE_TASK, args=[cluster_id, role], queue=queue.decode() if queue else role, retry=False)
+        if queue := self._claim([mark(cluster_id, role), home(cluster_id, role)], [role]):
+            app.send_task(DRIVE_TASK, args=[cluster_id, role], queue=queue.decode(), retry=False)
 
     def try_wake(self, cluster_id: int, role: str) -> None:
         """`wake`, but a missing Redis is only noted."""
@@ -81,6 +92,7 @@ class Wakeups:
             pipeline = self.redis.pipeline(transaction=False)
             pipeline.delete(mark(cluster_id, role))
             pipeline.set(home(cluster_id, role), own_queue(role), ex=HOME_SECONDS)
+            pipeline.set(ALIVE + own_queue(role), 1, ex=ALIVE_SECONDS)
             pipeline.execute()
         except redis.RedisError as error:
             self._away(error)
@@ -103,7 +115,7 @@ class Wakeups:
 
 
 def mark(cluster_id: int, role: str) -> str:
-    """The key that says a wake-up is on its way."""
+    """The key that says in which queue a wake-up waits."""
     return f"wake:{cluster_id}:{role}"
 
 

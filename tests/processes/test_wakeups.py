@@ -1,0 +1,71 @@
+"""Wake-ups in a real Redis: a long line makes no more of them, and moves no cluster away from its caches."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+import pytest
+import redis
+from celery import Celery
+
+from core.processes import wakeups
+from core.processes.wakeups import Wakeups, own_queue
+from tests.machine import eventually
+from tests.scaleout import redis_server
+
+pytestmark = pytest.mark.slow
+
+ROLE = "nodes"
+CLUSTERS = range(200)
+
+
+@pytest.fixture
+def line(monkeypatch: pytest.MonkeyPatch) -> Iterator[Wakeups]:
+    """That of a worker which is the home of all CLUSTERS, each of which was woken."""
+    with redis_server() as url, Celery(broker=url, set_as_current=False, fixups=[]) as app:
+        monkeypatch.setattr(wakeups, "app", app)
+        made = Wakeups(url)
+        eventually(lambda: answers(made))
+        for cluster in CLUSTERS:
+            made.begin(cluster, ROLE)
+            made.wake(cluster, ROLE)
+        yield made
+        made.redis.close()
+
+
+def answers(line: Wakeups) -> bool:
+    with suppress(redis.ConnectionError):
+        return bool(line.redis.ping())
+    return False
+
+
+def let_pass(line: Wakeups, seconds: int) -> None:
+    for key in line.redis.scan_iter():
+        if (left := line.redis.ttl(key)) > 0:
+            line.redis.expire(key, left - seconds)
+
+
+def waiting(line: Wakeups) -> tuple[int, int]:
+    """Tasks for this worker, and for any."""
+    return line.redis.llen(own_queue(ROLE)), line.redis.llen(ROLE)
+
+
+def test_the_last_of_a_long_line_keeps_its_place(line: Wakeups) -> None:
+    let_pass(line, 30)
+    line.begin(CLUSTERS[0], ROLE)
+    line.wake(CLUSTERS[-1], ROLE)
+    assert waiting(line) == (len(CLUSTERS), 0)
+
+
+def test_who_waits_for_a_dead_worker_goes_to_any_once(line: Wakeups) -> None:
+    let_pass(line, 30)
+    line.wake(CLUSTERS[-1], ROLE)
+    line.wake(CLUSTERS[-1], ROLE)
+    assert waiting(line) == (len(CLUSTERS), 1)
+
+
+def test_a_lost_task_is_sent_again(line: Wakeups) -> None:
+    line.redis.delete(own_queue(ROLE))
+    let_pass(line, wakeups.MARK_SECONDS)
+    line.begin(CLUSTERS[1], ROLE)
+    line.wake(CLUSTERS[0], ROLE)
+    assert waiting(line) == (1, 0)
