@@ -5,6 +5,7 @@ A link that was taken back, a login that ended and a student who left do not loo
 
 import time
 from collections.abc import Awaitable, Callable, MutableMapping
+from concurrent.futures import ThreadPoolExecutor
 from importlib import import_module
 from types import SimpleNamespace
 from typing import Any, cast
@@ -26,6 +27,9 @@ FORBIDDEN = 4403  # close code
 CLOSE = {"type": "websocket.close", "code": FORBIDDEN}
 SHUT = {"type": "websocket.send", "text": '{"t": "shut"}'}  # so the page does not try again
 
+# Not the feed's threads: behind the pictures of a whole class, a handshake would wait for longer than it may take.
+_keepers = ThreadPoolExecutor(2, thread_name_prefix="keeper")
+
 Message = MutableMapping[str, Any]
 Scope = MutableMapping[str, Any]
 Receive = Callable[[], Awaitable[Message]]
@@ -37,7 +41,7 @@ def guarded(application: Application) -> Any:
     """The socket application behind its keeper."""
 
     async def keeper(scope: Scope, receive: Receive, send: Send) -> None:
-        visitor = await in_thread(lambda: admitted(scope))
+        visitor = await in_thread(lambda: admitted(scope), _keepers)
         if visitor is None:
             await receive()  # "websocket.connect": nothing may be answered before
             await send(CLOSE)
@@ -74,7 +78,7 @@ class Line:
         now = time.monotonic()
         if not self.is_shut and now - self.asked > AGAIN:
             self.asked = now
-            if await in_thread(lambda: admitted(self.scope)) is None:
+            if await in_thread(lambda: admitted(self.scope), _keepers) is None:
                 self.is_shut = True
                 await self.ends[1](SHUT)
                 await self.ends[1](CLOSE)

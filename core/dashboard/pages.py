@@ -5,6 +5,7 @@ all tables' definitions and PostgreSQL with a new process. And it goes back to t
 middleware. All our views are synchronous: here a request is one piece of work for a pool.
 """
 
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
@@ -12,10 +13,23 @@ from asgiref.sync import sync_to_async
 from django.core.handlers.asgi import ASGIHandler
 from django.db import close_old_connections
 from django.http import HttpRequest, HttpResponseBase
+from django.urls import Resolver404, resolve
 
 THREADS = (
     48  # at most, and made as they are needed: without a quorum, each student of a class may wait in one for seconds
 )
+
+LANE = 2  # threads
+
+View = Callable[..., HttpResponseBase]
+_lanes: dict[View, ThreadPoolExecutor] = {}
+
+
+def in_a_lane(view: View) -> View:
+    """A view that a whole class asks for again and again has a few threads of its own, and no others. Python runs each thread
+    in turn: forty of them would leave pictures and kubectl a fortieth, and two hundred no thread for the teacher."""
+    _lanes[view] = ThreadPoolExecutor(LANE, view.__name__)
+    return view
 
 
 class Pages(ASGIHandler):
@@ -33,7 +47,13 @@ class Pages(ASGIHandler):
 
     async def get_response_async(self, request: HttpRequest) -> HttpResponseBase:
         """Middleware and view."""
-        return await sync_to_async(self._answer, thread_sensitive=False, executor=self._threads)(request)
+        return await sync_to_async(self._answer, thread_sensitive=False, executor=self._pool(request))(request)
+
+    def _pool(self, request: HttpRequest) -> ThreadPoolExecutor:
+        try:
+            return _lanes.get(resolve(request.path_info).func, self._threads)
+        except Resolver404:
+            return self._threads
 
     def _answer(self, request: HttpRequest) -> HttpResponseBase:
         close_old_connections()

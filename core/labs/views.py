@@ -6,7 +6,6 @@ after each deed of the student.
 
 from collections.abc import Callable
 from hashlib import sha256
-from threading import Semaphore
 from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
@@ -19,6 +18,7 @@ from django.views.decorators.http import require_GET, require_POST
 from core.dashboard import gallery
 from core.dashboard.api.copies import PACKED
 from core.dashboard.found import cluster_named
+from core.dashboard.pages import in_a_lane
 from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.stage import context_of
 from core.engine import clusters
@@ -33,9 +33,6 @@ from core.labs.text import html
 from core.language import language, retold, tr
 from core.models import Cluster, LabRun
 from core.models.prepared import prepared
-
-# Python runs one thread at a time, and each in turn: forty that judge would leave pictures and kubectl a fortieth.
-_judges = Semaphore(2)
 
 
 class Mark(NamedTuple):
@@ -83,15 +80,15 @@ def desk(request: HttpRequest, name: str) -> HttpResponse:
     return whole(request, sitting_in(cluster_named(name)))
 
 
+@in_a_lane
 @require_GET
 def step(request: HttpRequest, name: str) -> HttpResponse:
     """The column alone, as htmx puts it into the page; mostly the browser has it already, and is told so."""
-    with _judges:
-        sitting = sitting_in(cluster_named(name))
-        shown = sitting.judge(), sitting.facts(), sitting.step, sitting.run.steps, id(sitting.lab)
-        reader = language(), request.META.get("CSRF_COOKIE")
-        tag = f'"{sha256(repr((shown, reader)).encode()).hexdigest()}"'
-        response = get_conditional_response(request, tag) or column(request, sitting)
+    sitting = sitting_in(cluster_named(name))
+    shown = sitting.judge(), sitting.facts(), sitting.step, sitting.run.steps, id(sitting.lab)
+    reader = language(), request.META.get("CSRF_COOKIE")
+    tag = f'"{sha256(repr((shown, reader)).encode()).hexdigest()}"'
+    response = get_conditional_response(request, tag) or column(request, sitting)
     response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
     return response
 

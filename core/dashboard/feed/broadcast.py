@@ -86,6 +86,7 @@ class Broadcast:
         self.status: dict[str, Any] = {}
         self.uses = UseReader(server)
         self._cost = 0.0  # processor seconds of the last reading
+        self._read_at = 0.0
         self._parts = StatusReader()
         self._follower = server.tail.follow()
         self._loop = asyncio.get_running_loop()
@@ -114,10 +115,10 @@ class Broadcast:
                 _scribes.pop(self._loop).cancel()
 
     async def _run(self) -> None:
-        told = 0.0
+        told, is_due = 0.0, True
         while True:
             try:
-                made = await in_thread(self._read)
+                made = await in_thread(self._read) if is_due else None
                 if made is not None:
                     self.number += 1
                     self._tell(self._text(made))
@@ -136,7 +137,7 @@ class Broadcast:
                 logger.exception("the feed of cluster %s could not be read", self.server.cluster_id)
                 await asyncio.sleep(POLL)
             await asyncio.sleep(pause(self._cost, len(broadcasts)))
-            await self._follower.wait()
+            is_due = await self._follower.wait() or time.monotonic() - self._read_at >= POLL * leisure()
 
     def _tell(self, text: str) -> None:
         for subscriber in tuple(self.subscribers):
@@ -147,7 +148,7 @@ class Broadcast:
 
     def _read(self) -> dict[str, Any] | None:
         """What is new since the last reading; None when nothing is."""
-        began = time.thread_time()
+        self._read_at, began = time.monotonic(), time.thread_time()
         try:
             return self._made()
         finally:
@@ -157,10 +158,9 @@ class Broadcast:
         cluster = Cluster.read(self.server.cluster_id)
         if self.at is None:
             self.at = Position(self.server.revision, cluster.journal_seq)
-        made = read_batch(self.server, self.at)
+        made = read_batch(self.server, self.at, cluster)
         self.at = Position(*made["at"])
-        leisure = max(1, len(broadcasts) / FEW)
-        status = self._parts.read(cluster, leisure) | {"uses": self.uses.read(leisure)}
+        status = self._parts.read(cluster, leisure()) | {"uses": self.uses.read(leisure())}
         if changed := {part: value for part, value in status.items() if value != self.status.get(part)}:
             self.status, made["status"], made["status_at"] = status, changed, list(status_at(cluster))
         return made if made["objects"] or made["journal"] or "counts" in made or "status" in made else None
@@ -171,6 +171,11 @@ class Broadcast:
         mark_watched(cluster)
         status = status_of(cluster) | {"uses": self.uses.known}
         return past | {"status": status, "status_at": list(status_at(cluster))}
+
+
+def leisure() -> float:
+    """How many times as rarely as if it were alone a broadcast asks for what nobody announced."""
+    return max(1, len(broadcasts) / FEW)
 
 
 def pause(cost: float, count: int) -> float:

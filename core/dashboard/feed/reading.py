@@ -28,9 +28,10 @@ class TooOld(Exception):
     """The position asked for has fallen out of the window: take a new snapshot."""
 
 
-def read_batch(server: ApiServer, since: Position) -> Batch:
-    """Everything after `since`. Raises TooOld, Cluster.DoesNotExist; kube.errors.Expired means TooOld too."""
-    cluster = Cluster.read(server.cluster_id)
+def read_batch(server: ApiServer, since: Position, row: Cluster | None = None) -> Batch:
+    """Everything after `since`; `row` is the cluster's, from who has just read it. Raises TooOld, Cluster.DoesNotExist;
+    kube.errors.Expired means TooOld too."""
+    cluster = row or Cluster.read(server.cluster_id)
     if cluster.revision < since.revision or cluster.journal_seq < since.seq:
         raise TooOld  # this is another cluster of the same name
     if max(cluster.revision - since.revision, cluster.journal_seq - since.seq) > BEHIND_MAX:
