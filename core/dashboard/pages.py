@@ -26,7 +26,7 @@ _lanes: dict[View, ThreadPoolExecutor] = {}
 
 
 def in_a_lane(view: View) -> View:
-    """A view that a whole class asks for again and again has a few threads of its own, and no others. Python runs each thread
+    """A view that a whole class asks for again and again has a few threads of its own, and no others. Python runs each
     in turn: forty of them would leave pictures and kubectl a fortieth, and two hundred no thread for the teacher."""
     _lanes[view] = ThreadPoolExecutor(LANE, view.__name__)
     return view

@@ -12,6 +12,9 @@ from tests.system import guestbook
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
 
+# The command and the page wake a cluster first, and would wait for the writer there.
+DELETE = "from core.engine import clusters; clusters.delete(Cluster.objects.get())"
+
 
 def test_guestbook_runs_over_postgresql_with_roles_started_separately():
     with scaled_out(ROLES) as machine:
@@ -39,7 +42,7 @@ def test_a_cluster_is_deleted_while_somebody_writes_into_it():
             writer.execute(
                 "INSERT INTO core_fault (cluster_id, kind, target, peer, since) SELECT id, '', '', '', 0 FROM core_cluster"
             )
-            deleting = thread.submit(requests.delete, address, json={}, timeout=60)
+            deleting = thread.submit(machine.manage, "shell", "-c", DELETE)
             eventually(lambda: writer.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchone())
-        assert deleting.result().status_code == 200
+        deleting.result()
         assert requests.get(address, timeout=60).status_code == 404
