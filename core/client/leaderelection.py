@@ -17,6 +17,7 @@ from typing import ClassVar
 
 from core.client.reconciler import Context, Reconciler, Result, again
 from core.kube.errors import ApiError, NotFound
+from core.kube.holders import host_of
 from core.kube.objects import Obj
 from core.kube.resources import LEASES
 from core.kube.times import is_timestamp, micro_timestamp, parse_timestamp
@@ -25,21 +26,7 @@ NAMESPACE = "kube-system"
 LEASE_SECONDS = 15  # --leader-elect-lease-duration
 RENEW_EVERY = 10.0  # seconds; --leader-elect-renew-deadline of the real one, which tries every 2
 RETRY = 2.0  # seconds; --leader-elect-retry-period
-HOST = "control-plane"
 BECAME = ("LeaderElection", "{identity} became leader")
-
-
-def host_of(process: str) -> str:
-    """The machine that a process of the control plane is on: `control-plane-2` for `scheduler-2`."""
-    _, _, number = process.rpartition("-")
-    return f"{HOST}-{number}" if number.isdigit() else HOST
-
-
-def leader_of(kind: str, lease: Obj | None) -> str:
-    """Which process of a kind holds its Lease: `scheduler-2`; empty when nobody ever did."""
-    holder = ((lease or {}).get("spec") or {}).get("holderIdentity") or ""
-    host, _, _ = holder.partition("_")
-    return kind + host.removeprefix(HOST) if host.startswith(HOST) else ""
 
 
 class LeaderElection(Reconciler):

@@ -31,7 +31,7 @@ class LoopId(NamedTuple):
     @property
     def is_controller(self) -> bool:
         """Whether it is one of the many loops of a controller manager."""
-        return self.component.endswith("controller-manager") and self.loop != ELECTION
+        return "controller-manager" in self.component and self.loop != ELECTION
 
     @property
     def title(self) -> str:

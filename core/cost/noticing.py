@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from core.cost.span import NODES, PODS, WORKLOADS, Span, Write
 from core.journal.events import CopyMended, RoleChanged
+from core.kube.holders import leader_of
 from core.kube.nodes import pressures, readiness
 from core.kube.objects import Key, Obj
 from core.kube.requests import NODE, SERVICE_ACCOUNT
@@ -55,11 +56,12 @@ def nodes(span: Span) -> Iterator[Sign]:
 
 def leases(span: Span) -> Iterator[Sign]:
     """A standby takes the Lease over that the target held."""
+    kind = span.fault.event.target.removesuffix("-2")
     for old, write in _changes(span, LEASES):
-        if write.key.name == f"kube-{span.fault.event.target.removesuffix('-2')}" and old and write.obj:
+        if write.key.name == f"kube-{kind}" and old and write.obj:
             before, after = (one["spec"].get("holderIdentity") for one in (old, write.obj))
             if after and before != after:
-                yield Sign(write.time, after, f"took over the Lease {write.key.name}")
+                yield Sign(write.time, leader_of(kind, write.obj) or after, f"took over the Lease {write.key.name}")
 
 
 def pods(span: Span) -> Iterator[Sign]:

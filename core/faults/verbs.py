@@ -86,7 +86,7 @@ def act(
         handler = TABLE[kind].get(verb)
         if handler is None:
             raise NothingToDo(
-                noted("a {kind} cannot {verb}; it can: {verbs}", kind=kind, verb=verb, verbs=", ".join(TABLE[kind]))
+                noted("this {kind} cannot {verb}; it can: {verbs}", kind=kind, verb=verb, verbs=", ".join(TABLE[kind]))
             )
         before = rows_about(section.cluster, target)
         message = handler(Act(section, verb, target, peer))

@@ -11,12 +11,12 @@ are evicted and the pod is promised the node (`status.nominatedNodeName`).
 from typing import Any
 
 from core.client import DONE, Context, Informer, Reconciler, Result, SeriesRecorder
-from core.client.leaderelection import HOST
 from core.client.reconciler import by_namespace
 from core.client.transport import WatchEvent
 from core.journal.events import BackedOff
 from core.kube.conditions import disruption, new_condition, renewed
 from core.kube.errors import ApiError, NotFound
+from core.kube.holders import HOST
 from core.kube.objects import Obj, condition
 from core.kube.requests import PatchType, component
 from core.kube.resources import REGISTRY as RESOURCES

@@ -60,6 +60,8 @@ def silent(view: View, node: Thing, silence: Silence) -> Answer:
     if is_noticed:
         return answer(NOT_READY, *clauses, *noticed(view, node), then=moving(view, node))
     beat, lease = heartbeat(view, node.key.name), f"object/{LEASES}/{NODE_LEASES}/{node.key.name}"
+    if beat is None:  # then only the controller knows since when it waits
+        return answer(SILENT, *clauses, waits(tr("The node controller has not noticed yet"), CONTROLLER))
     patient = tr(
         "The node controller has not noticed yet: it waits {grace:g} s for a heartbeat, and the last came {ago}",
         grace=GRACE,
@@ -67,7 +69,7 @@ def silent(view: View, node: Thing, silence: Silence) -> Answer:
     )
     declared = Next(
         tr("the node controller says that {object} is not ready", object=node.it),
-        max(0.0, GRACE - (beat or 0.0)),
+        max(0.0, GRACE - beat),
         CONTROLLER,
     )
     return answer(SILENT, *clauses, waits(patient, lease, "spec.renewTime"), then=declared)

@@ -17,3 +17,7 @@ from core.client.loopid import LoopId
 )
 def test_a_loop_is_called(loop, target, speaker, text):
     assert (loop.target, loop.speaker, str(loop)) == (target, speaker, text)
+
+
+def test_a_controller_has_its_name_in_a_standby_too():
+    assert LoopId("controller-manager-2", "", "job").title == "job controller"

@@ -163,3 +163,12 @@ def test_a_killed_pod_answers_nobody_until_its_kubelet_says_so():
     cost = reckon(span("kill", f"pod/{key}", seen))
     assert cost.noticed == Sign(101, "the kubelet of worker-1", "found that its processes had ended")
     assert [tuple(piece.share) for piece in cost.strips[0].pieces] == [(2, 3), (3, 3)]
+
+
+def test_a_standby_is_named_as_the_picture_names_it() -> None:
+    def held(time: float, by: str) -> Write:
+        lease = {"metadata": {"name": "kube-scheduler", "namespace": "kube-system"}, "spec": {"holderIdentity": by}}
+        return write(time, "leases.coordination.k8s.io", lease)
+
+    cost = reckon(span("kill", "scheduler", held(100, "control-plane_7f"), held(116, "control-plane-2_c3")))
+    assert cost.noticed == Sign(116, "scheduler-2", "took over the Lease kube-scheduler")

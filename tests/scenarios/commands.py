@@ -9,7 +9,6 @@ import yaml
 
 from core.apiserver.admission.switching import NotSwitched, UnknownPlugin, switch
 from core.client import LoopId
-from core.client.leaderelection import leader_of
 from core.dashboard.feed.reading import name_of
 from core.dashboard.inspect.packet.facts import read as send
 from core.engine import draining
@@ -20,6 +19,7 @@ from core.journal.events import WatchDelivered
 from core.journal.reading import after, newest
 from core.journal.sentences import sentence
 from core.kube.errors import ApiError
+from core.kube.holders import leader_of
 from core.kube.nodes import pressures
 from core.kube.objects import Obj, is_true
 from core.kube.podlogs import LogOptions

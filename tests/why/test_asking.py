@@ -20,6 +20,7 @@ from core.why.undeleted import FINALIZERS
 from tests.builders import make_node, make_pod
 from tests.dashboard.scene import scene, stamp
 from tests.why.asked import asked
+from tests.why.test_nodes import lease
 
 NAMES = {
     "pod/default/web-0": "pod/default/web-0",
@@ -100,9 +101,7 @@ def test_what_was_said_is_not_said_again() -> None:
 
 
 def test_terminal_has_a_line_for_each_clause_and_each_proof() -> None:
-    moment = scene(
-        make_pod("web").on("worker-1").obj(), make_node("worker-1").obj(), states={"node/worker-1": "stopped"}
-    )
+    moment = scene(make_node("worker-1").obj(), lease(15), states={"node/worker-1": "stopped"})
     lines = as_text("node/worker-1", ask(moment, "node/worker-1")).splitlines()
     assert lines[:3] == [
         "node/worker-1: Why is it silent?",

@@ -57,6 +57,14 @@ ROWS: dict[str, tuple[list[Obj], dict[str, Any], tuple[str, ...]]] = {
             "→ In 35 s: the node controller says that it is not ready.",
         ),
     ),
+    "it has no Lease": (
+        [node()],
+        OFF,
+        (
+            "Why is it silent? [fails] The machine worker-1 has been stopped for 1 min.",
+            "[waits] The node controller has not noticed yet.",
+        ),
+    ),
     "nobody will notice": (
         [node()],
         NO_MANAGER,

@@ -136,7 +136,7 @@ def _create_by_apply(row: Resource, request: Request, batch: Batch) -> Obj:
 def decoded(row: Resource, request: Request, batch: Batch) -> Obj:
     """The object in the request's body."""
     obj = decoding.decode(row, request)
-    batch.trace.note(Stage.DECODE, noted("is a {kind}", kind=row.kind))
+    batch.trace.note(Stage.DECODE, noted("is of the kind {kind}", kind=row.kind))
     return obj
 
 

@@ -22,7 +22,7 @@ from core.kube.requests import Request, service_account
 from core.kube.resources import REGISTRY
 from core.kube.times import parse_timestamp, timestamp
 from core.kube.wellknown import KUBERNETES
-from core.language import noted
+from core.language import noted, noted_n
 
 COALESCE = 0.5  # seconds; removals within it are looked at together
 FINALIZER_ESTIMATE = 15.0  # seconds that what has finalizers is thought to stay
@@ -111,7 +111,7 @@ class NamespaceController(Reconciler):
             raise errors[0]
         if left:
             wait = self._estimate(namespace, left) / 2 + 1
-            return again(wait, noted("{count} objects are left", count=sum(map(len, left.values()))))
+            return again(wait, noted_n("one object is left", "{count} objects are left", sum(map(len, left.values()))))
         finalizers = [entry for entry in namespace["spec"]["finalizers"] if entry != KUBERNETES]
         try:
             await self.client.update("namespaces", {**namespace, "spec": {"finalizers": finalizers}}, "finalize")

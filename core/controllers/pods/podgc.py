@@ -18,7 +18,7 @@ from core.kube.pods import is_finished, node_of
 from core.kube.requests import service_account
 from core.kube.taints import OUT_OF_SERVICE, is_tainted
 from core.kube.times import timestamp
-from core.language import noted
+from core.language import noted_n
 
 PERIOD = 20.0  # seconds; gcCheckPeriod
 QUARANTINE = 40.0  # seconds a node must have been gone; nodeQuarantineTime
@@ -54,7 +54,8 @@ class PodGCController(Reconciler):
         for pod in doomed.values():
             await self._remove(pod)
         self.runs = bool(pods)
-        return again(PERIOD, noted("removed {count} pods", count=len(doomed)) if doomed else "") if pods else None
+        did = noted_n("removed one pod", "removed {count} pods", len(doomed)) if doomed else ""
+        return again(PERIOD, did) if pods else None
 
     def _surplus(self, pods: list[Obj]) -> list[Obj]:
         ended = [pod for pod in pods if is_finished(pod)]

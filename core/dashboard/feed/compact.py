@@ -8,9 +8,10 @@ from collections.abc import Callable
 from itertools import chain
 from typing import Any
 
-from core.client.leaderelection import NAMESPACE, leader_of
+from core.client.leaderelection import NAMESPACE
 from core.dashboard.feed.pods import dots_of, queue_of, tone_of
 from core.faults import ELECTING
+from core.kube.holders import leader_of
 from core.kube.nodes import pressures, word_of
 from core.kube.objects import Obj, condition, controller_of, is_deleting
 from core.kube.pods import held_by

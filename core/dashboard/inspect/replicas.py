@@ -2,11 +2,12 @@
 
 from dataclasses import dataclass
 
-from core.client.leaderelection import LEASE_SECONDS, NAMESPACE, leader_of
+from core.client.leaderelection import LEASE_SECONDS, NAMESPACE
 from core.dashboard.inspect.moment import Moment, Part
 from core.dashboard.inspect.panel import Act, lifecycle
 from core.dashboard.inspect.spoken import ago
 from core.faults import ELECTING
+from core.kube.holders import leader_of
 from core.kube.resources import LEASES
 from core.language import tr, trc
 
