@@ -86,7 +86,7 @@ export class Overlay {
     this.paintTrail(tail, head, colour);
     if (dot.refused) this.paintCross(head, colour);
     else this.paintHead(head, Math.atan2(head[1] - tail[1], head[0] - tail[0]), SIZES[dot.kind] ?? SIZE, colour);
-    if (spot && dot.progress <= 1) this.paintLabel(word, spot, colour, dot.from);
+    if (spot && dot.progress <= 1) this.paintLabel(word, spot, colour, `${dot.from} ${dot.words[0]}`);
     context.globalAlpha = 1;
   }
 
@@ -139,12 +139,12 @@ export class Overlay {
 
   /**
    * A label stands still while its dot passes, so that it can be read. Where another stands it is left out; and what one member
-   * says to many at once is written once.
+   * says to many at once is written once, however briefly on each way.
    */
-  paintLabel(label, { x, y, align }, colour, from = '') {
+  paintLabel(label, { x, y, align }, colour, said = '') {
     const { context } = this;
-    const box = { ...boxOf({ x, y, align }, this.widthOf(label)), said: from && `${from} ${label}` };
-    if (this.labels.some((other) => touch(box, other) || (from && other.said === box.said))) return;
+    const box = { ...boxOf({ x, y, align }, this.widthOf(label)), said };
+    if (this.labels.some((other) => touch(box, other) || (said && other.said === said))) return;
     this.labels.push(box);
     Object.assign(context, { textAlign: align, font: FONT, lineWidth: 3.5, strokeStyle: this.colours.panel, fillStyle: colour });
     context.strokeText(label, x, y);

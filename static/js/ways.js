@@ -38,10 +38,11 @@ function endOf(plan, place, other, leaves) {
   return plan.ring.spots.find(({ name }) => name === place) ?? null;
 }
 
-/** Where a packet stands within a node: at its bridge, below the pods, or at the rules that kube-proxy wrote. */
+/** Where a packet stands within a node: bridge and rules are the kernel's, below all processes. It meets kube-proxy in userspace mode only. */
 const INSIDE = {
   bridge: ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h - 9 }),
-  rules: ({ x, y, w, h }) => ({ x: x + w * 0.83, y: y + Math.min(h / 2, NODE_DOOR) }),
+  rules: ({ x, y, w, h }) => ({ x: x + w * 0.83, y: y + h - 9 }),
+  proxy: ({ x, y, w, h }) => ({ x: x + w * 0.83, y: y + Math.min(h / 2, NODE_DOOR) }),
   pod: ({ x, y, w, h, pods }, key) => {
     const pod = pods.find((one) => one.key === key);
     return pod ? { x: pod.x + pod.w / 2, y: pod.y + pod.h / 2 } : { x: x + w / 2, y: y + h / 2 };

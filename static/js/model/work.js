@@ -16,7 +16,7 @@ export const told = {
     if (loop === 'kube-proxy') return note ? { proxies: new Map(state.proxies).set(key, note.replace(/^wrote /, '')) } : {};
     if (target === CLOUD) return isOld(entry, state.cloud) ? {} : { cloud: { s, key, note, writes, at, lit, retry } };
     const known = state.loops.get(loop);
-    if (!known || isOld(entry, known)) return {};
+    if (!known || isOld(entry, known) || target?.startsWith('scheduler')) return {}; // which has a leader-election, too
     return { loops: new Map(state.loops).set(loop, { family: known.family, s, key, note, writes, at, lit, retry }) };
   },
   [SCHEDULE]: (state, entry) => (isOld(entry, state.decision) ? {} : { decision: entry }),

@@ -73,6 +73,7 @@ def test_name_becomes_an_address_before_anything_is_sent(home: str, tried: list[
     found = facts.lookup(sender, make_service("web", "shop").port(80).at("10.96.0.9").obj())
     assert found is not None
     assert (found.packet, [*found.rules]) == ("web.shop.svc.cluster.local", tried)
+    assert found.pod == f"{home}/a"
     assert found.text.startswith("DNS has 10.96.0.9 for web.shop. Simulated: no CoreDNS runs here")
 
 

@@ -25,6 +25,7 @@ def test_a_packet_moves_on_from_where_it_stood() -> None:
         SENT,
         Hop("worker-1", "cni0", "", ""),
         RULES,
+        Hop("worker-1", "kube-proxy", "", ""),
         Hop("worker-2", "eth0", "", ""),
         Hop("", "the outside", "", ""),
     ]
@@ -32,7 +33,8 @@ def test_a_packet_moves_on_from_where_it_stood() -> None:
         ["pod/worker-1/default/a", "pod/worker-1/default/a"],
         ["pod/worker-1/default/a", "bridge/worker-1"],
         ["bridge/worker-1", "rules/worker-1"],
-        ["rules/worker-1", "node/worker-2"],
+        ["rules/worker-1", "proxy/worker-1"],
+        ["proxy/worker-1", "node/worker-2"],
         ["node/worker-2", "client"],
     ]
 

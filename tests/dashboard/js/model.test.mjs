@@ -183,6 +183,12 @@ test('the loops of the cloud light one chip, and none of Kubernetes\' own', () =
   assert.deepEqual(state.loops, start().loops);
 });
 
+test('what the scheduler does is no deed of a controller of the same name', () => {
+  const [loop] = start().loops.keys();
+  assert.notDeepEqual(hear(start(), { k: 'reconcile', target: 'controller-manager', loop, key: 'a' }).loops, start().loops);
+  assert.deepEqual(hear(start(), { k: 'reconcile', target: 'scheduler', loop, key: 'a' }).loops, start().loops);
+});
+
 test('of two schedulers one leads, and stands in for the other', () => {
   const state = fromSnapshot(snapshot({ standbys: ['scheduler'], broken: { scheduler: 'stopped' } }), 0);
   assert.deepEqual(processes(state, 'scheduler').map((row) => row.name), ['scheduler', 'scheduler-2']);

@@ -6,7 +6,7 @@ import { fromSnapshot } from '../../../static/js/model/state.js';
 import { route } from '../../../static/js/ways.js';
 import { pod, snapshot } from './pictures.mjs';
 
-const PLACES = ['pod/worker-1/default/web', 'bridge/worker-1', 'rules/worker-1', 'pod/worker-1/default/gone'];
+const PLACES = ['pod/worker-1/default/web', 'bridge/worker-1', 'rules/worker-1', 'proxy/worker-1', 'pod/worker-1/default/gone'];
 
 for (const nodes of [1, 3, 12, 300]) {
   test(`a packet has a place in each of ${nodes} nodes`, () => {
@@ -24,4 +24,10 @@ for (const nodes of [1, 3, 12, 300]) {
 test('who is on no node that is drawn has no way', () => {
   const plan = layout(fromSnapshot(snapshot({ nodes: 1 }), 0), 954, 658);
   assert.equal(route(plan, 'rules/elsewhere', 'rules/worker-1'), null);
+});
+
+test('rules are the kernel\'s: a packet that walks them is not drawn in kube-proxy', () => {
+  const plan = layout(fromSnapshot(snapshot({ nodes: 3 }), 0), 954, 658);
+  const [bridge, rules, proxy] = ['bridge', 'rules', 'proxy'].map((kind) => route(plan, `${kind}/worker-1`, `${kind}/worker-1`)[1]);
+  assert.ok(rules === bridge && rules > proxy + 42);
 });

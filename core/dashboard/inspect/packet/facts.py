@@ -101,4 +101,5 @@ def lookup(sender: Obj, service: Obj) -> Hop | None:
         text,
         answer.name,
         tuple(noted("{name}: no such name", name=name) for name in tried),
+        pod=str(key_of(sender)),
     )

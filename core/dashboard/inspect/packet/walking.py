@@ -6,11 +6,11 @@ from typing import NamedTuple
 from core.dashboard.inspect.playing import Act, Dot, played
 from core.journal.terms import term
 from core.language import retold, tr
+from core.network.packet import PROXY
 from core.network.rules import Die
 from core.network.topology import Hop
 
-DOORS = frozenset({"eth0", "wire"})
-BRIDGES = frozenset({"veth", "cni0"})
+SPOTS = {"eth0": "node", "wire": "node", "veth": "bridge", "cni0": "bridge", PROXY: "proxy"}  # else the kernel's rules
 PACKET = "packet"
 
 
@@ -40,8 +40,7 @@ def spot(hop: Hop) -> str:
         return "client"
     if hop.pod:
         return f"pod/{hop.node}/{hop.pod}"
-    kind = "node" if hop.place in DOORS else "bridge" if hop.place in BRIDGES else "rules"
-    return f"{kind}/{hop.node}"
+    return f"{SPOTS.get(hop.place, 'rules')}/{hop.node}"
 
 
 def thrown(dice: tuple[Die, ...]) -> str:
