@@ -19,6 +19,7 @@ IDLE = 900.0  # seconds without a question after which the process ends
 NICE = 5
 MEMORY_MAX = 4 << 30  # bytes of address space of one child
 CPU_MAX = 30  # seconds of one child
+APPS = ["django.contrib.auth", "django.contrib.contenttypes", "core"]  # it serves no pages, and starts in half the time
 
 
 def main() -> None:
@@ -43,15 +44,16 @@ def main() -> None:
 
 def prepare() -> None:
     """Have ready what every child needs."""
+    gc.disable()  # importing leaves nothing for it, and a child does not live long enough
     import django
+    from django.conf import settings
 
+    settings.INSTALLED_APPS = APPS
     django.setup()
     import core.engine.forecast  # noqa: F401
     from core.kube.definitions import definitions
 
     definitions()
-    gc.collect()
-    gc.freeze()
 
 
 def answer(asker: Connection) -> None:

@@ -29,7 +29,7 @@ export class Feed {
   /** A snapshot; 404 when the cluster is gone, null when there is no answer. */
   async ask() {
     try {
-      const answer = await fetch(this.snapshotUrl, { headers: { Accept: 'application/json' } });
+      const answer = await fetch(this.snapshotUrl);
       if (answer.ok) return await answer.json();
       return answer.status === 404 ? 404 : null;
     } catch {

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from heapq import nlargest
 from operator import itemgetter
 from typing import Any
+from weakref import WeakKeyDictionary
 
 from django.db.models import Q
 
@@ -11,7 +12,7 @@ from core.apiserver.server import ApiServer
 from core.apiserver.store.retained import RetainedObjects
 from core.apiserver.store.watchcache import WatchCache
 from core.controllers import families
-from core.dashboard.feed.compact import COMPACT, columns, compact
+from core.dashboard.feed.compact import COMPACT, Compact, columns, compact
 from core.dashboard.feed.lineage import OF_NO_PERSON, Lineage
 from core.dashboard.feed.reading import BEHIND_MAX, lineage_of, lineage_then, name_of, parts_of, status_at, status_of
 from core.dashboard.feed.story import reported
@@ -33,7 +34,7 @@ from core.journal.happening import Happening
 from core.journal.reading import Entry, newest
 from core.journal.sentences import DID, TOLD
 from core.kube.events import happened_at
-from core.kube.objects import condition, key_of, revision_of
+from core.kube.objects import Obj, condition, key_of, revision_of
 from core.kube.pods import node_of
 from core.kube.resources import CHATTER, REGISTRY
 from core.kube.times import parse_timestamp
@@ -46,6 +47,10 @@ EVENTS = BINDINGS = STORY // 2
 WRITES = 20
 REQUESTS = 12
 RECONCILES = 60
+
+Known = dict[str, dict[tuple[str, str], tuple[str, Compact | None]]]
+"""Resource → uid and version of an object → its name and compact form, as the last picture had them."""
+_known: WeakKeyDictionary[WatchCache, Known] = WeakKeyDictionary()
 
 
 def snapshot(server: ApiServer) -> Picture:
@@ -91,11 +96,9 @@ def picture(
     with cache.lock:
         revision = cache.revision
         tables = {resource: cache.all(resource) for resource in COMPACT}
-    objects = {}
-    for resource, found in tables.items():
-        states = {str(key_of(obj)): state for obj in found if (state := compact(resource, obj)) is not None}
-        objects[resource] = columns(states)
-    story: list[Entry[Any]] = [*writes(cluster, now, revision), *bindings(cache), *events(cache, revision)]
+    known = _known.setdefault(cache, {})
+    objects = {resource: table(resource, found, known) for resource, found in tables.items()}
+    story: list[Entry[Any]] = [*writes(cluster, now, revision), *bindings(tables["pods"]), *events(cache, revision)]
     story.sort(key=lambda entry: entry.time)
     lineage = lineage_now()
     return {
@@ -109,6 +112,16 @@ def picture(
         "objects": objects,
         "journal": [told(entry, lineage) for entry in (*journal, *story)],
     }
+
+
+def table(resource: str, found: list[Obj], known: Known) -> dict[str, list[Any]]:
+    """Objects as columns. What is `known` is not worked out again, and afterwards it is these."""
+    before, rows = known.get(resource, {}), {}
+    for obj in found:
+        version = obj["metadata"].get("uid"), obj["metadata"]["resourceVersion"]
+        rows[version] = before.get(version) or (str(key_of(obj)), compact(resource, obj))
+    known[resource] = rows
+    return columns({name: state for name, state in rows.values() if state is not None})
 
 
 def recent(cluster: Cluster) -> list[Entry[Any]]:
@@ -153,15 +166,18 @@ def written(actor: str, resource: str, path: str, version: int, is_marked: bool)
     return Written(actor, did, row.kind if row else resource, resource, name_of(path, resource))
 
 
-def bindings(cache: WatchCache) -> list[Entry[Bound]]:
+def bindings(pods: list[Obj]) -> list[Entry[Bound]]:
     """Which pods were bound last: each says itself when that was."""
     found = [
-        (said["lastTransitionTime"], revision_of(pod), Bound(str(key_of(pod)), node_of(pod)))
-        for pod in cache.all("pods")
+        (said["lastTransitionTime"], revision_of(pod), pod)
+        for pod in pods
         if node_of(pod) and (said := condition(pod, "PodScheduled")) and said.get("lastTransitionTime")
     ]
     newest = nlargest(BINDINGS, found, key=itemgetter(0, 1))
-    return [Entry(revision, parse_timestamp(stamp), bound) for stamp, revision, bound in newest]
+    return [
+        Entry(revision, parse_timestamp(stamp), Bound(str(key_of(pod)), node_of(pod)))
+        for stamp, revision, pod in newest
+    ]
 
 
 def events(cache: WatchCache, revision: int) -> list[Entry[Happening]]:
