@@ -7,7 +7,7 @@
 //
 // What caused what is read: a request names the revision its author was handling, a watch the newest it told, an object its
 // own. Writes that have nothing to do with one another overlap; only the order in which etcd stored them is kept.
-import { BY_REVISION, CLOCK, DROPPED, RAFT_COMMIT, RECONCILE, REQUEST, RUNTIME, SCHEDULE, STAGES, WATCH, WATCH_LOST } from './events.gen.js';
+import { BY_REVISION, CLOCK, DROPPED, FAULT, RAFT_COMMIT, RECONCILE, REQUEST, RUNTIME, SCHEDULE, STAGES, WATCH, WATCH_LOST } from './events.gen.js';
 import { trc } from './language.js';
 import { Moments } from './moments.js';
 import { placeOf, placeOfAuthor, placesTold } from './places.js';
@@ -45,6 +45,8 @@ export class Score {
     for (const object of objects) this.tell(this.when(object[4]), 'objects', object);
     const tellings = gathered(this.parts);
     if (at) tellings.push({ moment: this.when(at[0]), at });
+    const broken = tellings.findLast((telling) => telling.journal?.some(({ k }) => k === FAULT));
+    if (broken && status?.faults) tellings.push({ moment: broken.moment, status: { faults: status.faults }, status_at }); // before what comes of it
     if (status) tellings.push({ moment: this.end, status, status_at });
     if (status?.etcd) this.leader = status.etcd.leader;
     return { hops: joined(this.hops), tellings };

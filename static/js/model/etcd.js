@@ -71,5 +71,8 @@ export const leftOf = (timer, moment) => timer.left ?? clamp(timer.ends - moment
 /** Whether some time-out runs, so that the picture changes with time alone; a little longer, for its end is to be seen. */
 export const isTicking = (state, now) => !state.paused && now < waitedUntil(state, Infinity) + 0.2 * state.speed && waitedUntil(state, Infinity) < Infinity;
 
-/** Who asks for votes now, if anybody. */
-export const candidateOf = (state) => state.members.find(({ role, state: how }) => how === STATES.RUNNING && (role === ROLES.CANDIDATE || role === ROLES.PRE_CANDIDATE));
+/** Who asks for votes now, if anybody; of several, who has come farther. */
+export function candidateOf({ members }) {
+  const as = (wanted) => members.find(({ role, state }) => state === STATES.RUNNING && role === wanted);
+  return as(ROLES.CANDIDATE) ?? as(ROLES.PRE_CANDIDATE);
+}

@@ -44,7 +44,7 @@ export function lanes(state, columns) {
   const first = Math.max(1, newest - columns + 1);
   const rule = ruling(state);
   const rows = state.members.map((member) => ({
-    name: member.name, behind: newest - member.last_index,
+    name: member.name, behind: Math.max(0, rule.last_index - member.last_index),
     cells: Array.from({ length: columns }, (_, i) => ({ index: first + i, term: termOf(member, first + i), kind: kindOf(member, first + i, rule) })),
   }));
   return { first, newest, rows };

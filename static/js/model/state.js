@@ -16,11 +16,13 @@ import * as work from './work.js';
 
 const SUBJECTS = [clock, components, election, etcd, objects, programme, requests, story, untold, work];
 const STATUS = Object.assign({}, ...SUBJECTS.map((subject) => subject.status));
+const SINCE_MAX = 200; // entries of a subject that are kept for a status that is told late
+const subjectOf = (entry) => SUBJECTS.find(({ told }) => told?.[entry.k]);
 
 /** The state a snapshot describes. `wall` is the browser's clock in milliseconds when it came. */
 export function fromSnapshot(snapshot, wall) {
   const { now, started, status, status_at, journal } = snapshot;
-  const bare = Object.assign({ now, started, wall, statusAt: {} }, ...SUBJECTS.map((subject) => subject.begin?.(snapshot)));
+  const bare = Object.assign({ now, started, wall, statusAt: {}, since: {} }, ...SUBJECTS.map((subject) => subject.begin?.(snapshot)));
   return [{ status, status_at }, { journal: journal.toSorted((a, b) => a.at - b.at) }].reduce(reduce, bare);
 }
 
@@ -42,14 +44,20 @@ export function reduce(before, { moment, at, now, wall, status = {}, status_at, 
 
 /** What an entry changes. Where a newer status has said what came of it, only the story is left to tell. */
 function after(state, entry, moment) {
-  const subject = SUBJECTS.find(({ told }) => told?.[entry.k]);
-  const isKnown = subject?.part && entry.s <= state.statusAt[subject.part]?.[1];
-  return { ...(subject && !isKnown ? subject.told[entry.k](state, entry, moment) : {}), ...story.remember(state, entry) };
+  const { part, told } = subjectOf(entry) ?? {};
+  if (!told || (part && entry.s <= state.statusAt[part]?.[1])) return story.remember(state, entry);
+  const since = part ? { ...state.since, [part]: [...(state.since[part] ?? []), entry].slice(-SINCE_MAX) } : state.since;
+  return { ...told[entry.k](state, entry, moment), since, ...story.remember(state, entry) };
 }
 
-/** A part of a status that was read at position `at` (revision, number of the journal entry), unless a newer one is known. */
+/**
+ * A part of a status that was read at position `at` (revision, number of the journal entry), unless a newer one is known. It waited for
+ * the last dot of its batch, so later entries may have been told before it: they are laid over it again.
+ */
 function follow(state, part, value, at) {
   const known = state.statusAt[part];
   if (known && (at[0] < known[0] || at[1] < known[1])) return {};
-  return { ...STATUS[part](value, state), statusAt: { ...state.statusAt, [part]: at } };
+  const later = state.since[part]?.filter(({ s }) => s > at[1]) ?? [];
+  const read = { ...state, ...STATUS[part](value, state), statusAt: { ...state.statusAt, [part]: at }, since: { ...state.since, [part]: later } };
+  return later.reduce((before, entry) => ({ ...before, ...subjectOf(entry).told[entry.k](before, entry) }), read);
 }

@@ -6,7 +6,7 @@ import { requestLine } from '../../../static/js/draw/control.js';
 import { factsOf, proxied } from '../../../static/js/draw/nodes.js';
 import { virtualNow } from '../../../static/js/model/clock.js';
 import { actingState, componentState, cutFrom, failureOf, leaderOf, processes } from '../../../static/js/model/components.js';
-import { quorum } from '../../../static/js/model/etcd.js';
+import { candidateOf, quorum } from '../../../static/js/model/etcd.js';
 import { unplaced, workloads } from '../../../static/js/model/objects.js';
 import { changed } from '../../../static/js/model/regions.js';
 import { isWaiting, requestRate } from '../../../static/js/model/requests.js';
@@ -228,4 +228,15 @@ test('time stands still while paused and follows the speed otherwise', () => {
   assert.equal(virtualNow(state, 2000), 1002);
   assert.equal(virtualNow({ ...state, speed: 10 }, 2000), 1020);
   assert.equal(virtualNow({ ...state, paused: true }, 2000), 1000);
+});
+
+test('a status that is told late takes nothing back that happened after it was read', () => {
+  const { etcd } = snapshot().status;
+  const stands = reduce(start(), { moment: 1, journal: numbered(9, role('etcd-1', 'candidate')) });
+  assert.equal(member(follow(stands, { etcd }, [11, 8]), 'etcd-1').role, 'candidate');
+  assert.equal(member(follow(stands, { etcd }, [11, 9]), 'etcd-1').role, 'follower');
+});
+
+test('who asks for votes is told of, rather than who only asks whether it may', () => {
+  assert.equal(candidateOf(hear(start(), role('etcd-1', 'pre-candidate'), role('etcd-2', 'candidate'))).name, 'etcd-2');
 });

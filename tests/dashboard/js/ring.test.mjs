@@ -146,3 +146,8 @@ test('the same index is in the same column, and what will be replaced is told ap
   assert.deepEqual(shown.rows.map(({ behind }) => behind), [0, 1, 4]);
   assert.deepEqual(lanes({ members: rows, leader: null }, 4), shown, 'without a leader the newest log rules: everybody would have to vote for it');
 });
+
+test('nobody is behind entries that will be thrown away', () => {
+  const members = [log([[1, 1, 16]], { name: 'cut', commit: 5 }), log([[1, 1, 5], [2, 6, 6]], { name: 'new', commit: 5 })];
+  assert.deepEqual(lanes({ members, leader: 'new' }, 4).rows.map(({ behind }) => behind), [0, 0]);
+});

@@ -137,3 +137,9 @@ test('a member alone commits without a message', () => {
   assert.deepEqual(ways(played), ['client > apiserver', 'apiserver > etcd-0']);
   assert.equal(played.tellings.find(({ objects }) => objects).moment, played.hops[1].at + 1);
 });
+
+test('a wire is cut before anything is lost on it', () => {
+  const journal = numbered(6, { ...kill('etcd-0'), verb: 'partition', peer: 'etcd-1' }, election());
+  const played = write({ journal, status: { faults: [{ kind: 'partition', target: 'etcd-0', peer: 'etcd-1' }] }, status_at: [10, 20] });
+  assert.ok(played.tellings.find(({ status }) => status?.faults).moment <= played.hops.find(({ lost }) => lost).at);
+});
