@@ -46,8 +46,11 @@ def test_axe_finds_nothing_on_the_desk(machine: Machine, browser: Browser, folde
     for title in [step.title for step in player.lab.steps]:
         expect(player.article.locator("h3")).to_have_text(title)
         if title in FIRST[folder]:
+            expect(page.locator("#lab .cm-content")).to_have_count(
+                page.locator("[data-code]").count()
+            )  # it comes later
             found = Axe().run(page)
-            assert found.violations_count == 0, f"{title}: {found.generate_report()}"
+            assert found.violations_count == 0, f"{title}: {found.response['violations']}"
         if title == FIRST[folder][-1]:
             break
         page.locator("#lab-on").click()

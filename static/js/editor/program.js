@@ -12,7 +12,7 @@ import { python } from './python.js';
 export function editor(root, { text, label, changed, run }) {
   const extensions = [
     lineNumbers(), highlightActiveLineGutter(), highlightActiveLine(), history(), drawSelection(), bracketMatching(), closeBrackets(),
-    indentUnit.of('    '), StreamLanguage.define(python), EditorView.contentAttributes.of({ 'aria-label': label }), look, phrases,
+    indentUnit.of('    '), StreamLanguage.define(python), EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }), look, phrases,
     keymap.of([{ key: 'Mod-Enter', run: () => { run(); return true; } }, ...closeBracketsKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab]),
     EditorView.updateListener.of((update) => { if (update.docChanged) changed(update.state.doc.toString()); }),
   ];
