@@ -58,7 +58,7 @@ bench-ui: setup ## the figures of the stage in a browser: frames, their cost, fi
 bench-class: setup ## a class of STUDENTS (40) that rolls out at once, and how long a cluster takes to wake
 	@STUDENTS=$(or $(STUDENTS),40) $(PY) -m bench wake_s class_join_s class_api_p95_ms class_event_to_browser_p95_ms class_verdict_p95_ms class_console_s class_rollout_s class_rss_mib
 
-bench-lecture: setup ## the same with STUDENTS (200) on PostgreSQL and four workers; takes ten minutes
+bench-lecture: setup ## the same with STUDENTS (200) on PostgreSQL and four workers; takes a quarter of an hour
 	@tests/prepare
 	@STUDENTS=$(or $(STUDENTS),200) $(PY) -m bench.lecture
 
