@@ -14,7 +14,7 @@ from core.labs.reading import read_lab
 from core.why.silence import panel_of
 from tests.labs.hands import SLOW, Mouse
 from tests.labs.naming import Seen, named
-from tests.machine import ClusterClient, Machine
+from tests.machine import ClusterClient, Machine, eventually
 from tests.scenarios import transcript
 
 FAST, PATIENCE = 60, 5.0
@@ -65,6 +65,9 @@ class Player:
         self.hand.press(self.page.get_by_role("button", name=f"Begin {self.lab.title}"))
         expect(self.article.locator("h3")).to_have_text(expected[0], timeout=SLOW)
         expect(self.page.locator("#picture .member.leader")).to_have_count(1, timeout=SLOW)
+        wanted = sum(obj.get("spec", {}).get("replicas", 0) for obj in self.lab.beginning.objects)
+        cluster = self.cluster
+        eventually(lambda: len(cluster.ready_pods()) >= wanted, 90, 0.5)  # a person reads the first step meanwhile
 
     def go_on(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """Past a step that the page calls passed."""
