@@ -4,6 +4,7 @@ import { keep, kept } from './memory.js';
 const SEEN = 'cluster-viz.pointers';
 const GAP = 14;
 const EDGE = 8; // from the window's edge at least
+const FOLLOW = 200; // milliseconds: what is pointed at moves when the picture is laid out anew, which is after the window has changed
 const FAR = 300; // down a high box at most
 
 /**
@@ -43,10 +44,11 @@ function point() {
   const pointers = document.getElementById('pointers');
   if (!pointers || kept(SEEN)) return;
   const again = () => place(pointers);
+  const following = setInterval(again, FOLLOW);
   const close = () => {
     keep(SEEN, 'yes');
     pointers.hidden = true;
-    removeEventListener('resize', again);
+    clearInterval(following);
     removeEventListener('keydown', escape, true);
   };
   const escape = (event) => {
@@ -54,7 +56,6 @@ function point() {
   };
   pointers.hidden = false;
   again();
-  addEventListener('resize', again);
   addEventListener('keydown', escape, true);
   pointers.addEventListener('click', (event) => event.target.closest('button') && close());
 }

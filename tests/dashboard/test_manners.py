@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.dashboard.staging import scripts_held, stage
-from tests.machine import Machine
+from tests.machine import Machine, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -61,6 +61,19 @@ def test_tablet_has_the_picture_whole_and_the_inspector_over_it(page: Page, widt
     expect(page.locator("#side")).not_to_have_attribute("data-open", "true")
 
 
+def test_tablet_that_is_turned_is_never_too_narrow_for_what_was_drawn_before(page: Page) -> None:
+    page.set_viewport_size({"width": 3840, "height": 900})
+    page.wait_for_function("() => document.querySelector('.time-hand').offsetLeft > 900", timeout=60_000)
+    page.evaluate("() => new Promise((done) => { requestAnimationFrame(done); requestAnimationFrame = () => 0; })")
+    page.set_viewport_size({"width": 820, "height": 1180})
+    expect(page.locator("#stage")).to_have_css("width", "820px")
+    assert page.evaluate("document.documentElement.scrollWidth") == 820
+
+
+IS_BESIDE_ITS_MEMBER = """() => {
+  const member = document.querySelectorAll('#picture .member')[1].getBoundingClientRect();
+  return Math.abs(document.querySelector('[data-at=ring]').getBoundingClientRect().left - member.right) < 20;
+}"""
 OVERLAPS = """(all) => {
   const boxes = all.map((one) => one.getBoundingClientRect());
   const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -75,8 +88,8 @@ def test_first_visit_has_three_pointers_that_can_all_be_read(page: Page, width: 
     expect(pointers).to_have_count(3)
     for pointer in pointers.all():
         expect(pointer).to_be_in_viewport()
-    page.wait_for_timeout(500)  # they follow the window's size
-    assert pointers.evaluate_all(OVERLAPS) == 0
+    page.wait_for_function(IS_BESIDE_ITS_MEMBER)
+    eventually(lambda: pointers.evaluate_all(OVERLAPS) == 0)
     page.get_by_role("button", name="Got it").click()
     expect(pointers.first).to_be_hidden()
 
