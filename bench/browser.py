@@ -10,12 +10,12 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from playwright.sync_api import Page, sync_playwright
+from playwright.sync_api import Page
 
 from bench.manifests import deployment
+from tests.chromium import chromium
 from tests.machine import ClusterClient, Machine, eventually, is_ready
 
-CHROMIUM = "/usr/bin/chromium"
 CHANGES = 120  # pods made and taken away again
 ROLLING_PODS = 500
 CROWDS = {"": (100, 500), "_20_nodes": (20, 0)}  # figure's ending → nodes, and pods that rest while others roll
@@ -81,18 +81,14 @@ def opened(
 ) -> Iterator[Page]:
     """The stage of a cluster in a browser that was never there, `prepare`d before it asks. Where it is to be `still` nothing
     flies, so the picture waits for no dot."""
-    with sync_playwright() as play:
-        browser = play.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"])
-        try:
-            page = browser.new_page(
-                viewport={"width": 1440, "height": 900}, reduced_motion="reduce" if still else "no-preference"
-            )
-            page.add_init_script(f"({NOTE_PAINT})()")
-            prepare(page)
-            page.goto(f"http://127.0.0.1:{cluster.machine.port}/clusters/{cluster.name}/")
-            yield page
-        finally:
-            browser.close()
+    with chromium() as browser:
+        page = browser.new_page(
+            viewport={"width": 1440, "height": 900}, reduced_motion="reduce" if still else "no-preference"
+        )
+        page.add_init_script(f"({NOTE_PAINT})()")
+        prepare(page)
+        page.goto(f"http://127.0.0.1:{cluster.machine.port}/clusters/{cluster.name}/")
+        yield page
 
 
 @contextmanager

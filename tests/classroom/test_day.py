@@ -10,8 +10,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, expect, sync_playwright
+from playwright.sync_api import Browser, Page, expect
 
+from tests.chromium import chromium
 from tests.conftest import PATIENCE
 from tests.machine import Machine
 
@@ -31,12 +32,10 @@ def machine() -> Iterator[Machine]:
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    with sync_playwright() as play:
-        started = play.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox", "--disable-gpu"])
+    with chromium() as started:
         expect.set_options(timeout=90_000)  # seven pages on two cores, which others may want too
         yield started
         expect.set_options(timeout=PATIENCE)
-        started.close()
 
 
 class Teacher:

@@ -3,10 +3,11 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, Page, sync_playwright
+from playwright.sync_api import Browser, Page
 
 from core.dashboard.feed import broadcast
 from core.engine import servers
+from tests.chromium import chromium
 from tests.dashboard.staging import stage
 from tests.machine import Machine, eventually
 
@@ -14,10 +15,8 @@ from tests.machine import Machine, eventually
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
     """One for all tests of a file, for it starts slowly. Each page of `new_page` remembers nothing of another."""
-    with sync_playwright() as play:
-        started = play.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox", "--disable-gpu"])
+    with chromium() as started:
         yield started
-        started.close()
 
 
 @pytest.fixture(autouse=True)

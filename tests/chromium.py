@@ -1,0 +1,36 @@
+"""Debian's Chromium, as tests and measurements start it."""
+
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+
+from playwright.sync_api import Browser, sync_playwright
+
+UNWANTED = (
+    # Even without a head, each window loads the pages of its address bar: two seconds of a processor, beside ours.
+    "WebUIOmniboxPopup",
+    "WebUIOmniboxAimPopup",
+    # This list replaces Playwright's own, of which these bear on navigation and input, or call other hosts.
+    "AimEnabled",
+    "AvoidCorsURLLoaderRestartOnRedirect",
+    "AvoidUnnecessaryBeforeUnloadCheckSync",
+    "DestroyProfileOnBrowserClose",
+    "HttpsFirstBalancedModeAutoEnable",
+    "HttpsUpgrades",
+    "LensOverlay",
+    "MediaRouter",
+    "NetworkTimeServiceQuerying",
+    "OptimizationHints",
+    "PaintHolding",
+    "PreconnectToSearch",
+)
+
+
+@contextmanager
+def chromium() -> Iterator[Browser]:
+    """A browser without a head and without a GPU."""
+    arguments = ["--disable-gpu", f"--disable-features={','.join(UNWANTED)}"]
+    with (
+        sync_playwright() as play,
+        closing(play.chromium.launch(executable_path="/usr/bin/chromium", args=arguments)) as browser,
+    ):
+        yield browser
