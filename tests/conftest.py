@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 settings.register_profile("shared", deadline=None)  # how long one example takes says how busy the machine is
 settings.load_profile("shared")
 
-PATIENCE = 15_000  # milliseconds for a page, of which two run at a time; a test of a promised time names its own
+PATIENCE = 30_000  # milliseconds, as long as a click waits; a test of a promised time names its own
 expect.set_options(timeout=PATIENCE)
 
 

@@ -19,7 +19,7 @@ def stage(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]
         "console", lambda message: message.type == "error" and problems.append(f"{message.text} {message.location}")
     )
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/")
-    expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=15_000)
+    expect(page.locator("body")).to_have_attribute("data-link", "live")
     try:
         yield page, problems
     finally:

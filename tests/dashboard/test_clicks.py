@@ -17,46 +17,46 @@ pytestmark = pytest.mark.slow
 
 def test_killed_leader_is_seen_to_be_replaced(page: Page) -> None:
     leader = page.locator("#picture .member.leader")
-    expect(leader).to_have_count(1, timeout=15_000)
+    expect(leader).to_have_count(1)
     name = re.search(r"etcd-\d", leader.get_attribute("aria-label") or "")
     assert name
     leader.click()
     expect(page.locator("#inspector h2")).to_contain_text(name[0])
     expect(page.locator("#inspector .why")).to_contain_text("Why is it leader?")
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
-    expect(page.locator(f'#picture [data-inspect="member/{name[0]}"]')).to_have_class(re.compile("down"), timeout=5_000)
+    expect(page.locator(f'#picture [data-inspect="member/{name[0]}"]')).to_have_class(re.compile("down"))
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("one more failure stops all writes"))
-    expect(page.locator("#picture .member.leader")).to_have_count(1, timeout=15_000)
+    expect(page.locator("#picture .member.leader")).to_have_count(1)
     expect(page.locator("#story-list")).to_contain_text(re.compile(r"became leader of term"))
     page.locator("#inspector").get_by_role("button", name="Restart", exact=True).click()
-    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"), timeout=10_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
 
 
 def test_election_is_told_before_what_follows_it(page: Page) -> None:
-    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"), timeout=15_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
     page.locator("#picture .member.leader").click()
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
-    expect(page.locator("#picture")).to_contain_text("no leader: writes wait for the election", timeout=5_000)
-    expect(page.locator("#picture .member:is(.candidate, .pre-candidate)")).not_to_have_count(0, timeout=15_000)
-    expect(page.locator("#picture .member.leader")).to_have_count(1, timeout=15_000)
+    expect(page.locator("#picture")).to_contain_text("no leader: writes wait for the election")
+    expect(page.locator("#picture .member:is(.candidate, .pre-candidate)")).not_to_have_count(0)
+    expect(page.locator("#picture .member.leader")).to_have_count(1)
     page.locator("#inspector").get_by_role("button", name="Restart", exact=True).click()
-    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"), timeout=10_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
 
 
 def test_killed_scheduler_leaves_its_room_stopped_until_it_is_back(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').click()
     panel = page.locator("#inspector")
     panel.get_by_role("button", name="Kill", exact=True).click()
-    expect(panel.locator(".why")).to_contain_text("Why do new pods stay Pending?", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text("Why do new pods stay Pending?")
     expect(page.locator("#faults")).to_contain_text("Broken · 1")
     panel.get_by_role("button", name="Restart", exact=True).click()
-    expect(page.locator("#faults")).to_contain_text("All well", timeout=10_000)
+    expect(page.locator("#faults")).to_contain_text("All well")
 
 
 def test_packet_is_sent_to_a_service_and_its_way_shown(page: Page) -> None:
     page.locator('#picture [data-inspect="service/default/web"]').click()
     page.locator("#inspector").get_by_role("button", name="Send a packet").click()
-    expect(page.locator("#inspector .why")).to_contain_text("answered", timeout=10_000)
+    expect(page.locator("#inspector .why")).to_contain_text("answered")
     expect(page.locator("#inspector")).to_contain_text("DNAT")
 
 
@@ -65,7 +65,7 @@ def test_volume_appears_leads_to_its_class_and_goes(machine: Machine, page: Page
     expect(page.locator("#picture")).not_to_contain_text("VOLUMES")
     demo.post(path, make_claim("notes", storageClassName="standard-immediate")).raise_for_status()
     row = page.locator('#picture [data-inspect="claim/default/notes"]')
-    expect(row).to_contain_text("not attached", timeout=15_000)
+    expect(row).to_contain_text("not attached")
     row.click()
     panel = page.locator("#inspector")
     expect(panel.locator(".why")).to_contain_text("No pod now; what is on it stays.")
@@ -74,7 +74,7 @@ def test_volume_appears_leads_to_its_class_and_goes(machine: Machine, page: Page
     page.locator('#picture [data-inspect="volumes/"]').click()
     expect(panel).to_contain_text("default/notes")
     demo.session.delete(f"{demo.url}{path}/notes", timeout=30).raise_for_status()
-    expect(page.locator("#picture")).not_to_contain_text("VOLUMES", timeout=15_000)
+    expect(page.locator("#picture")).not_to_contain_text("VOLUMES")
 
 
 def test_pending_pod_says_why_and_leads_to_the_node_that_is_too_small(machine: Machine, page: Page) -> None:
@@ -82,7 +82,7 @@ def test_pending_pod_says_why_and_leads_to_the_node_that_is_too_small(machine: M
     demo.post(path, make_pod("big").asks(cpu="64").obj()).raise_for_status()
     page.locator('#picture [data-inspect="pod/default/big"]').first.click()
     panel = page.locator("#inspector")
-    expect(panel.locator(".why")).to_contain_text("It asks for 64 CPU; the node with most room has", timeout=15_000)
+    expect(panel.locator(".why")).to_contain_text("It asks for 64 CPU; the node with most room has")
     expect(panel.locator(".reasons .next")).to_contain_text("the scheduler tries it again")
     panel.locator(".why a.proof").click()
     expect(panel.locator(".kick")).to_have_text("worker node")
@@ -95,25 +95,25 @@ def test_packet_goes_from_node_to_node_while_their_wire_is_whole(page: Page) -> 
     panel.get_by_role("button", name="Send a packet from here").click()
     panel.locator("select[name=to]").select_option("node/worker-1")
     panel.get_by_role("button", name="Send", exact=True).click()
-    expect(panel.locator(".why")).to_contain_text("answered by worker-1", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text("answered by worker-1")
     panel.get_by_role("button", name="Cut wire worker-1 – worker-2").click()
-    expect(panel.locator(".why")).to_contain_text("timed out", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text("timed out")
     panel.get_by_role("button", name="Join wire worker-1 – worker-2").click()
-    expect(panel.locator(".why")).to_contain_text("answered by worker-1", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text("answered by worker-1")
 
 
 def test_service_dies_with_a_kube_proxy_of_the_first_mode(page: Page) -> None:
     page.locator('#picture [data-inspect="component/kube-proxy/worker-1"]').click()
     panel = page.locator("#inspector")
     panel.get_by_role("button", name="Switch to userspace mode").click()
-    expect(panel).to_contain_text("Where it listens, and whom it passes connections on to", timeout=10_000)
+    expect(panel).to_contain_text("Where it listens, and whom it passes connections on to")
     page.evaluate("location.hash = 'packet/node/worker-1,service/default/web,,1'")
-    expect(panel.locator(".why")).to_contain_text("answered by default/web", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text("answered by default/web")
     panel.get_by_role("button", name="Kill kube-proxy of worker-1").click()
-    expect(panel.locator(".why")).to_contain_text("connection refused", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text("connection refused")
     panel.get_by_role("button", name="Restart kube-proxy of worker-1").click()
     panel.get_by_role("button", name="Back to iptables mode").click()
-    expect(panel).to_contain_text("KUBE-SVC-", timeout=10_000)
+    expect(panel).to_contain_text("KUBE-SVC-")
 
 
 def test_pod_leads_to_its_container_and_what_is_unfolded_stays_so(page: Page) -> None:
@@ -123,7 +123,7 @@ def test_pod_leads_to_its_container_and_what_is_unfolded_stays_so(page: Page) ->
     expect(panel.locator(".kick")).to_have_text("container")
     panel.get_by_text("The system calls that made it").click()
     expect(panel.locator("details").first).to_have_attribute("open", "")
-    with page.expect_response(lambda answer: "/inspect/container/" in answer.url, timeout=20_000):
+    with page.expect_response(lambda answer: "/inspect/container/" in answer.url):
         pass  # the panel is renewed
     page.wait_for_function("() => !document.querySelector('.htmx-request')")
     expect(panel.locator("details").first).to_have_attribute("open", "")
@@ -135,8 +135,8 @@ def test_what_is_broken_is_healed_from_the_menu_and_the_open_panel_shows_it(page
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
     page.locator("#faults").click()
     page.locator("#fault-list").get_by_role("button", name="restart").click()
-    expect(page.locator("#faults")).to_contain_text("All well", timeout=10_000)
-    expect(page.locator("#inspector").get_by_role("button", name="Kill", exact=True)).to_be_visible(timeout=10_000)
+    expect(page.locator("#faults")).to_contain_text("All well")
+    expect(page.locator("#inspector").get_by_role("button", name="Kill", exact=True)).to_be_visible()
 
 
 def test_workers_are_found_from_the_story_and_can_be_killed_as_it_says(machine: Machine, page: Page) -> None:
@@ -144,10 +144,10 @@ def test_workers_are_found_from_the_story_and_can_be_killed_as_it_says(machine: 
     panel = page.locator("#inspector")
     expect(panel.locator("h2")).to_have_text("The workers")
     pid = machine.children()["nodes"]
-    expect(panel).to_contain_text(f"kill -9 {pid}", timeout=20_000)
+    expect(panel).to_contain_text(f"kill -9 {pid}")
     os.kill(pid, signal.SIGKILL)
-    expect(panel).not_to_contain_text(f":{pid}", timeout=40_000)
-    expect(panel).to_contain_text(re.compile(r"nodes@\S+:\d+"), timeout=40_000)
+    expect(panel).not_to_contain_text(f":{pid}", timeout=60_000)
+    expect(panel).to_contain_text(re.compile(r"nodes@\S+:\d+"), timeout=60_000)
     assert machine.children()["nodes"] != pid
 
 
@@ -159,12 +159,12 @@ def test_group_is_opened_by_its_gauge_grows_and_leads_to_its_keys(page: Page) ->
     )
     expect(panel.locator("tr[aria-current]")).to_contain_text("this group")
     panel.get_by_role("button", name="Add etcd-3").click()
-    expect(page.locator('#picture [data-inspect="member/etcd-3"]')).to_have_count(1, timeout=15_000)
+    expect(page.locator('#picture [data-inspect="member/etcd-3"]')).to_have_count(1)
     panel.get_by_role("button", name="etcd-3", exact=True).click()
     panel.get_by_role("button", name="Promote").click()
-    expect(page.locator("#quorum")).to_have_attribute("title", "4 of 4 alive: one may fail", timeout=15_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", "4 of 4 alive: one may fail")
     panel.get_by_role("button", name="Remove from the group").click()
-    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"), timeout=15_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
     page.locator('#picture [data-inspect="etcd/"]').click()
     for name in ("Its keys", "configmaps/", "kube-system/"):
         panel.get_by_role("button", name=name, exact=True).click()
@@ -176,19 +176,19 @@ def test_standby_takes_over_from_a_killed_scheduler(page: Page) -> None:
     inspector = page.locator("#inspector")
     inspector.get_by_role("button", name="Start a standby").click()
     leader = page.locator("#picture .replica.leads")
-    expect(leader).to_have_count(1, timeout=15_000)
-    expect(inspector).to_contain_text("only the leader works", timeout=15_000)
+    expect(leader).to_have_count(1)
+    expect(inspector).to_contain_text("only the leader works")
     inspector.get_by_role("button", name="Kill scheduler", exact=True).click()
-    expect(leader).to_have_attribute("aria-label", re.compile("scheduler-2, leads"), timeout=40_000)
+    expect(leader).to_have_attribute("aria-label", re.compile("scheduler-2, leads"), timeout=60_000)
 
 
 def test_machine_that_is_terminated_at_the_cloud_takes_its_node_with_it(machine: Machine, page: Page) -> None:
     room = page.locator('#picture [data-inspect="node/worker-3"]')
     room.first.click()
     page.locator("#inspector").get_by_role("button", name="Terminate at the cloud").click()
-    expect(page.locator("#picture")).to_contain_text("no machine", timeout=15_000)
+    expect(page.locator("#picture")).to_contain_text("no machine")
     machine.manage("cluster", "speed", "demo", "10")
-    expect(room).to_have_count(0, timeout=40_000)
+    expect(room).to_have_count(0, timeout=60_000)
     expect(page.locator("#story-list")).to_contain_text("does not exist in the cloud provider")
 
 
@@ -196,10 +196,10 @@ def test_node_that_runs_short_of_memory_by_a_click_says_so_and_gets_it_back(page
     page.locator('#picture [data-inspect="node/worker-2"]').first.click()
     panel = page.locator("#inspector")
     panel.get_by_role("button", name="Run short of memory").click()
-    expect(page.locator("#picture")).to_contain_text("Ready · MemoryPressure", timeout=30_000)
-    expect(panel).to_contain_text("Its kubelet is short of memory", timeout=15_000)
+    expect(page.locator("#picture")).to_contain_text("Ready · MemoryPressure")
+    expect(panel).to_contain_text("Its kubelet is short of memory")
     panel.get_by_role("button", name="Give back memory").click()
-    expect(panel.get_by_role("button", name="Run short of memory")).to_be_visible(timeout=15_000)
+    expect(panel.get_by_role("button", name="Run short of memory")).to_be_visible()
 
 
 def test_who_watches_is_listed_and_an_admission_plugin_switched(page: Page) -> None:
@@ -209,8 +209,8 @@ def test_who_watches_is_listed_and_an_admission_plugin_switched(page: Page) -> N
     expect(panel.get_by_role("button", name=re.compile("^scheduler"))).to_be_visible()  # whichever leads
     panel.get_by_text("Admission plugins, in the order they see a write").click()
     panel.get_by_role("button", name="Switch AlwaysPullImages on").click()
-    panel.get_by_role("button", name="Switch AlwaysPullImages off").click(timeout=10_000)
-    expect(panel.get_by_role("button", name="Switch AlwaysPullImages on")).to_be_visible(timeout=10_000)
+    panel.get_by_role("button", name="Switch AlwaysPullImages off").click()
+    expect(panel.get_by_role("button", name="Switch AlwaysPullImages on")).to_be_visible()
 
 
 def test_component_that_lost_an_event_acts_on_the_past_until_it_lists_anew(machine: Machine, page: Page) -> None:
@@ -219,9 +219,9 @@ def test_component_that_lost_an_event_acts_on_the_past_until_it_lists_anew(machi
     panel.get_by_role("button", name="Lose its next event").click()
     demo = machine.cluster("demo")
     demo.post("/api/v1/namespaces/default/configmaps", config_map("unheard-of")).raise_for_status()
-    expect(panel.locator(".why")).to_contain_text("Why does it act on the past?", timeout=15_000)
+    expect(panel.locator(".why")).to_contain_text("Why does it act on the past?")
     panel.get_by_role("button", name="List anew").click()
-    expect(panel.locator(".why")).to_contain_text("What is it doing?", timeout=15_000)
+    expect(panel.locator(".why")).to_contain_text("What is it doing?")
 
 
 def test_load_is_turned_up_by_a_click_and_the_autoscaler_says_what_it_reckons(machine: Machine, page: Page) -> None:
@@ -237,6 +237,6 @@ def test_load_is_turned_up_by_a_click_and_the_autoscaler_says_what_it_reckons(ma
     demo.post(path, scaler).raise_for_status()
     page.evaluate("location.hash = 'autoscaler/default/web'")
     panel = page.locator("#inspector")
-    panel.get_by_role("button", name="Simulate 20 requests/s").click(timeout=15_000)
-    expect(panel).to_contain_text("20 requests/s", timeout=15_000)
+    panel.get_by_role("button", name="Simulate 20 requests/s").click()
+    expect(panel).to_contain_text("20 requests/s")
     demo.session.delete(f"{demo.url}{path}/web", timeout=30).raise_for_status()

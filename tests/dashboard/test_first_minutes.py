@@ -16,7 +16,6 @@ PROMISED = dict(
         r"^\| ([^|]+) \| (\d) \|", (Path(__file__).parents[2] / "docs/first-minutes.md").read_text(), re.MULTILINE
     )
 )
-SLOW = 20_000  # milliseconds: the machine may be busy
 
 
 class Hand:
@@ -47,8 +46,8 @@ def hand(machine: Machine, browser: Browser) -> Iterator[Hand]:
     page = browser.new_page(viewport={"width": 1440, "height": 900})
     page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/")
-    expect(page.locator("#picture .member.leader")).to_have_count(1, timeout=SLOW)
-    expect(page.locator("#picture .pod.ok")).to_have_count(4, timeout=3 * SLOW)
+    expect(page.locator("#picture .member.leader")).to_have_count(1)
+    expect(page.locator("#picture .pod.ok")).to_have_count(4, timeout=60_000)
     yield Hand(page)
     page.close()
 
@@ -64,9 +63,9 @@ def reason(hand: Hand, machine: Machine) -> None:
 def killed(hand: Hand, machine: Machine) -> None:
     hand.click("#picture .member.leader")
     hand.press("Kill")
-    expect(hand.page.locator("#faults")).to_contain_text("Broken · 1", timeout=SLOW)
+    expect(hand.page.locator("#faults")).to_contain_text("Broken · 1")
     hand.page.get_by_role("button", name="Restart", exact=True).click()
-    expect(hand.page.locator("#faults")).to_contain_text("All well", timeout=SLOW)
+    expect(hand.page.locator("#faults")).to_contain_text("All well")
 
 
 def pending(hand: Hand, machine: Machine) -> None:
@@ -75,9 +74,9 @@ def pending(hand: Hand, machine: Machine) -> None:
     pod["spec"] = {"containers": [{"name": "c", "image": "nginx", "resources": {"requests": {"cpu": "64"}}}]}  # type: ignore[assignment]
     demo.post("/api/v1/namespaces/default/pods", pod).raise_for_status()
     waits = hand.page.locator('#picture [data-inspect="pod/default/vast"]').first
-    expect(waits).to_be_visible(timeout=SLOW)
+    expect(waits).to_be_visible()
     hand.click(waits)
-    expect(hand.page.locator("#inspector")).to_contain_text("64", timeout=SLOW)
+    expect(hand.page.locator("#inspector")).to_contain_text("64")
     demo.session.delete(f"{demo.url}/api/v1/namespaces/default/pods/vast", timeout=30).raise_for_status()
 
 
@@ -86,7 +85,7 @@ def past(hand: Hand, machine: Machine) -> None:
     assert box
     hand.page.mouse.click(box["x"] + 130, box["y"] + 45)
     hand.clicks += 1
-    expect(hand.page.locator("#timebar")).to_contain_text("AS IT WAS", timeout=SLOW)
+    expect(hand.page.locator("#timebar")).to_contain_text("AS IT WAS")
 
 
 def fork(hand: Hand, machine: Machine) -> None:
@@ -99,7 +98,7 @@ def applied(hand: Hand, machine: Machine) -> None:
     hand.click(hand.page.get_by_role("link", name="Apply").first)
     hand.click("[data-example]")
     hand.click("#inspector [data-main]")
-    expect(hand.page.locator("#outcome")).to_contain_text("deployment.apps/hello created", timeout=SLOW)
+    expect(hand.page.locator("#outcome")).to_contain_text("deployment.apps/hello created")
     demo = machine.cluster("demo")
     demo.session.delete(f"{demo.url}/apis/apps/v1/namespaces/default/deployments/hello", timeout=30).raise_for_status()
 
@@ -107,19 +106,19 @@ def applied(hand: Hand, machine: Machine) -> None:
 def packet(hand: Hand, machine: Machine) -> None:
     hand.click('#picture [data-inspect="service/default/web"]')
     hand.press("Send a packet")
-    expect(hand.page.locator("#inspector")).to_contain_text("DNAT", timeout=SLOW)
+    expect(hand.page.locator("#inspector")).to_contain_text("DNAT")
 
 
 def reset(hand: Hand, machine: Machine) -> None:
     hand.press("Reset")
-    expect(hand.page.locator("#said")).not_to_be_empty(timeout=SLOW)
+    expect(hand.page.locator("#said")).not_to_be_empty()
 
 
 def lab(hand: Hand, machine: Machine) -> None:
     hand.page.goto(f"http://127.0.0.1:{machine.port}/")
     hand.click(hand.page.get_by_role("link", name="Learn it in twelve labs"))
     hand.click(hand.page.get_by_role("button", name="Begin Who talks to etcd?"))
-    expect(hand.page.locator("#lab h3").first).to_be_visible(timeout=SLOW)
+    expect(hand.page.locator("#lab h3").first).to_be_visible()
 
 
 FLOWS: dict[str, Callable[[Hand, Machine], None]] = {

@@ -13,7 +13,6 @@ pytestmark = pytest.mark.slow
 
 WEB = "/apis/apps/v1/namespaces/default/deployments/web"
 MERGE = {"Content-Type": "application/merge-patch+json"}
-SLOW = 20_000  # milliseconds, on a machine that others use too
 
 
 @pytest.fixture(scope="module")
@@ -40,47 +39,47 @@ def write_over(page: Page, line: str, text: str) -> None:
 
 def test_manifest_is_applied_by_three_clicks(page: Page) -> None:
     page.get_by_role("link", name="Apply", exact=True).click()
-    page.get_by_role("button", name="Deployment", exact=True).click(timeout=SLOW)
+    page.get_by_role("button", name="Deployment", exact=True).click()
     page.get_by_role("button", name="Apply", exact=True).click()
-    expect(page.locator(".outcome")).to_contain_text("deployment.apps/hello created", timeout=SLOW)
-    expect(page.locator("#picture .pod", has_text="hello")).to_have_count(3, timeout=SLOW * 2)
-    expect(page.locator("#story-list")).to_contain_text("kubernetes-admin created Deployment hello", timeout=SLOW)
+    expect(page.locator(".outcome")).to_contain_text("deployment.apps/hello created")
+    expect(page.locator("#picture .pod", has_text="hello")).to_have_count(3, timeout=60_000)
+    expect(page.locator("#story-list")).to_contain_text("kubernetes-admin created Deployment hello")
 
 
 def test_fault_stands_on_its_line_and_what_was_typed_survives_a_reload(page: Page) -> None:
     page.keyboard.press("a")
-    page.get_by_role("button", name="Service", exact=True).click(timeout=SLOW)
+    page.get_by_role("button", name="Service", exact=True).click()
     write_over(page, "- port: 80", "- port: 80000")
     page.get_by_role("button", name="Dry run", exact=True).click()
-    expect(page.locator(".faults").first).to_contain_text("must be between 1 and 65535", timeout=SLOW)
+    expect(page.locator(".faults").first).to_contain_text("must be between 1 and 65535")
     expect(page.locator(".cm-lint-marker-error")).to_have_count(1)
     page.get_by_role("button", name="line 10").first.click()
     expect(page.locator(".cm-activeLine")).to_contain_text("80000")
     page.reload()
-    expect(page.locator(".cm-content")).to_contain_text("80000", timeout=SLOW)
+    expect(page.locator(".cm-content")).to_contain_text("80000")
 
 
 def test_workload_is_scaled_beside_its_number(page: Page) -> None:
     page.locator('#picture [data-inspect="object/deployments.apps/default/web"]').click()
     stepper = page.locator("#inspector .stepper")
-    wanted = int(stepper.locator("output").inner_text(timeout=SLOW))
+    wanted = int(stepper.locator("output").inner_text())
     stepper.get_by_role("button", name="One more").click()
-    expect(stepper.locator("output")).to_have_text(str(wanted + 1), timeout=SLOW)
+    expect(stepper.locator("output")).to_have_text(str(wanted + 1))
     stepper.get_by_role("button", name="One less").click()
-    expect(stepper.locator("output")).to_have_text(str(wanted), timeout=SLOW)
+    expect(stepper.locator("output")).to_have_text(str(wanted))
 
 
 def test_edit_that_comes_second_is_joined_and_saved(machine: Machine, page: Page) -> None:
     page.evaluate("location.hash = 'edit/deployments.apps/default/web'")
     panel, demo = page.locator("#inspector"), machine.cluster("demo")
-    expect(panel.locator(".cm-content")).to_contain_text("progressDeadlineSeconds", timeout=SLOW)
+    expect(panel.locator(".cm-content")).to_contain_text("progressDeadlineSeconds")
     demo.session.patch(f"{demo.url}{WEB}", json={"spec": {"replicas": 3}}, headers=MERGE, timeout=30).raise_for_status()
     write_over(page, "progressDeadlineSeconds: 600", "progressDeadlineSeconds: 700")
     panel.get_by_role("button", name="Save").click()
-    expect(panel.locator(".outcome")).to_contain_text("kubernetes-admin changed it meanwhile", timeout=SLOW)
+    expect(panel.locator(".outcome")).to_contain_text("kubernetes-admin changed it meanwhile")
     expect(panel.locator(".cm-content")).to_contain_text("replicas: 3")
     panel.get_by_role("button", name="Save").click()
-    expect(panel.locator(".outcome")).to_contain_text("Saved.", timeout=SLOW)
+    expect(panel.locator(".outcome")).to_contain_text("Saved.")
     spec = demo.get(WEB)["spec"]
     assert (spec["replicas"], spec["progressDeadlineSeconds"]) == (3, 700)
 
@@ -88,7 +87,7 @@ def test_edit_that_comes_second_is_joined_and_saved(machine: Machine, page: Page
 def test_kubectl_works_in_the_page_without_a_shell(page: Page) -> None:
     page.keyboard.press("`")
     screen = page.locator(".xterm-rows")
-    expect(screen).to_contain_text("kubernetes-admin", timeout=SLOW)
+    expect(screen).to_contain_text("kubernetes-admin")
     commands = {
         "builtin kubectl get nodes": "worker-3",
         "kubectl get deploy -o name": "deployment.apps/web",  # by the server's own kubectl, where there is one
@@ -96,13 +95,13 @@ def test_kubectl_works_in_the_page_without_a_shell(page: Page) -> None:
     }
     for typed, told in commands.items():
         page.keyboard.type(f"{typed}\n")
-        expect(screen).to_contain_text(told, timeout=SLOW)
+        expect(screen).to_contain_text(told)
     page.keyboard.type("clear\nkubectl")
     page.keyboard.press("Enter")
-    expect(screen).to_contain_text(shutil.which("kubectl") or "rollout", timeout=SLOW)
+    expect(screen).to_contain_text(shutil.which("kubectl") or "rollout")
     page.keyboard.type("clear\nkubectl get pods -w\n")
-    expect(screen).to_contain_text("RESTARTS", timeout=SLOW)
+    expect(screen).to_contain_text("RESTARTS")
     page.keyboard.press("Control+c")
     page.keyboard.type("kubectl edit deploy/web\n")
-    expect(page.locator("#inspector h2")).to_have_text("web", timeout=SLOW)
-    expect(page.locator("#inspector .cm-content")).to_be_visible(timeout=SLOW)
+    expect(page.locator("#inspector h2")).to_have_text("web")
+    expect(page.locator("#inspector .cm-content")).to_be_visible()

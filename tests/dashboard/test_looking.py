@@ -10,7 +10,6 @@ from tests.machine import Machine, eventually
 
 pytestmark = pytest.mark.slow
 
-PATIENCE = 15_000  # milliseconds, on a busy machine
 BACK_ROW = 0.022  # of a projector's height
 SMALLEST = """() => Math.min(...[...document.querySelectorAll('#picture text, #timeline text')]
   .filter((one) => one.textContent.trim())
@@ -31,14 +30,14 @@ def look(machine: Machine, browser: Browser, path: str = "", width: int = 1280, 
     page = browser.new_page(viewport={"width": width, "height": height})
     page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/{path}")
-    expect(page.locator("#picture .pod").first).to_be_attached(timeout=PATIENCE)
+    expect(page.locator("#picture .pod").first).to_be_attached()
     return page
 
 
 def reload(page: Page) -> None:
     """Again from the server, until there is something to come closer to."""
     page.reload()
-    expect(page.locator("#picture .pod").first).to_be_attached(timeout=PATIENCE)
+    expect(page.locator("#picture .pod").first).to_be_attached()
 
 
 def test_wheel_leads_closer_and_the_link_leads_there_again(machine: Machine, browser: Browser) -> None:
@@ -46,7 +45,7 @@ def test_wheel_leads_closer_and_the_link_leads_there_again(machine: Machine, bro
     whole = page.locator('[data-move="all"]')
     page.mouse.move(700, 300)
     page.mouse.wheel(0, -600)
-    expect(page).to_have_url(re.compile(r"zoom=\d"), timeout=PATIENCE)
+    expect(page).to_have_url(re.compile(r"zoom=\d"))
     seen = whole.inner_text()
     assert seen != "100 %"
     reload(page)
@@ -103,7 +102,7 @@ def test_phone_scrolls_one_way_and_a_panel_can_be_closed(machine: Machine, brows
     page = look(machine, browser, width=390, height=844)
     assert page.evaluate(TOO_WIDE) <= 0
     page.locator("#picture .member").first.click()
-    expect(page.locator("#inspector h2")).to_contain_text("etcd-0", timeout=PATIENCE)
+    expect(page.locator("#inspector h2")).to_contain_text("etcd-0")
     page.locator("#inspector .close").click()
     expect(page.locator("#inspector h2")).to_have_count(0)
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/text/")

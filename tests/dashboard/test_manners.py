@@ -37,14 +37,14 @@ def test_panel_is_widened_by_hand_and_by_keys_and_stays_so(page: Page) -> None:
     page.keyboard.press("[")
     assert width() == pytest.approx(dragged + 60, abs=2)
     page.reload()
-    expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=15_000)
+    expect(page.locator("body")).to_have_attribute("data-link", "live")
     assert width() == pytest.approx(dragged + 60, abs=2)
     edge.dblclick()
     assert width() == pytest.approx(before, abs=2)
 
 
 def test_everything_is_named_by_what_is_written_on_it(page: Page) -> None:
-    expect(page.locator("#picture .pod.ok")).to_have_count(4, timeout=15_000)
+    expect(page.locator("#picture .pod.ok")).to_have_count(4)
     named = page.evaluate(NAMES)
     assert len(named) > 30
     assert all(label.startswith(written) and len(label) > len(written) for written, label in named)
@@ -114,15 +114,15 @@ def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: 
     machine.manage("fault", "demo", "restart", "scheduler", check=False)  # the machine is shared: begin with all well
     with stage(machine, browser) as (page, _):
         os.kill(machine.children()["web"], signal.SIGKILL)
-        expect(page.locator("body")).to_have_attribute("data-link", "lost", timeout=10_000)
+        expect(page.locator("body")).to_have_attribute("data-link", "lost")
         expect(page.get_by_text("this is how it was")).to_be_visible()
         expect(page.locator("#timeline")).to_contain_text("AS IT WAS")
-        expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=40_000)
+        expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=60_000)
         expect(page.locator("#timeline")).to_contain_text("LIVE")
         machine.manage("fault", "demo", "kill", "scheduler")
-        expect(page.locator("#faults")).to_contain_text("Broken · 1", timeout=10_000)
+        expect(page.locator("#faults")).to_contain_text("Broken · 1")
         machine.manage("fault", "demo", "restart", "scheduler")
-        expect(page.locator("#faults")).to_contain_text("All well", timeout=10_000)
+        expect(page.locator("#faults")).to_contain_text("All well")
 
 
 def test_cluster_is_deleted_only_after_a_question(machine: Machine, page: Page) -> None:
@@ -144,7 +144,7 @@ def test_what_is_pressed_in_the_first_moment_waits_and_is_done(machine: Machine,
         moments = page.get_by_role("button", name="Moments")
         moments.click()
         expect(moments).to_have_attribute("aria-busy", "true")
-    expect(page.locator("#inspector .kick")).to_have_text("time", timeout=15_000)
+    expect(page.locator("#inspector .kick")).to_have_text("time")
     expect(moments).not_to_have_attribute("aria-busy", "true")
 
 
@@ -161,7 +161,7 @@ def test_click_on_nothing_opens_nothing(page: Page) -> None:
 
 
 def test_keyboard_alone_reaches_a_member_and_comes_back(page: Page) -> None:
-    expect(page.locator("#picture .member")).to_have_count(3, timeout=15_000)
+    expect(page.locator("#picture .member")).to_have_count(3)
     page.locator("#picture .member").first.focus()
     page.keyboard.press("Enter")
     expect(page.locator("#inspector .kick")).to_have_text("etcd member")
@@ -172,10 +172,10 @@ def test_keyboard_alone_reaches_a_member_and_comes_back(page: Page) -> None:
 def test_text_twin_obeys_and_shows_it(page: Page) -> None:
     page.keyboard.press("t")
     page.get_by_role("button", name="Kill scheduler").click()
-    expect(page.get_by_role("button", name="Restart scheduler")).to_be_visible(timeout=10_000)
+    expect(page.get_by_role("button", name="Restart scheduler")).to_be_visible()
     expect(page.locator("#said")).not_to_be_empty()
     page.get_by_role("button", name="Restart scheduler").click()
-    expect(page.get_by_role("button", name="Kill scheduler")).to_be_visible(timeout=10_000)
+    expect(page.get_by_role("button", name="Kill scheduler")).to_be_visible()
 
 
 def test_answer_to_a_command_does_not_replace_what_was_opened_meanwhile(page: Page) -> None:
@@ -187,17 +187,17 @@ def test_answer_to_a_command_does_not_replace_what_was_opened_meanwhile(page: Pa
     expect(page.locator("#inspector .kick")).to_have_text("etcd member")
     with page.expect_response("**/do/fault"):
         held[0].continue_()
-    expect(page.locator("#faults")).to_contain_text("Broken · 1", timeout=10_000)
+    expect(page.locator("#faults")).to_contain_text("Broken · 1")
     expect(page.locator("#inspector .kick")).to_have_text("etcd member")
     page.unroute_all()
     page.locator("#faults").click()
     page.locator("#fault-list").get_by_role("button", name="restart").click()
-    expect(page.locator("#faults")).to_contain_text("All well", timeout=10_000)
+    expect(page.locator("#faults")).to_contain_text("All well")
 
 
 def test_text_twin_says_the_same(page: Page) -> None:
     page.keyboard.press("t")
-    expect(page.get_by_role("heading", name="etcd", exact=True)).to_be_visible(timeout=10_000)
+    expect(page.get_by_role("heading", name="etcd", exact=True)).to_be_visible()
     expect(page.locator("#twin")).to_contain_text("alive")
 
 

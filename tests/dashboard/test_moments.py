@@ -34,7 +34,7 @@ def page(machine: Machine, browser: Browser) -> Iterator[Page]:
     problems: list[str] = []
     page.on("pageerror", lambda error: problems.append(str(error)))
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/{NAME}/")
-    expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=15_000)
+    expect(page.locator("body")).to_have_attribute("data-link", "live")
     yield page
     page.close()
     for member in etcd(machine)["members"]:
@@ -72,12 +72,10 @@ def test_a_quorum_lost_while_an_election_is_told_is_seen_to_be_lost(machine: Mac
     second = eventually(lambda: leader(machine), 30)
     time.sleep(gap)  # what is tried is how long after the election the second kill comes
     fault(machine, "kill", second)
-    expect(page.locator("#quorum")).to_have_attribute(
-        "title", "1 of 3 alive: writes stop, 2 are needed", timeout=15_000
-    )
-    expect(page.locator("#faults")).to_contain_text("Broken · 2", timeout=15_000)
-    expect(page.locator("#picture .member.down")).to_have_count(2, timeout=15_000)
-    expect(page.locator("#picture .member.leader")).to_have_count(0, timeout=15_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", "1 of 3 alive: writes stop, 2 are needed")
+    expect(page.locator("#faults")).to_contain_text("Broken · 2")
+    expect(page.locator("#picture .member.down")).to_have_count(2)
+    expect(page.locator("#picture .member.leader")).to_have_count(0)
     expect(page.locator("#picture")).to_contain_text("majority: time-outs rest")  # nobody can win
 
 
@@ -87,7 +85,7 @@ def test_one_write_that_waits_is_one_open_row_and_is_answered_once(
     machine.manage("kubeconfig", NAME, "--output", str(tmp_path / "config"))
     for member in ("etcd-0", "etcd-1"):
         fault(machine, "kill", member)
-    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("writes stop"), timeout=15_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("writes stop"))
     began = time.monotonic()
     command = [
         "kubectl",
@@ -106,7 +104,7 @@ def test_one_write_that_waits_is_one_open_row_and_is_answered_once(
         said, _ = kubectl.communicate(timeout=30)
     assert "etcdserver: request timed out" in said
     assert time.monotonic() - began > 6.5
-    expect(rows).to_contain_text(re.compile(r"answered after 7\.\d s"), timeout=6_000)
+    expect(rows).to_contain_text(re.compile(r"answered after 7\.\d s"))
     expect(rows).to_have_count(1)
     expect(rows).to_contain_text("500")
 
@@ -116,7 +114,7 @@ def test_a_frozen_server_is_noticed_and_no_time_passes_in_the_picture(machine: M
     web = machine.children()["web"]
     os.kill(web, signal.SIGSTOP)
     try:
-        expect(page.locator("body")).to_have_attribute("data-link", "silent", timeout=15_000)
+        expect(page.locator("body")).to_have_attribute("data-link", "silent")
         expect(page.locator("#timeline")).to_contain_text("AS IT WAS")
         expect(page.locator(".veil.silent")).to_be_visible()
         before = page.locator("#clock").inner_text()
@@ -124,6 +122,6 @@ def test_a_frozen_server_is_noticed_and_no_time_passes_in_the_picture(machine: M
         assert page.locator("#clock").inner_text() == before
     finally:
         os.kill(web, signal.SIGCONT)
-    expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=30_000)
+    expect(page.locator("body")).to_have_attribute("data-link", "live")
     expect(page.locator("#timeline")).to_contain_text("LIVE")
     expect(page.locator("#clock")).not_to_have_text(before)

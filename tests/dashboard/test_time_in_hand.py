@@ -14,52 +14,52 @@ pytestmark = pytest.mark.slow
 def test_reset_undoes_a_fault_and_another_ending_stands_beside_the_first(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').click()
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
-    expect(page.locator("#faults")).to_contain_text("Broken · 1", timeout=10_000)
+    expect(page.locator("#faults")).to_contain_text("Broken · 1")
     page.get_by_role("button", name="Reset").click()
-    expect(page.locator("#faults")).to_contain_text("All well", timeout=10_000)
+    expect(page.locator("#faults")).to_contain_text("All well")
     page.get_by_role("button", name="Moments").click()
     page.get_by_role("button", name="Another ending from now").click()
-    expect(page.locator("#differing")).to_contain_text("What differs", timeout=20_000)
+    expect(page.locator("#differing")).to_contain_text("What differs")
     for number in range(2):
         stage = page.frame_locator("iframe").nth(number)
-        expect(stage.locator("#picture .member.leader")).to_have_count(1, timeout=20_000)
+        expect(stage.locator("#picture .member.leader")).to_have_count(1)
 
 
 def test_scheduler_decides_again_in_thought_and_the_cluster_stays_as_it_is(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').click()
     panel = page.locator("#inspector")
     panel.get_by_role("button", name="What if…").click()
-    expect(panel.locator(".why")).to_contain_text("Why worker-", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text("Why worker-")
     chosen = panel.locator(".facts dd").last.inner_text()
     panel.locator("select[name=node]").select_option(chosen)
     panel.locator("select[name=change]").select_option("taint")
     panel.locator("input[name=text]").fill("for=nobody:NoSchedule")
     panel.get_by_role("button", name="Decide again").click()
-    expect(panel.locator(".why")).to_contain_text(f"instead of {chosen}", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text(f"instead of {chosen}")
     expect(panel).to_contain_text("Nothing in the cluster changes by it.")
     page.go_back()
-    expect(panel.locator(".why")).to_contain_text(f"Why {chosen}?", timeout=10_000)
+    expect(panel.locator(".why")).to_contain_text(f"Why {chosen}?")
 
 
 def test_clock_is_paused_and_stepped_by_keys(page: Page) -> None:
     page.keyboard.press("Space")
-    expect(page.locator("#timeline")).to_contain_text("PAUSED", timeout=10_000)
+    expect(page.locator("#timeline")).to_contain_text("PAUSED")
     page.keyboard.press(".")
     expect(page.locator("#guide")).to_contain_text(
-        re.compile("The .+ (created|changed|reported|deleted|bound).+Next, "), timeout=10_000
+        re.compile("The .+ (created|changed|reported|deleted|bound).+Next, ")
     )
     page.keyboard.press("Space")
     expect(page.locator("#guide")).to_be_hidden()
-    expect(page.locator("#timeline")).to_contain_text("LIVE", timeout=10_000)
+    expect(page.locator("#timeline")).to_contain_text("LIVE")
 
 
 def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, page: Page) -> None:
     demo, path = machine.cluster("demo"), "/apis/apps/v1/namespaces/default/deployments"
     demo.post(path, deployment(1, "followed")).raise_for_status()
     chapter = page.locator("#story-list > li", has_text="created Deployment followed")
-    chapter.get_by_role("button", name="follow it").click(timeout=15_000)
+    chapter.get_by_role("button", name="follow it").click()
     expect(page.locator("#inspector h2")).to_contain_text("created Deployment followed")
-    expect(page.locator(".waterfall summary", has_text="StartContainer")).not_to_have_count(0, timeout=30_000)
+    expect(page.locator(".waterfall summary", has_text="StartContainer")).not_to_have_count(0)
     page.get_by_role("button", name="Play it on the diagram").click()
     expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
     page.keyboard.press("ArrowRight")
@@ -75,10 +75,10 @@ def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, page: Pa
 
 def test_a_packet_walks_beside_the_rules_that_it_meets(page: Page) -> None:
     page.locator('#picture [data-inspect="service/default/web"]').click()
-    expect(page.locator(".chains li")).to_have_count(5, timeout=15_000)  # the Service's chain, and its four endpoints
+    expect(page.locator(".chains li")).to_have_count(5)  # the Service's chain, and its four endpoints
     page.get_by_role("button", name="Send a packet").click()
     current = page.locator('#inspector [aria-current="step"]')
-    expect(current).to_contain_text("resolver", timeout=15_000)
+    expect(current).to_contain_text("resolver")
     for _ in range(4):
         page.keyboard.press("ArrowRight")
     expect(current).to_contain_text("nat PREROUTING")
@@ -111,18 +111,18 @@ def test_picture_that_is_behind_says_so_and_catches_up(machine: Machine, page: P
 
 def test_speed_is_set_by_a_click(page: Page) -> None:
     page.locator('#pace [data-speed="10"]').click()
-    expect(page.locator('#pace [data-speed="10"]')).to_have_attribute("aria-pressed", "true", timeout=10_000)
+    expect(page.locator('#pace [data-speed="10"]')).to_have_attribute("aria-pressed", "true")
     page.locator('#pace [data-speed="1"]').click()
-    expect(page.locator('#pace [data-speed="1"]')).to_have_attribute("aria-pressed", "true", timeout=10_000)
+    expect(page.locator('#pace [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
 
 
 def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine: Machine, page: Page) -> None:
-    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"), timeout=15_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
     leader = page.locator("#picture .member.leader")
     old = leader.get_attribute("data-inspect")
     assert old
     machine.manage("fault", "demo", "kill", old.removeprefix("member/"))
-    expect(page.locator(f'#picture .member.leader:not([data-inspect="{old}"])')).to_have_count(1, timeout=20_000)
+    expect(page.locator(f'#picture .member.leader:not([data-inspect="{old}"])')).to_have_count(1)
     page.locator("#timeline .marks button").last.focus()
     hand, bar = page.get_by_role("slider"), page.locator("#timeline").bounding_box()
     assert bar
@@ -143,7 +143,7 @@ def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine:
     expect(page.locator("#inspector")).to_contain_text("As it was at")
     expect(page.locator("#inspector").get_by_role("button", name="Kill")).to_have_count(0)
     page.get_by_role("button", name="Live", exact=True).click()
-    expect(page.locator(f'#picture [data-inspect="{old}"]')).to_have_class(re.compile("down"), timeout=10_000)
+    expect(page.locator(f'#picture [data-inspect="{old}"]')).to_have_class(re.compile("down"))
     expect(page.locator("#pace")).to_be_visible()
     machine.manage("fault", "demo", "restart", old.removeprefix("member/"))
     page.go_back()
@@ -156,26 +156,26 @@ def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(p
     panel.get_by_role("button", name="Predict…").click()
     guess = panel.get_by_role("button", name="after a pause")
     guess.click()
-    expect(guess).to_have_attribute("aria-pressed", "true", timeout=15_000)
+    expect(guess).to_have_attribute("aria-pressed", "true")
     panel.get_by_role("button", name="Show the prediction").click()
     expect(panel.locator(".foretold").first).to_contain_text("by etcd-", timeout=60_000)
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
     panel.get_by_role("button", name="Just do it").click()
-    expect(panel.locator(".kick")).to_have_text("what it cost", timeout=15_000)
-    expect(panel.locator(".happened").first).to_contain_text("by etcd-", timeout=30_000)
-    expect(panel.locator(".guessed")).to_contain_text("right", timeout=30_000)
+    expect(panel.locator(".kick")).to_have_text("what it cost")
+    expect(panel.locator(".happened").first).to_contain_text("by etcd-")
+    expect(panel.locator(".guessed")).to_contain_text("right")
     panel.get_by_role("button", name="Restart", exact=True).click()
-    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"), timeout=15_000)
+    expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
 
 
 def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
-    expect(page.locator("#timeline .marks button").first).to_be_visible(timeout=10_000)
+    expect(page.locator("#timeline .marks button").first).to_be_visible()
     page.get_by_role("slider", name="Moment shown").press("ArrowLeft")
-    expect(page.locator("#was")).to_be_visible(timeout=10_000)
+    expect(page.locator("#was")).to_be_visible()
     page.locator('#picture [data-inspect="scheduler/"]').click()
     expect(page).to_have_url(re.compile(r"\?at=.*#scheduler/"))
     address = page.url
     page.get_by_role("button", name="Keys").click()
     page.locator("#help").get_by_role("link", name="Deutsch").click()
-    expect(page.locator("#was")).to_contain_text("RÜCKBLICK", timeout=10_000)
+    expect(page.locator("#was")).to_contain_text("RÜCKBLICK")
     expect(page).to_have_url(address)

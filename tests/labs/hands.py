@@ -4,7 +4,6 @@ from typing import ClassVar
 
 from playwright.sync_api import Locator, Page, Position
 
-SLOW = 20_000  # milliseconds: the machine may be busy
 STOPS_MAX = 400
 
 SEEN = """(goal) => {
@@ -35,7 +34,7 @@ class Mouse:
 
     def press(self, what: Locator, at: Position | None = None) -> None:
         """In its middle, or `at` a place in it."""
-        what.click(timeout=SLOW, position=at)
+        what.click(position=at)
 
     def choose(self, radio: Locator) -> None:
         self.press(radio.locator("xpath=.."))  # its words are larger than it
@@ -71,7 +70,7 @@ class Finger(Mouse):
     }
 
     def press(self, what: Locator, at: Position | None = None) -> None:
-        what.tap(timeout=SLOW, position=at)
+        what.tap(position=at)
 
 
 class Keys(Mouse):
@@ -109,7 +108,7 @@ class Keys(Mouse):
 
     def reach(self, what: Locator) -> None:
         """By Tab, or Shift+Tab where that is nearer; within the picture by arrows."""
-        what.wait_for(timeout=SLOW)
+        what.wait_for()
         for _ in range(STOPS_MAX):
             here = what.evaluate(SEEN)
             assert here["isMarked"], f"nobody sees where the focus is: {here['what']}"

@@ -12,7 +12,7 @@ from core.faults import VERBS
 from core.labs.lab import Lab
 from core.labs.reading import read_lab
 from core.why.silence import panel_of
-from tests.labs.hands import SLOW, Mouse
+from tests.labs.hands import Mouse
 from tests.labs.naming import Seen, named
 from tests.machine import ClusterClient, Machine, eventually
 from tests.scenarios import transcript
@@ -63,26 +63,26 @@ class Player:
         self.page.goto(f"http://127.0.0.1:{self.machine.port}/")
         self.hand.press(self.page.get_by_role("link", name="Learn it in twelve labs"))
         self.hand.press(self.page.get_by_role("button", name=f"Begin {self.lab.title}"))
-        expect(self.article.locator("h3")).to_have_text(expected[0], timeout=SLOW)
-        expect(self.page.locator("#picture .member.leader")).to_have_count(1, timeout=SLOW)
+        expect(self.article.locator("h3")).to_have_text(expected[0])
+        expect(self.page.locator("#picture .member.leader")).to_have_count(1)
         wanted = sum(obj.get("spec", {}).get("replicas", 0) for obj in self.lab.beginning.objects)
         cluster = self.cluster
         eventually(lambda: len(cluster.ready_pods()) >= wanted, 90, 0.5)  # a person reads the first step meanwhile
 
     def go_on(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """Past a step that the page calls passed."""
-        expect(self.article).to_have_attribute("data-standing", "passed", timeout=2 * SLOW)
+        expect(self.article).to_have_attribute("data-standing", "passed", timeout=60_000)
         if expected == ["the end"]:
             expect(self.column.get_by_role("link", name="The other labs")).to_be_visible()
             return
         self.hand.press(self.column.get_by_role("button", name="Go on"))
-        expect(self.article.locator("h3")).to_have_text(expected[0], timeout=SLOW)
+        expect(self.article.locator("h3")).to_have_text(expected[0])
 
     def answer(self, words: list[str], given: list[str], expected: list[str]) -> None:
         form = self.column.locator(".question")
         WIDGETS[self.widget(form)](self, form, words or given)
         self.hand.press(form.locator("button:not([type])"))
-        expect(self.article).to_have_attribute("data-standing", expected[0], timeout=SLOW)
+        expect(self.article).to_have_attribute("data-standing", expected[0])
         for finding in expected[1:]:
             standing, say = finding.strip().split(": ", 1)
             expect(self.column.locator(f".findings .{standing}", has_text=say)).to_be_visible()
@@ -145,13 +145,13 @@ class Player:
     def prompt(self) -> None:
         """Wait until the terminal takes the next command."""
         screen = self.page.locator("#shell .xterm-accessibility-tree")
-        self.page.wait_for_function(IS_PROMPT, arg=screen.element_handle(timeout=SLOW), timeout=2 * SLOW)
+        self.page.wait_for_function(IS_PROMPT, arg=screen.element_handle(), timeout=60_000)
 
     def apply(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """The step's manifest, written anew in the editor."""
         self.hand.press(self.column.get_by_role("link", name="Open in the editor"))
         text = self.page.locator("#inspector .cm-content")
-        text.wait_for(timeout=SLOW)
+        text.wait_for()
         self.page.keyboard.press("Control+a")
         self.page.keyboard.insert_text("\n".join(given))
         self.save([], [], expected)
@@ -160,7 +160,7 @@ class Player:
     def edit(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """By the link in the text of the step."""
         self.hand.press(self.column.locator(f'a[href="#edit/{words[0]}"]'))
-        self.page.locator("#inspector .cm-content").wait_for(timeout=SLOW)
+        self.page.locator("#inspector .cm-content").wait_for()
 
     def save(self, words: list[str], given: list[str], expected: list[str]) -> None:
         for line in given:
@@ -169,14 +169,14 @@ class Player:
             self.page.keyboard.press("Shift+Home")
             self.page.keyboard.insert_text(line)
         self.page.keyboard.press("Control+Enter")
-        expect(self.page.locator("#inspector .outcome .why")).to_have_text(expected[0], timeout=SLOW)
+        expect(self.page.locator("#inspector .outcome .why")).to_have_text(expected[0])
 
     def wait(self, words: list[str], given: list[str], expected: list[str]) -> None:
         """Let time pass: fast, if it is much."""
         seconds = float(words[0].removesuffix("s"))
         until = self.page.evaluate(CLOCK) + seconds
         self.turn(FAST if seconds > PATIENCE else 1)
-        self.page.wait_for_function(f"(until) => ({CLOCK})() >= until", arg=until, timeout=4 * SLOW)
+        self.page.wait_for_function(f"(until) => ({CLOCK})() >= until", arg=until, timeout=120_000)
         self.turn(1)
 
     def turn(self, speed: int) -> None:

@@ -27,7 +27,7 @@ def test_program_is_typed_kept_and_run(machine: Machine, browser: Browser) -> No
     title = page.locator("#lab article h3")
     while (before := title.inner_text()) != "Your own thermostat":
         page.locator("#lab-on").click()
-        expect(title).not_to_have_text(before, timeout=15_000)
+        expect(title).not_to_have_text(before)
     program = page.locator("#lab .cm-content")
     program.click()
     page.keyboard.press("Control+a")
@@ -35,10 +35,10 @@ def test_program_is_typed_kept_and_run(machine: Machine, browser: Browser) -> No
         page.keyboard.insert_text(f"{GOOD}\n\n{POD}")
     assert kept.value.status == 204
     page.reload()
-    expect(program).to_contain_text("if name not in wanted", timeout=15_000)
+    expect(program).to_contain_text("if name not in wanted")
     program.click()
     page.keyboard.press("Control+Enter")
-    expect(page.locator(".findings .passed")).to_have_count(7, timeout=15_000)
+    expect(page.locator(".findings .passed")).to_have_count(7)
     with page.expect_download() as file:
         page.get_by_role("link", name="Hand in").click()
     assert "passed" in machine.manage("lab", "grade", str(file.value.path()))

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.dashboard.staging import scripts_held
-from tests.labs.hands import SLOW, Finger, Keys, Mouse
+from tests.labs.hands import Finger, Keys, Mouse
 from tests.labs.player import Player
 from tests.labs.test_catalogue import CATALOGUE
 from tests.machine import Machine
@@ -45,5 +45,5 @@ def test_go_on_counts_before_the_scripts_of_the_page_are_there(machine: Machine,
     with scripts_held(page):
         page.goto(page.url, wait_until="commit")
         page.get_by_role("button", name="Go on").click(no_wait_after=True)
-        expect(page.get_by_role("heading", name=second)).to_be_visible(timeout=SLOW)
+        expect(page.get_by_role("heading", name=second)).to_be_visible()
     page.close()

@@ -13,7 +13,6 @@ from tests.machine import Machine
 pytestmark = pytest.mark.slow
 
 GUIDE = Path(settings.BASE_DIR) / "docs" / "sharing.md"
-SLOW = 20_000  # milliseconds, on a machine that others use too
 OFFERED = """() => [...document.querySelectorAll('[hx-post]')]
   .filter((one) => one.checkVisibility() && !one.closest('[inert]')).length"""
 TOO_WIDE = "() => document.documentElement.scrollWidth - innerWidth"
@@ -49,25 +48,25 @@ def test_link_shows_a_phone_what_its_owner_does(machine: Machine, browser: Brows
     ada = logged_in(machine, browser, "ada", passwords["ada"])
     ada.locator("input[name=name]").fill("hers")
     ada.get_by_role("button", name="Create").click()
-    expect(ada.locator("body")).to_have_attribute("data-link", "live", timeout=SLOW)
+    expect(ada.locator("body")).to_have_attribute("data-link", "live")
     ada.evaluate("location.hash = 'sharing/'")
-    ada.get_by_role("button", name="Make a link").click(timeout=SLOW)
-    address = ada.get_by_label("The link").input_value(timeout=SLOW)
+    ada.get_by_role("button", name="Make a link").click()
+    address = ada.get_by_label("The link").input_value()
 
     phone = browser.new_page(viewport={"width": 390, "height": 844}, has_touch=True)
     phone.goto(address)
-    expect(phone.locator("body")).to_have_attribute("data-link", "live", timeout=SLOW)
+    expect(phone.locator("body")).to_have_attribute("data-link", "live")
     assert "key" not in phone.url
     assert phone.evaluate(OFFERED) == 0
     assert phone.evaluate(TOO_WIDE) <= 0
 
     ada.locator('#picture [data-inspect="member/etcd-1"]').first.click()
-    ada.locator("#inspector").get_by_role("button", name="Kill", exact=True).click(timeout=SLOW)
-    expect(phone.locator("#story-list")).to_contain_text("etcd-1 was killed by ada", timeout=SLOW)
+    ada.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
+    expect(phone.locator("#story-list")).to_contain_text("etcd-1 was killed by ada")
     phone.locator('#picture [data-inspect="member/etcd-1"]').first.click()
-    expect(phone.locator("#inspector .why")).to_contain_text("Why does it not answer?", timeout=SLOW)
+    expect(phone.locator("#inspector .why")).to_contain_text("Why does it not answer?")
     assert phone.evaluate(OFFERED) == 0
 
     ada.evaluate("location.hash = 'sharing/'")
-    ada.get_by_role("button", name="Take it back").click(timeout=SLOW)
-    expect(phone.locator(".shut-veil")).to_be_visible(timeout=SLOW)
+    ada.get_by_role("button", name="Take it back").click()
+    expect(phone.locator(".shut-veil")).to_be_visible()

@@ -89,7 +89,7 @@ class Visitor:
             self.page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
 
     def see(self, selector: str) -> None:
-        expect(self.page.locator(selector).first).to_be_visible(timeout=30_000)
+        expect(self.page.locator(selector).first).to_be_visible()
 
     def press(self, selector: str, then: str) -> None:
         self.page.locator(selector).first.click()

@@ -54,7 +54,7 @@ def test_looks_as_it_did(
     problems: list[str] = []
     page.on("pageerror", lambda error: problems.append(str(error)))
     page.goto(album + state.address.format(files[state.story].stem))
-    expect(page.locator(state.sign).first).to_be_visible(timeout=20_000)
+    expect(page.locator(state.sign).first).to_be_visible()
     page.wait_for_load_state("networkidle")
     changed, camera = {}, page.context.new_cdp_session(page)
     for size in SIZES:
