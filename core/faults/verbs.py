@@ -30,6 +30,7 @@ from core.models import (
     Component,
     Container,
     Fault,
+    KernelTable,
     ProxyMode,
     State,
     VolumeContent,
@@ -181,6 +182,8 @@ def turn_component(act: Act) -> str:
     row.state, row.since = turn.result, act.section.now
     if act.verb == "restart":
         row.starts += 1
+        if row.kind == "node":  # a kernel begins without rules, whether or not a kube-proxy comes to write them
+            KernelTable.objects.filter(cluster=act.cluster, node=row.node, name=KernelTable.RULES).delete()
     if turn.result == State.STOPPED:
         forget(act, row)
     row.save(update_fields=["state", "since", "starts"])

@@ -61,6 +61,8 @@ class Image(models.Model):
 class KernelTable(models.Model):
     """What a node keeps besides pods: its kernel's iptables rules, and what its daemons note for themselves."""
 
+    RULES = "iptables"  # the name of the one that a reboot forgets
+
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE)
     node = models.CharField(max_length=63)
     name = models.CharField(max_length=63, help_text="iptables, kubelet …")

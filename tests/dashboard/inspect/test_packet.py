@@ -151,6 +151,26 @@ class TestInACluster:
         found = packet(moment_of(world), "node/worker-1,node/worker-2,,1").facts
         assert found.walk.verdict == Verdict.TIMEOUT
 
+    def test_rules_outlive_kube_proxy_but_not_a_reboot(self) -> None:
+        world = working_world("lab")
+
+        def has_rules() -> tuple[bool, bool]:
+            """By a packet, and by the panel."""
+            walk = to_web(world, sender="node/worker-1").facts.walk
+            return walk.verdict == Verdict.ANSWERED, bool(
+                component(moment_of(world), "kube-proxy/worker-1").facts.rules
+            )
+
+        do(world, "kill", "kube-proxy/worker-1")
+        assert has_rules() == (True, True)
+        do(world, "kill", "node/worker-1")
+        do(world, "restart", "node/worker-1")
+        world.run(60)
+        assert has_rules() == (False, False)
+        assert to_web(world, sender="node/worker-1").notes == (words.STALE.format(node="worker-1"),)
+        do(world, "restart", "kube-proxy/worker-1")
+        assert has_rules() == (True, True)
+
     def test_in_userspace_mode_a_service_dies_with_the_process(self) -> None:
         """The same Service from two nodes: one kube-proxy relays, the other only wrote rules. Then both are killed."""
         world = working_world("lab")

@@ -67,7 +67,9 @@ ABOUT = {
         "kube-proxy",
         "net",
         marked("It watches Services and endpoints and writes iptables rules: a virtual address becomes a pod's."),
-        marked("the rules stay as they were: new endpoints are not learned, dead ones still get packets"),
+        marked(
+            "the rules stay as they were, until a reboot: new endpoints are not learned, dead ones still get packets"
+        ),
         ("iptables-save -t nat", "kubectl -n kube-system logs -l k8s-app=kube-proxy"),
     ),
 }

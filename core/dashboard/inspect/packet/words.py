@@ -10,6 +10,7 @@ from core.models import ProxyMode
 from core.network.topology import Verdict
 
 GONE = marked("The rules still lead to kube-proxy, and it does not run: in this mode Services die with the process.")
+STALE = marked("The kube-proxy of {node} does not run: nobody writes the rules that are missing or out of date there.")
 STAYS = marked(
     "The kube-proxy of {node} does not run, and is not missed: the kernel goes on by the rules that it wrote last."
 )
@@ -48,4 +49,5 @@ def notes(found: Sent) -> Iterator[str]:
     if is_historical:
         yield tr(USERSPACE, node=proxy.node)
     if not proxy.runs:
-        yield tr(GONE if is_historical else STAYS, node=proxy.node)
+        is_answered = found.walk.verdict == Verdict.ANSWERED
+        yield tr(GONE if is_historical else STAYS if is_answered else STALE, node=proxy.node)
