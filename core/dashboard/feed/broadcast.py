@@ -22,9 +22,9 @@ from django.db import close_old_connections
 
 from core.apiserver.server import ApiServer
 from core.dashboard.feed.batches import Position
+from core.dashboard.feed.nodes import NodeReader
 from core.dashboard.feed.reading import StatusReader, TooOld, read_batch, status_at, status_of
 from core.dashboard.feed.scribe import Scribe, mark_watched
-from core.dashboard.feed.uses import UseReader
 from core.journal.tail import POLL
 from core.kube.errors import Expired
 from core.language import language, speaking
@@ -84,7 +84,7 @@ class Broadcast:
         self.number = 0
         self.at: Position | None = None
         self.status: dict[str, Any] = {}
-        self.uses = UseReader(server)
+        self.nodes = NodeReader(server)
         self._cost = 0.0  # processor seconds of the last reading
         self._read_at = 0.0
         self._parts = StatusReader()
@@ -160,7 +160,7 @@ class Broadcast:
             self.at = Position(self.server.revision, cluster.journal_seq)
         made = read_batch(self.server, self.at, cluster)
         self.at = Position(*made["at"])
-        status = self._parts.read(cluster, leisure()) | {"uses": self.uses.read(leisure())}
+        status = self._parts.read(cluster, leisure()) | self.nodes.read(leisure())
         if changed := {part: value for part, value in status.items() if value != self.status.get(part)}:
             self.status, made["status"], made["status_at"] = status, changed, list(status_at(cluster))
         return made if made["objects"] or made["journal"] or "counts" in made or "status" in made else None
@@ -169,7 +169,7 @@ class Broadcast:
         past = read_batch(self.server, since)
         cluster = Cluster.read(self.server.cluster_id)
         mark_watched(cluster)
-        status = status_of(cluster) | {"uses": self.uses.known}
+        status = status_of(cluster) | self.nodes.known
         return past | {"status": status, "status_at": list(status_at(cluster))}
 
 

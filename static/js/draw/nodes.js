@@ -239,10 +239,10 @@ function partNote(state, kind, node, facts) {
   return proxied(state, node);
 }
 
-/** How many services a kube-proxy has rules for: as it said itself, or as many as there are for it to hear of. */
+/** How many services a kube-proxy has written rules for; where that is not known, as of the past, only that it runs. */
 export function proxied(state, node) {
-  const said = / for (\d+) service/.exec(state.proxies.get(node) ?? '');
-  const services = said ? Number(said[1]) : [...(state.tables.services?.values() ?? [])].filter((service) => service.ip && service.ip !== 'None').length;
+  const services = state.proxies[node];
+  if (services === undefined) return worded(STATES.RUNNING);
   const relays = state.components.get(`kube-proxy/${node}`)?.mode === 'userspace'; // its first mode
   return relays ? trn('relays {count} service', 'relays {count} services', services) : trn('{count} service', '{count} services', services);
 }

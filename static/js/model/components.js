@@ -3,7 +3,8 @@ import { COMPONENT, STATES } from '../events.gen.js';
 
 export const part = 'components';
 
-export const begin = () => ({ uses: {} }); // node → the shares of its processors and memory that are used; nothing where nobody knows
+// By node, and nothing where nobody knows: the shares of its processors and memory that are used; for how many Services it has rules.
+export const begin = () => ({ uses: {}, proxies: {} });
 
 export const status = {
   components: (list) => ({
@@ -13,6 +14,7 @@ export const status = {
   faults: (faults) => ({ faults }),
   failures: (failures) => ({ failures }),
   uses: (uses) => ({ uses }),
+  proxies: (proxies) => ({ proxies }),
 };
 
 export const told = {

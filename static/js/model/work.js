@@ -1,9 +1,9 @@
-// What the components did last: control loops, the scheduler, container runtimes, kube-proxies. Pure.
+// What the components did last: control loops, the scheduler, container runtimes. Pure.
 import { QUEUES, RECONCILE, RUNTIME, SCHEDULE, SCHEDULE_BACKOFF } from '../events.gen.js';
 import { unplaced } from './objects.js';
 
 export const begin = ({ loops }) => ({
-  loops: new Map(Object.entries(loops).flatMap(([family, names]) => names.map((name) => [name, { family, key: '', note: '', writes: 0, at: 0 }]))), cloud: null, decision: null, runtime: new Map(), proxies: new Map(), rests: new Map(),
+  loops: new Map(Object.entries(loops).flatMap(([family, names]) => names.map((name) => [name, { family, key: '', note: '', writes: 0, at: 0 }]))), cloud: null, decision: null, runtime: new Map(), rests: new Map(),
 });
 
 export const CLOUD = 'cloud-controller-manager'; // its control loops share one chip
@@ -13,7 +13,6 @@ const isOld = (entry, known) => known?.s > entry.s; // what does not depend on o
 export const told = {
   [RECONCILE](state, entry, lit) {
     const { s, target, loop, key, note = '', writes = 0, at, retry_after: retry } = entry;
-    if (loop === 'kube-proxy') return note ? { proxies: new Map(state.proxies).set(key, note.replace(/^wrote /, '')) } : {};
     if (target === CLOUD) return isOld(entry, state.cloud) ? {} : { cloud: { s, key, note, writes, at, lit, retry } };
     const known = state.loops.get(loop);
     if (!known || isOld(entry, known) || target?.startsWith('scheduler')) return {}; // which has a leader-election, too

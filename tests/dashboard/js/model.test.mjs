@@ -163,15 +163,15 @@ test('a loop that fails is known by its process, node and name; a role that fail
   assert.deepEqual(brokenThings(state).map((thing) => thing.target), ['controller-manager/deployment', 'nodes']);
 });
 
-test('a kube-proxy tells how many services it serves, before and after it wrote its rules', () => {
+test('a kube-proxy tells for how many services it has rules, not how many there are', () => {
   const objects = { ...snapshot().objects, services: columns({ 'default/web': { ip: '10.96.0.9' }, 'default/kubernetes': { ip: '10.96.0.1' } }) };
   const state = fromSnapshot({ ...snapshot(), objects }, 0);
-  assert.equal(proxied(state, 'worker-1'), '2 services');
-  assert.equal(proxied(hear(state, { k: 'reconcile', loop: 'kube-proxy', key: 'worker-1', note: 'wrote 36 rules for 3 services' }), 'worker-1'), '3 services');
+  assert.equal(proxied(state, 'worker-1'), 'running');
+  assert.equal(proxied(follow(state, { proxies: { 'worker-1': 3 } }), 'worker-1'), '3 services');
 });
 
 test('a kube-proxy in its first mode relays what others only write rules for', () => {
-  const state = start({});
+  const state = follow(start({}), { proxies: { 'worker-1': 3 } });
   const row = { name: 'kube-proxy/worker-1', state: 'running', mode: 'userspace' };
   assert.match(proxied({ ...state, components: new Map([[row.name, row]]) }, 'worker-1'), /^relays \d/);
   assert.doesNotMatch(proxied(state, 'worker-1'), /relays/);

@@ -1,0 +1,28 @@
+"""What the picture is told of nodes is what they have, not what they should have."""
+
+import pytest
+
+from core.dashboard.feed.nodes import NodeReader
+from core.engine.servers import server_of
+from core.faults import act
+from core.models import LabRun
+from tests.builders import make_service
+from tests.dashboard.demo import working_world
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_node_that_is_cut_off_has_no_rules_for_a_new_service_which_fog_does_not_give_away() -> None:
+    world = working_world("lab")
+
+    def proxies() -> dict[str, int]:
+        return dict(NodeReader(server_of(world.cluster.pk)).read()["proxies"])
+
+    before = proxies()["worker-1"]
+    act(world.cluster, "partition", "node/worker-1", "apiserver", now=lambda _: world.now)
+    world.run(1)
+    world.create("services", make_service("new").port(80).obj())
+    world.run(3)
+    assert (proxies()["worker-1"], proxies()["worker-2"]) == (before, before + 1)
+    LabRun.objects.create(cluster=world.cluster, fog={"kube-proxy/worker-1": "not yet"})
+    assert proxies() == {}
