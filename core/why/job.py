@@ -108,6 +108,6 @@ def deadline(view: View, job: Thing) -> Iterator[Next]:
 def ends(view: View, pod: Obj) -> Iterator[Next]:
     """When its process ends by itself, which here is known: it is simulated."""
     look = look_of(view, pod)
-    last = next((wait for wait in waits_of(look) if "ends by itself" in wait.why), None)
+    last = next((wait for wait in waits_of(look) if wait.is_exit), None)
     if last is not None:
         yield from then(look, last, tr("{end}, as is known of a simulated process", end=retold(last.why)))

@@ -141,6 +141,7 @@ class Wait:
     """Nothing can be done before `until`; None: before the pod is changed.
 
     container, reason, message   what the pod's status says of the container that waits, if it is one
+    is_exit   what is waited for is that a process ends by itself
     """
 
     until: float | None
@@ -148,6 +149,7 @@ class Wait:
     container: str = ""
     reason: str = ""
     message: str = ""
+    is_exit: bool = False
 
 
 Deed = (

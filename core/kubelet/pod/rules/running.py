@@ -36,4 +36,4 @@ def attend(look: Look, slot: Slot) -> Iterator[Action]:
         yield from probe(look, slot)
         if record.exits_at is not None:
             ends = noted("container {container} ends by itself") if record.grace is None else IN_GRACE
-            yield Wait(record.exits_at, ends.format(container=slot.name))
+            yield Wait(record.exits_at, ends.format(container=slot.name), is_exit=record.grace is None)
