@@ -1,5 +1,6 @@
 // The editor of a program: a textarea that stays what is sent, and over it CodeMirror, in a shadow root, where the renewal of the
 // column around it does not reach. What is typed is kept by the server, a moment after the last key.
+import { token } from './commands.js';
 
 const REST = 700; // milliseconds without a key
 const OWN = ['input', 'keydown', 'keyup']; // what happens in the editor means nothing to the page around it
@@ -48,8 +49,6 @@ function later(work) {
     due = setTimeout(work, REST);
   };
 }
-
-const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
 
 document.addEventListener('htmx:after:swap', renew);
 renew();

@@ -4,12 +4,11 @@ import {
   highlightActiveLine, highlightActiveLineGutter, highlightSelectionMatches, history, historyKeymap, indentUnit, indentWithTab, keymap, lineNumbers,
   linter, lintGutter, lintKeymap, search, searchKeymap, setDiagnostics, yaml,
 } from '../../vendor/codemirror.js';
+import { token } from '../commands.js';
 import { Draft } from './drafts.js';
 import { helpFrom } from './help.js';
 import { look } from './look.js';
 import { phrases } from './phrases.js';
-
-const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]+)/)?.[1] ?? '';
 
 export function mount(form) {
   const area = form.elements.text;
