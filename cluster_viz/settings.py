@@ -154,9 +154,9 @@ LOGGING = {
     "disable_existing_loggers": False,
     "formatters": {"line": {"format": "%(levelname)s %(name)s: %(message)s"}},
     "handlers": {"terminal": {"class": "logging.StreamHandler", "formatter": "line"}},
+    "root": {"handlers": ["terminal"], "level": "WARNING"},  # where the root has no handler, Celery adds its own
     "loggers": {
         "django": {"handlers": ["terminal"], "level": "ERROR", "propagate": False},
-        "core": {"handlers": ["terminal"], "level": "WARNING"},
         # Its receiver reports a missing Redis as a traceback a second; core.processes.wakeups says it in one sentence.
         "channels_redis": {"handlers": [], "level": "CRITICAL", "propagate": False},
     },
