@@ -77,7 +77,7 @@ def _number(fields: Fields) -> Number:
     (found,) = Fields(
         fields.place, fields.lines.get("number", fields.line), {"number": [fields.take("number", dict)]}
     ).inner("number")
-    number = Number(found.take("unit", str, ""), found.take("within", float, 0.0))
+    number = Number(found.take("unit", str, ""), found.take("within", float, 0.0), found.take("one", str, ""))
     found.end()
     return number
 

@@ -5,7 +5,9 @@ An answer travels as text, from a form or a script, and is compared with what th
 
 import random
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
+from math import isfinite
 from typing import Any, ClassVar, Protocol
 
 from core.language import Quote, decimal, phrase
@@ -62,19 +64,24 @@ def key_of(value: Any) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Number:
-    """A number that may be off by `within`."""
+    """A number that may be off by `within`. `one` is the singular of its unit, where that is another word."""
 
     word: ClassVar[str] = "number"
     unit: str = ""
     within: float = 0.0
+    one: str = ""
 
     def read(self, text: str) -> float:
         """Also with a comma."""
-        try:
-            return float(text.strip().removesuffix(self.unit).replace(",", "."))
-        except ValueError:
-            of_unit = phrase("a number is wanted of {unit}", unit=Quote(self.unit))
-            raise BadAnswer(of_unit if self.unit else phrase("a number is wanted")) from None
+        with suppress(ValueError):
+            if isfinite(number := float(self.bare(text).replace(",", "."))):
+                return number
+        of_unit = phrase("a number is wanted of {unit}", unit=Quote(self.unit))
+        raise BadAnswer(of_unit if self.unit else phrase("a number is wanted"))
+
+    def bare(self, text: str, say: Say = str) -> str:
+        """What was typed, without the unit."""
+        return text.strip().removesuffix(say(self.unit)).removesuffix(say(self.one or self.unit))
 
     def is_met(self, given: Any, truth: Any) -> bool:
         """Near enough."""
@@ -82,8 +89,9 @@ class Number:
 
     def tell(self, value: Any, say: Say = str) -> str:
         """With its unit, and no more digits than matter."""
-        number = decimal(f"{float(value):.3g}")
-        return f"{number} {say(self.unit)}".rstrip()
+        number = float(value)
+        digits = f"{number:.3g}" if abs(number) < 100 else f"{round(number, 0):.12g}"
+        return f"{decimal(digits)} {say(self.one if self.one and digits == '1' else self.unit)}".rstrip()
 
 
 @dataclass(frozen=True, slots=True)

@@ -197,7 +197,7 @@ def _compared(fact: Fact, say: Say) -> tuple[str, str]:
 def _answer(sitting: Sitting, answers: list[str]) -> Verdict:
     text, question = " ".join(answers), getattr(sitting.step, "question", None)
     if question and isinstance(question.answer, Number):  # its unit may be typed as it is shown
-        text = text.strip().removesuffix(sitting.lab.translations.say(question.answer.unit))
+        text = question.answer.bare(text, sitting.lab.translations.say)
     return sitting.answer(text)
 
 

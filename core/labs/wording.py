@@ -22,7 +22,7 @@ SAID: dict[type, tuple[str, ...]] = {
     **dict.fromkeys((Predict, Observe, Arrange), ("question",)),
     Question: ("ask", "answer", "misled"),
     Choice: ("choices",),
-    Number: ("unit",),
+    Number: ("unit", "one"),
     Order: ("steps",),
     Act: ("wants",),
     Build: ("code", "table"),

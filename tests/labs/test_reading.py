@@ -178,3 +178,15 @@ def test_command_says_what_is_wrong_and_what_is_sound(folder: Path, capsys: pyte
     with pytest.raises(CommandError, match="1 cannot be used"):
         call_command("lab", "check", str(folder))
     assert "lesson.md:2: there is no kind 'dance'" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("said", ["1 pod", "2 pods", "0.5 pods", "1234 pods"])
+def test_number_is_told_as_it_was_said(said: str) -> None:
+    pods = Number("pods", one="pod")
+    assert pods.tell(pods.read(said)) == said
+
+
+@pytest.mark.parametrize("said", ["nan", "inf", "1e999"])
+def test_what_no_database_keeps_is_no_number(said: str) -> None:
+    with pytest.raises(BadAnswer):
+        Number().read(said)
