@@ -7,6 +7,7 @@ export class Bar {
     this.bar = bar;
     this.more = bar.querySelector('#more');
     this.items = [...bar.children]; // as they stand when there is room for all
+    addEventListener('resize', () => this.isTight && this.fit()); // before it is painted; the picture may take its time
   }
 
   get isTight() {
