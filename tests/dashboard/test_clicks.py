@@ -32,13 +32,25 @@ def test_killed_leader_is_seen_to_be_replaced(page: Page) -> None:
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
 
 
+# In the page, at each drawing: who asks from outside may miss what is seen for a second.
+AN_ELECTION = """(picture) => {
+  const awaited = [
+    () => picture.textContent.includes('no leader: writes wait for the election'),
+    () => picture.querySelector('.member:is(.candidate, .pre-candidate)'),
+    () => picture.querySelector('.member.leader'),
+  ];
+  const look = () => { while (awaited[0]?.()) awaited.shift(); };
+  new MutationObserver(look).observe(picture, { subtree: true, childList: true, attributes: true, characterData: true });
+  return awaited;
+}"""
+
+
 def test_election_is_told_before_what_follows_it(page: Page) -> None:
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
     page.locator("#picture .member.leader").click()
+    awaited = page.locator("#picture").evaluate_handle(AN_ELECTION)
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
-    expect(page.locator("#picture")).to_contain_text("no leader: writes wait for the election")
-    expect(page.locator("#picture .member:is(.candidate, .pre-candidate)")).not_to_have_count(0)
-    expect(page.locator("#picture .member.leader")).to_have_count(1)
+    page.wait_for_function("(awaited) => !awaited.length", arg=awaited)
     page.locator("#inspector").get_by_role("button", name="Restart", exact=True).click()
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 alive"))
 
@@ -217,6 +229,7 @@ def test_component_that_lost_an_event_acts_on_the_past_until_it_lists_anew(machi
     page.locator('#picture [data-inspect="controllers/"]').first.click()
     panel = page.locator("#inspector")
     panel.get_by_role("button", name="Lose its next event").click()
+    expect(page.locator("#said")).not_to_be_empty()
     demo = machine.cluster("demo")
     demo.post("/api/v1/namespaces/default/configmaps", config_map("unheard-of")).raise_for_status()
     expect(panel.locator(".why")).to_contain_text("Why does it act on the past?")

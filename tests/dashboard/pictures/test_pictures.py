@@ -28,6 +28,7 @@ SIZES = {
 JUDGED = dict(zip(STATES, cycle(("laptop", "screen", "phone"))))
 SMALL = 3  # pixels become one
 REST = "() => new Promise((done) => setTimeout(done, 500))"  # a heavy picture is drawn anew four times a second
+LOOKS = 4  # on a busy machine the first may still be of the size before
 TOLERANCE = 0.03  # of a picture may be others: letters of another version, a line more of the story
 
 COMPARE = (Path(__file__).parent / "compare.js").read_text()
@@ -60,9 +61,13 @@ def test_looks_as_it_did(
     for size in SIZES:
         show(page, size)
         file = KNOWN / slug(name) / f"{size}.webp"
-        seen = camera.send("Page.captureScreenshot", {"format": "jpeg", "quality": 90})["data"]  # PNG takes seconds
         known = url("webp", file.read_bytes()) if file.exists() else ""
-        others, small = judge.evaluate(COMPARE, [f"data:image/jpeg;base64,{seen}", known, SMALL, TOLERANCE])
+        for _ in range(LOOKS):
+            seen = camera.send("Page.captureScreenshot", {"format": "jpeg", "quality": 90})["data"]  # PNG takes seconds
+            others, small = judge.evaluate(COMPARE, [f"data:image/jpeg;base64,{seen}", known, SMALL, TOLERANCE])
+            if others <= TOLERANCE:
+                break
+            page.evaluate(REST)
         if others > TOLERANCE:
             file = file if rewrite else tmp_path / f"{size}.webp"
             file.parent.mkdir(parents=True, exist_ok=True)
