@@ -1,7 +1,7 @@
 """Settings, read from the environment; the embedded default needs none.
 
-`CLUSTER_VIZ_DATA` names the folder of the database, the Redis files, the certificates and the secret key (default
-`.data`). `DATABASE_URL` and `REDIS_URL` replace the embedded SQLite and Redis, for several machines.
+`CLUSTER_VIZ_DATA` names the folder of the database, the Redis files, the certificates and the secret key (default:
+cluster_viz.paths). `DATABASE_URL` and `REDIS_URL` replace the embedded SQLite and Redis, for several machines.
 """
 
 import os
@@ -10,12 +10,12 @@ import socket
 from pathlib import Path
 from typing import Any
 
-from cluster_viz import environment
+from cluster_viz import environment, paths
 from cluster_viz.secrets import secret_key
 from core.language import speech
 
-BASE_DIR = Path(__file__).resolve().parent.parent
-DATA_DIR = environment.data_folder(BASE_DIR / ".data")
+BASE_DIR = paths.ROOT
+DATA_DIR = environment.data_folder(paths.DEFAULT_DATA)
 HOST = os.environ.get("CLUSTER_VIZ_HOST", "127.0.0.1")
 WEB_PORT = environment.port_of("CLUSTER_VIZ_PORT", "8000")
 API_PORT = environment.port_of("CLUSTER_VIZ_API_PORT", "6443")
@@ -66,7 +66,7 @@ ASGI_APPLICATION = "cluster_viz.asgi.application"
 TEMPLATES = [
     {
         "BACKEND": "django.template.backends.django.DjangoTemplates",
-        "DIRS": [BASE_DIR / "templates"],
+        "DIRS": [paths.TEMPLATES],
         "APP_DIRS": True,
         "OPTIONS": {
             "context_processors": [
@@ -139,7 +139,7 @@ CHANNEL_LAYERS = {
 }
 
 STATIC_URL = "/static/"  # the same below every address that a link gives
-STATICFILES_DIRS = [BASE_DIR / "static"]
+STATICFILES_DIRS = [paths.STATIC]
 STATIC_ROOT = DATA_DIR / "static"
 USE_TZ = True
 TIME_ZONE = "UTC"
