@@ -8,15 +8,18 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup test test-fast scenarios soak lint format types bench bench-ui bench-class bench-lecture profile assets messages docs check clean
+.PHONY: help run setup-run setup test test-fast scenarios soak lint format types bench bench-ui bench-class bench-lecture profile assets messages docs check clean
 
 help: ## list the targets
-	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-14s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: setup ## start everything: database, Redis, workers, dashboard (PORT), Kubernetes API (API_PORT), a demo cluster (DATA)
+run: setup-run ## start everything: database, Redis, workers, dashboard (PORT), Kubernetes API (API_PORT), a demo cluster (DATA)
 	@exec $(PY) manage.py up --port $(PORT) --api-port $(API_PORT) --data "$$DATA"
 
-setup: ## make the virtual environment with a Python from 3.11 on (PYTHON) and install the pinned dependencies
+setup-run: ## create the virtual environment with Python 3.11 to 3.14 (PYTHON) and install the run-time dependencies
+	@bin/setup --run-time $(VENV)
+
+setup: ## the same, and install the tools for tests and checks too
 	@bin/setup $(VENV)
 
 test: setup ## run every test, installing what they need (Debian: chromium, iptables, postgresql)

@@ -3,6 +3,7 @@
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,7 @@ BARE = "#!/bin/bash\nprintf '3.11.2\\nlacks the module ensurepip (Debian: apt in
 GOOD = """#!/bin/bash
 case "$1 $2" in
   "-m venv") rm -rf "$4"; mkdir -p "$4/bin"; cp "$0" "$4/bin/python" ;;
-  "-m pip") ;;
+  "-m pip") cat "${@: -1}" ;;
   *) cat >/dev/null; echo 3.11.7 ;;
 esac
 """
@@ -33,7 +34,7 @@ def project(tmp_path: Path) -> Path:
     return folder
 
 
-def setup(project: Path, pythons: dict[str, str], **environment: str) -> tuple[int, str]:
+def setup(project: Path, pythons: dict[str, str], *options: str, **environment: str) -> tuple[int, str]:
     """Exit code and words of `bin/setup` where these are all the Pythons there are: name → program."""
     path = project.parent / "path"
     shutil.rmtree(path, ignore_errors=True)
@@ -44,7 +45,7 @@ def setup(project: Path, pythons: dict[str, str], **environment: str) -> tuple[i
         (path / name).write_text(program)
         (path / name).chmod(0o755)
     done = subprocess.run(
-        [project / "bin" / "setup"],
+        [project / "bin" / "setup", *options],
         env={"PATH": str(path), "HOME": os.environ.get("HOME", "/"), **environment},
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
@@ -72,7 +73,7 @@ def test_no_usable_python_is_one_sentence(
 ):
     code, said = setup(project, pythons, **environment)
     assert code == 1
-    assert said.startswith("cluster-viz needs Python 3.11 or newer; ")
+    assert said.startswith("cluster-viz needs Python 3.11 to 3.14; ")
     assert words in said
     assert said.count("\n") == 1
     assert not (project / ".venv").exists()
@@ -97,6 +98,29 @@ def test_environment_is_made_once_and_anew_when_it_no_longer_fits(project: Path)
     code, said = setup(moved, pythons)
     assert (code, "for another place" in said, made in said) == (0, True, True)
     assert setup(moved, pythons) == (0, "")
+
+
+def test_run_time_option_leaves_out_the_tools_until_they_are_asked_for(project: Path):
+    pythons = {"python3": GOOD}
+    (project / "requirements.txt").write_text("# Run time\nDjango==5.2\n\n# Tests\npytest==9\n")
+    code, output = setup(project, pythons, "--run-time")
+    assert (code, "Django==" in output, "pytest==" in output) == (0, True, False)
+    assert setup(project, pythons, "--run-time") == (0, "")
+
+    code, output = setup(project, pythons)
+    assert (code, "pytest==" in output, "making" in output) == (0, True, False)
+    assert setup(project, pythons, "--run-time") == setup(project, pythons) == (0, "")
+
+
+def test_python_newer_than_the_wheels_is_refused(project: Path):
+    pretend = "import sys; sys.version_info = (3, 15, 0); sys.argv.pop(0); exec(sys.stdin.read())"
+    code, output = setup(project, {"python3": f'#!/bin/bash\nexec "{sys.executable}" -c "{pretend}" "$@"\n'})
+    assert (code, "python3 is 3.15.0 and is too new" in output) == (1, True)
+
+
+def test_windows_is_sent_to_wsl(project: Path):
+    code, output = setup(project, {"python3": GOOD}, OSTYPE="msys")
+    assert (code, "WSL 2" in output, output.count("\n")) == (1, True, 1)
 
 
 def test_linked_environment_that_does_not_fit_is_not_emptied(project: Path):
