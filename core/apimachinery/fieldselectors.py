@@ -89,6 +89,14 @@ def field_selector(text: str, resource: str) -> ObjectTest:
     return lambda obj: all(test(obj) for test in tests)
 
 
+def exact_matches(text: str) -> dict[str, str]:
+    """The value that the selector requires of each field. Empty for a selector that does not parse."""
+    try:
+        return {label: value for label, operator, value in sorted(_terms(text), reverse=True) if operator != "!="}
+    except BadRequest:
+        return {}
+
+
 def _terms(text: str) -> Iterator[tuple[str, str, str]]:
     """Label, operator and value of each term."""
     for term in filter(None, TERMS.findall(text)):

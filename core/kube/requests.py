@@ -58,6 +58,11 @@ def node_user(node: str) -> User:
     return User(NODE + node, (NODES, AUTHENTICATED))
 
 
+def node_name_of(user: User) -> str | None:
+    """The node whose kubelet the user is; None for any other user."""
+    return user.name.removeprefix(NODE) if user.name.startswith(NODE) and NODES in user.groups else None
+
+
 def service_account(namespace: str, name: str) -> User:
     """The identity of a service account, with the groups every service account has."""
     groups = (SERVICE_ACCOUNTS, f"{SERVICE_ACCOUNTS}:{namespace}", AUTHENTICATED)

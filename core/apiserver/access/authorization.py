@@ -1,19 +1,21 @@
-"""Authorization: may this user do that? RBAC, evaluated on the roles and bindings in the watch cache.
+"""Authorization: can this user do that? The Node authorizer, then RBAC on the roles and bindings in the watch cache.
 
-The members of `system:masters` may do everything. For everybody else the roles bound to them, as a user, a service account
-or through a group, are added up: there are no denials in RBAC. Decisions are remembered until a role or binding changes.
-Simplified against the real server: the Node authorizer is the plain binding of `system:nodes` to `system:node`.
+Members of `system:masters` can do everything. For other users, RBAC adds up the roles that are bound to the user and to
+its groups; RBAC has no deny rules. RBAC decisions are cached until a role or a binding changes.
 Reference: plugin/pkg/auth/authorizer/rbac, pkg/registry/rbac/validation/rule.go.
 """
 
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
+from core.apiserver.access.attributes import Attributes, Decision, attributes_of
+from core.apiserver.access.nodeauthorizer import authorize_node
 from core.apiserver.store.watchcache import WatchCache
 from core.kube.errors import NotAuthorized
 from core.kube.objects import Obj
-from core.kube.requests import MASTERS, Request, User, service_account
-from core.kube.resources import REGISTRY
+from core.kube.requests import MASTERS, User, node_name_of, service_account
+
+__all__ = ["Attributes", "Authorizer", "Decision", "attributes_of", "authorize", "forbidden"]
 
 GROUP = "rbac.authorization.k8s.io"
 ROLES, CLUSTER_ROLES = f"roles.{GROUP}", f"clusterroles.{GROUP}"
@@ -27,25 +29,7 @@ COMPILED_MAX = 1_000  # roles; a cluster comes with some eighty
 CANNOT = 'User "{user}" cannot {verb} resource "{resource}" in API group "{group}" '
 AT_CLUSTER_SCOPE, IN_NAMESPACE = "at the cluster scope", 'in the namespace "{namespace}"'
 CANNOT_PATH = 'forbidden: User "{user}" cannot {verb} path "{path}"'
-
-
-class Attributes(NamedTuple):
-    """What is asked for: a resource (`group`, `resource` as the plural …) or a path."""
-
-    verb: str
-    group: str = ""
-    resource: str = ""
-    subresource: str = ""
-    namespace: str = ""
-    name: str = ""
-    path: str = ""
-
-
-class Decision(NamedTuple):
-    """`reason`: which binding allows it, for the trace and for `kubectl auth can-i`."""
-
-    allowed: bool
-    reason: str = ""
+MISSING_ROLE = '{kind}.rbac.authorization.k8s.io "{name}" not found'
 
 
 class Rule(NamedTuple):
@@ -78,11 +62,15 @@ class Rule(NamedTuple):
 
 
 class Grant(NamedTuple):
-    """Rules that a binding gives to a subject, in `namespace` or, if that is empty, everywhere."""
+    """Rules that a binding gives to a subject, in `namespace` or, if that is empty, everywhere.
+
+    error   set if the binding refers to a role that does not exist
+    """
 
     namespace: str
     rules: tuple[Rule, ...]
     reason: str
+    error: str = ""
 
 
 Subject = tuple[str, str]  # ("User" or "Group", name)
@@ -102,6 +90,25 @@ class Authorizer:
         """Never raises: `authorize` does, with the words a client is told."""
         if MASTERS in user.groups:
             return Decision(True, "")
+        node = node_name_of(user)
+        by_node = authorize_node(self.cache, node, attributes) if node is not None else None
+        if by_node is not None and by_node.allowed:
+            return by_node
+        decision = self._decide_by_roles(user, attributes)
+        if decision.allowed:
+            return decision
+        error = self.missing_roles(user, attributes.namespace)
+        reasons = (by_node.reason if by_node is not None else "", error and f"RBAC: {error}")
+        return Decision(False, "\n".join(filter(None, reasons)))
+
+    def missing_roles(self, user: User, namespace: str) -> str:
+        """The error for the user's bindings in `namespace` whose roles do not exist; empty if there are none."""
+        self._refresh()
+        broken = [grant for grant in self._grants_of(user) if grant.error and grant.namespace in ("", namespace)]
+        errors = list(dict.fromkeys(grant.error for grant in sorted(broken, key=lambda grant: grant.namespace)))
+        return f"[{', '.join(errors)}]" if len(errors) > 1 else "".join(errors)
+
+    def _decide_by_roles(self, user: User, attributes: Attributes) -> Decision:
         self._refresh()
         if attributes.path:
             return self._decide_path(user, attributes)
@@ -128,8 +135,7 @@ class Authorizer:
 
     def role_rules(self, reference: Obj, namespace: str) -> tuple[Rule, ...]:
         """The rules of the role that a binding in `namespace` refers to."""
-        place = (CLUSTER_ROLES, "") if reference.get("kind") == "ClusterRole" else (ROLES, namespace)
-        key = (*place, reference.get("name", ""))
+        key = _role_key(reference, namespace)
         role = self.cache.get(*key)
         if role is None:
             return ()
@@ -182,7 +188,9 @@ class Authorizer:
 
     def _bind(self, binding: Obj, namespace: str, title: str) -> None:
         role = binding.get("roleRef") or {}
-        rules = self.role_rules(role, namespace)
+        rules, error = self.role_rules(role, namespace), ""
+        if self.cache.get(*_role_key(role, namespace)) is None:
+            error = MISSING_ROLE.format(kind=role.get("kind", "").lower(), name=role.get("name"))
         for subject in binding.get("subjects") or ():
             kind, name = subject.get("kind"), subject.get("name", "")
             shown = f'{kind} "{name}"'
@@ -190,7 +198,12 @@ class Authorizer:
                 home = subject.get("namespace") or namespace
                 kind, name, shown = "User", service_account(home, name).name, f'{kind} "{name}/{home}"'
             reason = f'RBAC: allowed by {title} of {role.get("kind")} "{role.get("name")}" to {shown}'
-            self._grants.setdefault((kind, name), []).append(Grant(namespace, rules, reason))
+            self._grants.setdefault((kind, name), []).append(Grant(namespace, rules, reason, error))
+
+
+def _role_key(reference: Obj, namespace: str) -> tuple[str, str, str]:
+    place = (CLUSTER_ROLES, "") if reference.get("kind") == "ClusterRole" else (ROLES, namespace)
+    return (*place, reference.get("name", ""))
 
 
 def compiled(rules: Iterable[Obj] | None) -> tuple[Rule, ...]:
@@ -208,23 +221,17 @@ def compiled(rules: Iterable[Obj] | None) -> tuple[Rule, ...]:
     )
 
 
-def attributes_of(request: Request) -> Attributes:
-    """What a request asks for. A create has no name yet, unless it is of a subresource."""
-    row = REGISTRY[request.resource]
-    name = "" if request.verb == "create" and not request.subresource else request.name
-    namespace = request.name if row.name == "namespaces" else request.namespace
-    return Attributes(request.verb, row.group, row.plural, request.subresource, namespace, name)
-
-
-def forbidden(user: User, attributes: Attributes) -> NotAuthorized:
-    """The error in the real server's words."""
+def forbidden(user: User, attributes: Attributes, reason: str = "") -> NotAuthorized:
+    """The error in the real server's words. `reason` is the authorizer's explanation."""
+    suffix = f": {reason}" if reason else ""
     if attributes.path:
-        return NotAuthorized(CANNOT_PATH.format(user=user.name, verb=attributes.verb, path=attributes.path))
+        return NotAuthorized(CANNOT_PATH.format(user=user.name, verb=attributes.verb, path=attributes.path) + suffix)
     group, resource, name = attributes.group, attributes.resource, attributes.name
     title = f"{resource}.{group}" if group else resource
     shown = f"{resource}/{attributes.subresource}" if attributes.subresource else resource
     text = CANNOT.format(user=user.name, verb=attributes.verb, resource=shown, group=group)
     text += IN_NAMESPACE.format(namespace=attributes.namespace) if attributes.namespace else AT_CLUSTER_SCOPE
+    text += suffix
     details = ({"name": name} if name else {}) | ({"group": group} if group else {}) | {"kind": resource}
     return NotAuthorized(
         f'{title} "{name}" is forbidden: {text}' if name else f"{title} is forbidden: {text}", details=details
@@ -235,5 +242,5 @@ def authorize(authorizer: Authorizer, user: User, attributes: Attributes) -> Dec
     """The stage's entry point. Raises NotAuthorized."""
     decision = authorizer.decide(user, attributes)
     if not decision.allowed:
-        raise forbidden(user, attributes)
+        raise forbidden(user, attributes, decision.reason)
     return decision

@@ -1,17 +1,19 @@
 """NodeRestriction: a kubelet changes its own node and the pods on it, and nobody else's.
 
-Together with RBAC's `system:node` it stands for what the Node authorizer adds in the real server; it keeps to what a
-kubelet writes here. Reference: plugin/pkg/admission/noderestriction/admission.go.
+It checks the writes that the Node authorizer allows without seeing the object.
+Reference: plugin/pkg/admission/noderestriction/admission.go.
 """
 
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
-from core.kube.requests import NODE, NODES
-from core.kube.wellknown import NODE_LEASES
+from core.kube.objects import annotations_of
+from core.kube.requests import node_name_of
+from core.kube.wellknown import MIRROR, NODE_LEASES
 from core.language import noted
 
 OTHER_NODE = 'node "{node}" is not allowed to modify node "{name}"'
 OTHER_PODS = 'node "{node}" can only {what} with spec.nodeName set to itself'
+NOT_MIRROR = 'pod does not have "{annotation}" annotation, node "{node}" can only create mirror pods'
 OTHER_CSI_NODE = "can only access CSINode with the same name as the requesting node"
 OTHER_LEASE = "can only access node lease with the same name as the requesting node"
 
@@ -26,15 +28,16 @@ class NodeRestriction(Plugin):
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
         """Lets everybody pass who is no kubelet."""
-        user = attempt.user
-        if NODES not in user.groups or not user.name.startswith(NODE):
+        node = node_name_of(attempt.user)
+        if node is None:
             return None
-        node = user.name.removeprefix(NODE)
         if attempt.row.name == "nodes":
             if attempt.name != node:
                 raise attempt.forbidden(OTHER_NODE.format(node=node, name=attempt.name))
         elif attempt.row.name == "pods":
             pod = attempt.old or attempt.obj or {}
+            if attempt.verb == "create" and not attempt.subresource and MIRROR not in annotations_of(pod):
+                raise attempt.forbidden(NOT_MIRROR.format(annotation=MIRROR, node=node))
             if (pod.get("spec") or {}).get("nodeName") != node:
                 raise attempt.forbidden(OTHER_PODS.format(node=node, what=_what(attempt)))
         elif attempt.row.name == "csinodes.storage.k8s.io":

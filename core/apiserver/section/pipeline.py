@@ -10,7 +10,8 @@ from collections.abc import Callable
 from typing import Any
 
 from core.apimachinery.conversion import answered, stored_row
-from core.apiserver.access.authorization import attributes_of, authorize
+from core.apiserver.access.attributes import attributes_of
+from core.apiserver.access.authorization import authorize
 from core.apiserver.section import options
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.trace import Stage

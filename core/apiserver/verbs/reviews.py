@@ -5,17 +5,19 @@ References: pkg/registry/authorization, pkg/registry/authentication, pkg/registr
 
 from typing import Any
 
+from core.apimachinery.fieldselectors import exact_matches
 from core.apimachinery.validation.pods.volumes import bad_token_seconds
 from core.apiserver.access import tokens
+from core.apiserver.access.attributes import NODE_NAME, Attributes
 from core.apiserver.access.authentication import AUDIENCES, INVALID_TOKEN, Credentials, known
-from core.apiserver.access.authorization import Attributes
+from core.apiserver.access.nodeauthorizer import NO_RULES
 from core.apiserver.section.batch import Batch
 from core.apiserver.verbs import ownership
 from core.apiserver.verbs.decoding import decode
 from core.apiserver.verbs.reading import find
 from core.kube.errors import BadRequest, Invalid
 from core.kube.objects import Obj
-from core.kube.requests import MASTERS, Request, User
+from core.kube.requests import MASTERS, Request, User, node_name_of
 from core.kube.resources import Resource
 from core.kube.times import timestamp
 
@@ -55,7 +57,11 @@ def review_rules(row: Resource, request: Request, batch: Batch) -> Obj:
         names = ("verbs", "nonResourceURLs") if rule.urls else ("verbs", "apiGroups", "resources", "resourceNames")
         shown = {name: rule.source[name] for name in names if rule.source.get(name)}
         (paths if rule.urls else resources).append(shown)
-    status = {"resourceRules": resources, "nonResourceRules": paths, "incomplete": False}
+    is_node = node_name_of(user) is not None
+    status: Obj = {"resourceRules": resources, "nonResourceRules": paths, "incomplete": is_node}
+    errors = list(filter(None, (NO_RULES if is_node else "", batch.authorizer.missing_roles(user, namespace))))
+    if errors:
+        status["evaluationError"] = errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]"
     return review | {"metadata": {}, "spec": {}, "status": status}
 
 
@@ -168,7 +174,17 @@ def _attributes(row: Resource, spec: Obj) -> Attributes:
         asked.get("subresource", ""),
         asked.get("namespace", ""),
         asked.get("name", ""),
+        node=_selected_node((resource or {}).get("fieldSelector") or {}),
     )
+
+
+def _selected_node(selector: Obj) -> str:
+    """The node to which a review's field selector restricts the request."""
+    for requirement in selector.get("requirements") or ():
+        values = requirement.get("values") or ()
+        if (requirement.get("key"), requirement.get("operator"), len(values)) == (NODE_NAME, "In", 1):
+            return str(values[0])
+    return exact_matches(selector.get("rawSelector", "")).get(NODE_NAME, "")
 
 
 def _bound(reference: Obj, namespace: str, batch: Batch) -> Obj:

@@ -4,7 +4,7 @@ import pytest
 
 from core.apiserver.access.authorization import Attributes, Rule, compiled, forbidden
 from core.apiserver.access.bootstrap import CONTROLLERS
-from core.kube.requests import User, service_account
+from core.kube.requests import Request, User, service_account
 from tests.apiserver.conftest import ALICE
 from tests.apiserver.objects import config_map, pod
 
@@ -188,3 +188,34 @@ def test_a_decision_about_a_long_question_is_not_kept(world):
     groups = {group for _, known, _ in authorizer._remembered for group in known}
     assert "group" in groups
     assert "g" * 10_000 not in groups
+
+
+def test_resource_names_allow_a_list_or_watch_that_selects_the_name(world, refused, allow):
+    rule = {"verbs": ["list", "watch", "deletecollection"], "apiGroups": [""], "resources": ["configmaps"]}
+    role = {"metadata": {"name": "one", "namespace": "default"}, "rules": [rule | {"resourceNames": ["one"]}]}
+    world.create(f"roles.{RBAC}", role)
+    allow(ALICE, "one", "default", kind="Role")
+    for name in ("one", "two"):
+        world.create("configmaps", config_map(name))
+    for selector in ("metadata.name=one", "metadata.namespace=default,metadata.name==one"):
+        options = {"fieldSelector": selector}
+        listed = world.api("list", "configmaps", "default", options=options, user=ALICE)
+        assert [each["metadata"]["name"] for each in listed["items"]] == ["one"]
+        assert world.host.server.watch(Request("watch", "configmaps", "default", options=options, user=ALICE))
+        assert refused("deletecollection", "configmaps", "default", options=options, user=ALICE).code == 403
+    for selector in ("", "metadata.name!=one", "metadata.name"):
+        assert refused("list", "configmaps", "default", options={"fieldSelector": selector}, user=ALICE).code == 403
+    error = refused("list", "configmaps", "default", options={"fieldSelector": "metadata.name=two"}, user=ALICE)
+    assert error.message.startswith('configmaps "two" is forbidden: User "alice" cannot list')
+
+
+def test_a_denial_names_the_roles_that_do_not_exist(world, refused, allow):
+    allow(ALICE, "missing", "default", kind="Role")
+    role, cluster_role = f'role.{RBAC} "missing" not found', f'clusterrole.{RBAC} "absent" not found'
+    assert refused("list", "pods", "default", user=ALICE).message.endswith(f'"default": RBAC: {role}')
+    assert refused("list", "pods", "kube-system", user=ALICE).message.endswith('"kube-system"')
+    allow(ALICE, "absent")
+    assert refused("list", "pods", "default", user=ALICE).message.endswith(f": RBAC: [{cluster_role}, {role}]")
+    body = {"spec": {"namespace": "default"}}
+    review = world.api("create", "selfsubjectrulesreviews.authorization.k8s.io", body=body, user=ALICE)
+    assert review["status"]["evaluationError"] == f"[{cluster_role}, {role}]"
