@@ -24,6 +24,7 @@ from core.dashboard.routing import websocket_application
 from core.dashboard.static import StaticFiles
 from core.engine.clock import WallClock
 from core.engine.servers import server_by_name
+from core.hosting.forwarding import behind_proxy
 from core.processes.wakeups import start_listening
 
 Scope = MutableMapping[str, Any]
@@ -31,8 +32,8 @@ Receive = Callable[[], Awaitable[Any]]
 Send = Callable[[Any], Awaitable[None]]
 
 kubernetes = KubernetesApplication(server_by_name, WallClock().wall)
-dashboard = StaticFiles(Pages())
-sockets = guarded(websocket_application)
+dashboard = behind_proxy(StaticFiles(Pages()))
+sockets = behind_proxy(guarded(websocket_application))
 
 
 async def application(scope: Scope, receive: Receive, send: Send) -> None:

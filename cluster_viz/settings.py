@@ -10,7 +10,7 @@ import socket
 from pathlib import Path
 from typing import Any
 
-from cluster_viz import environment, paths
+from cluster_viz import environment, paths, public
 from cluster_viz.secrets import secret_key
 from core.language import speech
 
@@ -25,12 +25,14 @@ try:
 except OSError as error:
     raise environment.unusable(DATA_DIR, error) from None
 DEBUG = os.environ.get("CLUSTER_VIZ_DEBUG") == "1"
-NAMES = [name for name in os.environ.get("CLUSTER_VIZ_HOSTS", "").split(",") if name]
-# Others can reach it, directly or through a server in front: then whoever comes has to say who they are.
+
+PUBLIC = public.load(DATA_DIR, os.environ)  # the public URL and CLUSTER_VIZ_HOSTS (docs/deployment.md)
+NAMES = [*PUBLIC.hosts, PUBLIC.origin.host] if PUBLIC.origin else PUBLIC.hosts
+# Other machines can reach the instance, directly or through a proxy, so visitors must log in.
 IS_SHARED = bool(NAMES) or HOST not in ("127.0.0.1", "localhost", "::1")
 ALLOWED_HOSTS = ["127.0.0.1", "localhost", "[::1]", *NAMES, "*" if HOST in ("0.0.0.0", "::") else HOST]
-# Of a server with TLS in front we hear plain HTTP, while browsers say that they come from https://NAME.
-CSRF_TRUSTED_ORIGINS = [f"https://{name}" for name in NAMES]
+CSRF_TRUSTED_ORIGINS = [f"https://{name}" for name in PUBLIC.hosts] + ([str(PUBLIC.origin)] if PUBLIC.origin else [])
+SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = PUBLIC.origin is not None and PUBLIC.origin.scheme == "https"
 
 # daphne's WebSockets have a compiled helper for what browsers send, which is nothing here: 1.4 MiB in each process.
 os.environ.setdefault("AUTOBAHN_USE_NVX", "0")
@@ -78,6 +80,7 @@ TEMPLATES = [
                 "django.templatetags.i18n",
                 "core.dashboard.languages",
                 "core.dashboard.inspect.spoken",  # numbers as a learner reads them
+                "core.dashboard.origins",  # addresses to hand out
                 "core.dashboard.moments",  # links to moments of the past
                 "core.dashboard.views.kubectl",  # the line that leads into a cluster
                 "core.labs.scripts.shelf",  # what can be shown to an audience

@@ -19,6 +19,7 @@ from core.classroom.retention import forget_the_old, kept_until
 from core.classroom.roster import NotJoined
 from core.classroom.tries import Tries
 from core.dashboard.api.faults import person
+from core.dashboard.origins import absolute_url
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
 from core.engine.clock import WallClock
 from core.labs.questions import Say
@@ -61,7 +62,7 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     }
     if request.htmx:
         return render(request, "classroom/grid.html", context)
-    address = request.build_absolute_uri(reverse("join-class", args=[classroom.code]))
+    address = absolute_url(request, reverse("join-class", args=[classroom.code]))
     picture = segno.make(address).svg_inline(scale=5, border=2, omitsize=True, svgclass="code", lineclass=None)
     context |= {"address": address, "picture": picture}
     return render(request, "classroom/console.html", context)

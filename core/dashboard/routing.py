@@ -1,11 +1,11 @@
-"""The WebSocket doors: only pages of this host may open them."""
+"""The WebSocket routes. Only the dashboard's own pages may open them."""
 
 from channels.routing import URLRouter  # type: ignore[import-untyped]
-from channels.security.websocket import AllowedHostsOriginValidator  # type: ignore[import-untyped]
 from django.urls import path
 
 from core.dashboard.feed.consumers import ClusterConsumer
 from core.dashboard.languages import interpreted
+from core.dashboard.origins import same_origin_only
 from core.dashboard.terminal.consumer import TerminalConsumer
 
 SOCKETS = [
@@ -14,4 +14,4 @@ SOCKETS = [
     path("shared/<slug:door>/ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="shared-feed"),
 ]
 
-websocket_application = AllowedHostsOriginValidator(interpreted(URLRouter(SOCKETS)))
+websocket_application = same_origin_only(interpreted(URLRouter(SOCKETS)))

@@ -1,16 +1,22 @@
-"""Where this machine's two doors are, as URLs without a slash at the end."""
+"""The URLs of the dashboard and the Kubernetes API, without a trailing slash. A cluster's API is at `/clusters/NAME`."""
 
 from django.conf import settings
 
 
 def web_url() -> str:
-    """Of the dashboard."""
-    return f"http://{_host()}:{settings.WEB_PORT}"
+    """The dashboard: the public URL if there is one."""
+    return str(settings.PUBLIC.origin or f"http://{_host()}:{settings.WEB_PORT}")
 
 
 def api_url(host: str = "") -> str:
-    """Of the Kubernetes API, for who knows this machine as `host`; a cluster's is at `/clusters/NAME` there."""
+    """The Kubernetes API's own listener, for a client that knows this machine as `host`."""
     return f"https://{host or _host()}:{settings.API_PORT}"
+
+
+def public_api_url() -> str:
+    """The Kubernetes API at the host of the public URL; empty without a public URL."""
+    public = settings.PUBLIC
+    return f"https://{public.origin.host}:{public.api_port or settings.API_PORT}" if public.origin else ""
 
 
 def _host() -> str:

@@ -18,7 +18,7 @@ from django.conf import settings
 
 from core.apiserver.access.kubeconfig import KNOWN_USERS, issue_token, kubeconfig_with
 from core.apiserver.http.certificates import authority_pem
-from core.engine.addresses import api_url
+from core.engine.addresses import api_url, public_api_url
 from core.engine.clock import WallClock
 from core.models import ApiToken, Cluster
 
@@ -55,10 +55,12 @@ def keep(cluster: Cluster) -> Path:
 def for_afar(cluster: Cluster, host: str) -> str:
     """A kubeconfig for a day's work on another machine, from which this one is reached as `host`.
 
-    No certificate can know every address of a laptop, so the client is told to expect a name that it always has.
+    The server's certificate has the host of the public URL. It cannot have every address of a laptop, so without a public
+    URL the client expects a name that the certificate always has.
     """
     token = issue_token(cluster, *KNOWN_USERS[USER], WallClock().wall())
-    return kubeconfig_with(cluster, USER, token, api_url(host), authority_pem(settings.DATA_DIR), "kubernetes")
+    url, server_name = (public_api_url(), "") if settings.PUBLIC.origin else (api_url(host), "kubernetes")
+    return kubeconfig_with(cluster, USER, token, url, authority_pem(settings.DATA_DIR), server_name)
 
 
 def keep_quietly(cluster: Cluster) -> None:

@@ -103,6 +103,23 @@ class BoundedSocket(WebSocketProtocol):  # type: ignore[misc]
     """A WebSocket on which the browser's messages are bounded, and ours are not: autobahn has one bound for both."""
 
     maxMessagePayloadSize: int
+    refusal = ""
+
+    def handle_reply(self, message: dict[str, Any]) -> None:
+        """As daphne's, which drops the reason for refusing a handshake."""
+        self.refusal = message.get("reason", "")
+        super().handle_reply(message)
+
+    def sendHttpErrorResponse(self, code: int, reason: str, responseHeaders: Any = None) -> None:
+        """Refuse the handshake, with the application's reason as the body."""
+        body = self.refusal.encode()
+        headers = [
+            *(responseHeaders or ()),
+            ("Content-Type", "text/plain; charset=utf-8"),
+            ("Content-Length", len(body)),
+        ]
+        super().sendHttpErrorResponse(code, reason, headers)
+        self.sendData(body)
 
     def sendMessage(self, *args: Any, **options: Any) -> None:
         """Send it whatever its size; while it is slow to be read, `Valve` holds the next."""

@@ -96,7 +96,8 @@ def run_web() -> None:
     from core.apiserver.http.certificates import server_certificate
     from core.processes.web import run
 
-    certificate = server_certificate(settings.DATA_DIR, settings.HOST)
+    public = settings.PUBLIC.origin
+    certificate = server_certificate(settings.DATA_DIR, settings.HOST, public.host if public else "")
     application = import_string(settings.ASGI_APPLICATION)  # by name: it knows the dashboard, which is above us
     spare_memory()
     run(application, settings.HOST, settings.WEB_PORT, settings.API_PORT, certificate)

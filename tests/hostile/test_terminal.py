@@ -17,7 +17,6 @@ from hypothesis import strategies as st
 
 from core.dashboard.routing import websocket_application
 from core.dashboard.terminal import real, session
-from core.dashboard.terminal.consumer import OTHER_SITE
 from core.dashboard.terminal.grammar import FORMATS, VERBS, flags_of, understand
 from core.dashboard.terminal.line import Refused, read
 from core.dashboard.terminal.session import TOO_LONG, TOO_MUCH, Session, printable
@@ -263,9 +262,7 @@ async def test_page_of_another_origin_gets_no_terminal(origin: bytes) -> None:
     headers = [(b"host", b"localhost:8000"), (b"origin", origin)]
     socket = WebsocketCommunicator(websocket_application, "/ws/clusters/lab/terminal/", headers=headers)
     connected, _ = await socket.connect()
-    if connected:  # it is told why
-        closed = await socket.receive_output(5)
-        assert (closed["type"], closed["code"]) == ("websocket.close", OTHER_SITE)
+    assert not connected
 
 
 @in_cluster

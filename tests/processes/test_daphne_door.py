@@ -223,3 +223,13 @@ async def test_only_what_a_browser_says_is_bounded(door: Door, over: int) -> Non
     await door.hears(frame(b"b" * (WEBSOCKET_MESSAGE_MAX + over)))
     assert len(door.heard) == 1 - over
     assert door.line.is_closed == bool(over)
+
+
+async def test_refused_handshake_gives_the_reason(door: Door) -> None:
+    async def refuse(scope: Any, receive: Any, send: Any) -> None:
+        await send({"type": "websocket.close", "reason": "not from here"})
+
+    door.dashboard.application = refuse
+    await door.hears(HANDSHAKE)
+    assert door.answer.startswith(b"HTTP/1.1 403 ")
+    assert door.answer.endswith(b"\r\n\r\nnot from here")

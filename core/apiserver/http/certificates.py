@@ -32,12 +32,12 @@ class ServerCertificate:
     authority: Path
 
 
-def server_certificate(data_dir: Path, host: str) -> ServerCertificate:
-    """The certificate for `host`, made if there is none that fits."""
+def server_certificate(data_dir: Path, *hosts: str) -> ServerCertificate:
+    """The certificate for `hosts`, made if there is none that fits."""
     folder = data_dir / FOLDER
     files = ServerCertificate(folder / "apiserver.crt", folder / "apiserver.key", folder / "ca.crt")
     authority, authority_key = authority_in(folder)
-    names = _names(host)
+    names = _names(hosts)
     if not _is_good(files, authority, names):
         key = ec.generate_private_key(ec.SECP256R1())
         certificate = _signed(_subject(SERVER_NAME), key, authority.subject, authority_key, SERVER_DAYS, names)
@@ -75,8 +75,8 @@ def authority_in(folder: Path) -> tuple[x509.Certificate, ec.EllipticCurvePrivat
     return certificate, own_key
 
 
-def _names(host: str) -> list[x509.GeneralName]:
-    wanted = {*ALWAYS, socket.gethostname(), *([host] if host not in ("0.0.0.0", "::", "") else [])}
+def _names(hosts: tuple[str, ...]) -> list[x509.GeneralName]:
+    wanted = {*ALWAYS, socket.gethostname(), *(host.strip("[]") for host in hosts)} - {"0.0.0.0", "::", ""}
     found: list[x509.GeneralName] = []
     for name in sorted(wanted):
         try:

@@ -1,14 +1,13 @@
 """The page's end of a terminal: one WebSocket each, on which one command runs at a time.
 
 The page says `run` with a line and what stands in its editor, `stop`, or `complete` with what is typed; it is told
-`out`, `open`, `done` and `words`. A page of another origin may not: a browser sends our cookies with its socket too.
+`out`, `open`, `done` and `words`.
 """
 
 import asyncio
 from contextlib import aclosing
 from functools import partial
 from typing import Any
-from urllib.parse import urlsplit
 
 import orjson
 from channels.generic.websocket import AsyncWebsocketConsumer  # type: ignore[import-untyped]
@@ -23,7 +22,7 @@ from core.kube.errors import ApiError
 from core.models import Cluster
 
 OPEN_MAX = 250  # terminals of a process: those of the largest class, and some
-OTHER_SITE, TOO_MANY = 4403, 4429  # close codes
+TOO_MANY = 4429  # close code
 
 _open: set["TerminalConsumer"] = set()
 
@@ -35,11 +34,8 @@ class TerminalConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
     running: asyncio.Task[None] | None = None
 
     async def connect(self) -> None:
-        """Only for a page of this very server, and a cluster that there is."""
+        """Open a session, if the cluster exists and the process has room for another terminal."""
         await self.accept()
-        if not is_same_origin(self.scope):
-            await self.close(OTHER_SITE)
-            return
         if len(_open) >= OPEN_MAX:
             await self.close(TOO_MANY)
             return
@@ -111,11 +107,3 @@ class TerminalConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
     async def tell(self, **message: Any) -> None:
         """One message."""
         await self.send(text_data=orjson.dumps(message).decode())
-
-
-def is_same_origin(scope: Any) -> bool:
-    """Whether the page came from where its socket goes, port included: another program of this machine is another
-    site."""
-    headers = dict(scope["headers"])
-    origin = urlsplit(headers.get(b"origin", b"").decode("latin-1"))
-    return bool(origin.netloc) and origin.netloc == headers.get(b"host", b"").decode("latin-1")

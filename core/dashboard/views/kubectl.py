@@ -44,6 +44,8 @@ def known_afar_as(request: HttpRequest) -> str:
     asks by another name."""
     if not settings.IS_SHARED:
         return ""
+    if settings.PUBLIC.origin is not None:
+        return str(settings.PUBLIC.origin.host)
     host, _ = split_domain_port(request.get_host())
     is_own_name = host == "localhost" or is_from_here(host.strip("[]"))
     return "" if is_own_name and is_from_here(request.META.get("REMOTE_ADDR", "")) else host

@@ -12,7 +12,7 @@ from django.core.management.base import CommandError
 from core.apiserver.access.kubeconfig import kubeconfig
 from core.apiserver.http.certificates import authority_pem
 from core.engine import kubeconfigs
-from core.engine.addresses import api_url
+from core.engine.addresses import api_url, public_api_url
 from core.engine.clock import WallClock
 from core.management.commands._command import ClusterCommand, named
 from core.models import Cluster
@@ -33,8 +33,8 @@ class Command(ClusterCommand):
         if options["path"]:
             self.stdout.write(str(own_file(cluster)))
             return
-        authority = authority_pem(settings.DATA_DIR)
-        text = kubeconfig(cluster, options["user"], options["group"], api_url(), authority, WallClock().wall())
+        url, authority = public_api_url() or api_url(), authority_pem(settings.DATA_DIR)
+        text = kubeconfig(cluster, options["user"], options["group"], url, authority, WallClock().wall())
         if not options["output"]:
             self.stdout.write(text, ending="")
             return

@@ -15,7 +15,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 from django.db.migrations.loader import MigrationLoader
 
-from cluster_viz import instances
+from cluster_viz import instances, public
 from cluster_viz.environment import port, unusable
 from core.classroom.retention import forget_the_old
 from core.engine.addresses import web_url
@@ -35,6 +35,11 @@ class Command(BaseCommand):
         parser.add_argument("--host", help="address to listen on (default 127.0.0.1)")
         parser.add_argument("--port", type=port, help="port of the dashboard (default 8000)")
         parser.add_argument("--api-port", type=port, help="port of the Kubernetes API, TLS (default 6443)")
+        parser.add_argument(
+            "--public-url",
+            metavar="URL",
+            help="URL at which others open the dashboard; kept for later starts, `none` clears it (docs/deployment.md)",
+        )
         parser.add_argument("--data", help="folder of the database and all other state (default .data)")
         parser.add_argument("--labs", help="a folder with labs of your own (docs/labs.md)")
         parser.add_argument("--role", choices=ROLES, help="run one part only, for several machines")
@@ -45,11 +50,13 @@ class Command(BaseCommand):
         if options["role"]:
             from core.processes.worker import ROLES as RUN
 
+            if options["role"] == "web":
+                record_public_settings()
             RUN[options["role"]]()
             return
         if settings.IS_SHARED:
-            require_accounts(settings.HOST)
-            self.say("others can reach this, and passwords travel as they are typed: put a server with TLS in front")
+            require_accounts(str(settings.PUBLIC.origin or ", ".join(settings.NAMES) or settings.HOST))
+            self.say(sharing_notice())
         data = settings.DATA_DIR
         os.chdir(settings.BASE_DIR)
         try:
@@ -57,6 +64,7 @@ class Command(BaseCommand):
             check_ports(settings.HOST)
             redis = find_redis(data)
             instances.leave_note(settle())
+            record_public_settings()
         except instances.AlreadyRunning:
             raise CommandError(f"cluster-viz is already running on {running_there(data)}; {OR_ANOTHER}") from None
         except OSError as error:
@@ -89,6 +97,7 @@ class Command(BaseCommand):
             "CLUSTER_VIZ_HOST": (options["host"], settings.HOST),
             "CLUSTER_VIZ_PORT": (options["port"], settings.WEB_PORT),
             "CLUSTER_VIZ_API_PORT": (options["api_port"], settings.API_PORT),
+            public.URL: (options["public_url"], os.environ.get(public.URL)),
             "CLUSTER_VIZ_DATA": (options["data"] and Path(options["data"]).expanduser().resolve(), settings.DATA_DIR),
         }
         if options["labs"]:
@@ -119,6 +128,25 @@ def settle() -> instances.Note:
         "CLUSTER_VIZ_API_PORT": str(settings.API_PORT),
     }
     return {name: os.environ[name] for name in instances.NOTED if os.environ.get(name)}
+
+
+def record_public_settings() -> None:
+    """Keep them in the data folder, so that a restart without them still requires logins."""
+    try:
+        public.record(settings.DATA_DIR, settings.PUBLIC)
+    except OSError as error:
+        raise unusable(settings.DATA_DIR, error) from None
+
+
+def sharing_notice() -> str:
+    """What the operator of a shared instance needs to know."""
+    notice = f"shared at {settings.PUBLIC.origin}" if settings.PUBLIC.origin else "shared"
+    notice += "; visitors must log in"
+    if settings.PUBLIC.variables:
+        notice += f" (`--public-url {public.NONE}` undoes this)"
+    if not settings.SESSION_COOKIE_SECURE:
+        notice += "; to protect passwords and cookies, use a TLS proxy and an https --public-url (docs/deployment.md)"
+    return notice
 
 
 def running_there(data: Path) -> str:
