@@ -16,6 +16,12 @@ class Strategy:
 
     returns_deleted: ClassVar[bool] = False
     """Whether an immediate deletion answers the object instead of a Status."""
+    default_propagation: ClassVar[str] = ""
+    """The propagation policy of a deletion that names none; empty means Background."""
+    collects_dependents: ClassVar[bool] = True
+    """Whether a propagation policy has any effect."""
+    deletion_warning: ClassVar[str] = ""
+    """The warning for a deletion that names no propagation policy."""
     unconditional_update: ClassVar[bool] = True
     """Whether an update without resourceVersion is taken."""
 

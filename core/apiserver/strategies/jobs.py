@@ -13,6 +13,12 @@ from core.kube.wellknown import JOB_NAME, JOB_UID
 class JobStrategy(Strategy):
     """A Job selects its pods by its own uid, unless `manualSelector` says that the user takes care."""
 
+    default_propagation = "Orphan"
+    deletion_warning = (
+        "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or"
+        " set propagationPolicy=Orphan to suppress this warning"
+    )
+
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
         """Make the selector, and the labels by which the template meets it."""
         super().prepare_create(obj, batch)

@@ -33,6 +33,18 @@ class NodeStrategy(Strategy):
         """As it was sent."""
 
 
+class ReplicationControllerStrategy(Strategy):
+    """For compatibility with old clients, a deletion orphans the pods by default."""
+
+    default_propagation = "Orphan"
+
+
+class EventStrategy(Strategy):
+    """The garbage collector does not watch Events, so it would never remove its finalizers from one."""
+
+    collects_dependents = False
+
+
 class NeedsVersion(Strategy):
     """Updates must say which state they were made for: of these, one that does not would undo somebody else's unseen."""
 
@@ -65,7 +77,7 @@ STRATEGIES: dict[str, Strategy] = {
     "pods": PodStrategy(has_generation=True),
     "services": ServiceStrategy(),
     "endpoints": Strategy(has_status=False),
-    "events": Strategy(has_status=False),
+    "events": EventStrategy(has_status=False),
     "configmaps": Strategy(has_status=False),
     "secrets": Strategy(has_status=False),
     "serviceaccounts": ReturnsDeleted(has_status=False),
@@ -73,7 +85,7 @@ STRATEGIES: dict[str, Strategy] = {
     "resourcequotas": ReturnsDeleted(),
     "persistentvolumes": BeginsPending(),
     "persistentvolumeclaims": BeginsPending(),
-    "replicationcontrollers": Strategy(has_generation=True),
+    "replicationcontrollers": ReplicationControllerStrategy(has_generation=True),
     "deployments.apps": KeepsLabels(has_generation=True),
     "replicasets.apps": Strategy(has_generation=True),
     "statefulsets.apps": Strategy(has_generation=True),

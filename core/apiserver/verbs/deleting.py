@@ -13,9 +13,10 @@ from core.apiserver.admission import Attempt
 from core.apiserver.section.batch import Batch
 from core.apiserver.store import listing
 from core.apiserver.strategies import strategy_of
+from core.apiserver.strategies.base import Strategy
 from core.apiserver.verbs.reading import find
 from core.kube.errors import Conflict, success
-from core.kube.objects import Obj, clone, is_deleting
+from core.kube.objects import Obj, clone, finalizers_of, is_deleting
 from core.kube.requests import ACCEPTED, Request
 from core.kube.resources import Resource
 from core.kube.times import parse_timestamp, timestamp
@@ -41,6 +42,7 @@ VERSION_MISMATCH = (
 def delete(row: Resource, request: Request, batch: Batch) -> Obj:
     """Remove the object, or mark it when a grace period, finalizers or dependents keep it for a while."""
     options = request.options
+    _warn(row, request)
     old = find(row, request, batch)
     check_wanted(row, old, options.get("preconditions") or {})
     strategy = strategy_of(row.name)
@@ -50,7 +52,7 @@ def delete(row: Resource, request: Request, batch: Batch) -> Obj:
     admission.validate(attempt, batch)
     new = clone(old)
     grace = strategy.grace_seconds(old, options)
-    pending = _mark(new, old, grace, options, batch)
+    pending = _mark(new, _policy(strategy, old, options), grace, options, batch)
     removed = not pending and not _finalizers_left(new)
     if not removed and new["metadata"] != old["metadata"]:
         strategy.prepare_delete(new)
@@ -66,6 +68,7 @@ def delete(row: Resource, request: Request, batch: Batch) -> Obj:
 
 def delete_collection(row: Resource, request: Request, batch: Batch) -> Obj:
     """Delete each object the list would answer; answers that list, as it was."""
+    _warn(row, request)
     found = listing.answer(row, request, batch)
     for obj in found["items"]:
         meta = obj["metadata"]
@@ -112,11 +115,10 @@ def check_wanted(row: Resource, old: Obj, wanted: dict[str, Any]) -> None:
             )
 
 
-def _mark(new: Obj, old: Obj, grace: int, options: dict[str, Any], batch: Batch) -> bool:
+def _mark(new: Obj, policy: str, grace: int, options: dict[str, Any], batch: Batch) -> bool:
     """Write into `new` what the deletion asks for; answers whether it still waits for its grace period."""
     meta = new["metadata"]
     finalizers = list(meta.get("finalizers") or ())
-    policy = _policy(options)
     add, take_off = POLICIES.get(policy, (None, ()))
     if policy:
         finalizers = [name for name in finalizers if name not in take_off]
@@ -144,7 +146,21 @@ def _mark(new: Obj, old: Obj, grace: int, options: dict[str, Any], batch: Batch)
     return grace > 0
 
 
-def _policy(options: dict[str, Any]) -> str:
+def _warn(row: Resource, request: Request) -> None:
+    warning = strategy_of(row.name).deletion_warning
+    if warning and not _requested_policy(request.options):
+        request.warnings.append(warning)
+
+
+def _policy(strategy: Strategy, obj: Obj, options: dict[str, Any]) -> str:
+    """The request's policy goes first, then a finalizer that the object already has, then the default of the kind."""
+    if not strategy.collects_dependents:
+        return ""
+    has_finalizer = not {ORPHAN, FOREGROUND}.isdisjoint(finalizers_of(obj))
+    return _requested_policy(options) or ("" if has_finalizer else strategy.default_propagation)
+
+
+def _requested_policy(options: dict[str, Any]) -> str:
     """What becomes of the dependents; `orphanDependents` is the old way to say it."""
     if options.get("orphanDependents") is not None:
         return "Orphan" if options["orphanDependents"] else "Background"
