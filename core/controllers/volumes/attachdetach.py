@@ -10,6 +10,7 @@ any more is remembered in memory only: a controller that starts anew counts the 
 """
 
 import hashlib
+import re
 from contextlib import suppress
 from math import inf
 
@@ -38,6 +39,7 @@ from core.language import noted
 
 ATTACH_WAIT = 120.0  # seconds an attacher has; then it is said that it does not answer
 NODE = "node/"
+OWN_NAME = re.compile(r"csi-[0-9a-f]{64}")
 
 ATTACHED = 'AttachVolume.Attach succeeded for volume "{volume}" '
 NOT_ATTACHED = 'AttachVolume.Attach failed for volume "{volume}" : {why}'
@@ -55,6 +57,11 @@ def volume_of(attachment: Obj) -> str:
 def node_named(attachment: Obj) -> str:
     """The node it is for."""
     return str(attachment["spec"]["nodeName"])
+
+
+def own(attachments: list[Obj]) -> list[Obj]:
+    """The attachments that this controller created. It leaves alone those that a client created under another name."""
+    return [each for each in attachments if OWN_NAME.fullmatch(each["metadata"]["name"])]
 
 
 class AttachDetachController(Reconciler):
@@ -107,7 +114,7 @@ class AttachDetachController(Reconciler):
             return await self._report(key.removeprefix(NODE))
         volume = self.volumes.get("", key)
         users = self._users(volume) if volume is not None else {}
-        there = {node_named(each): each for each in self.attachments.indexed("volume", key)}
+        there = {node_named(each): each for each in own(self.attachments.indexed("volume", key))}
         waits = [await self._detach(each, volume) for node, each in there.items() if node not in users]
         is_taken = bool(there)
         for node, pods in users.items():
@@ -202,7 +209,7 @@ class AttachDetachController(Reconciler):
             return None
         volumes = {
             unique_name(volume): volume
-            for attachment in self.attachments.indexed("node", name)
+            for attachment in own(self.attachments.indexed("node", name))
             if (attachment.get("status") or {}).get("attached") and not is_deleting(attachment)
             if (volume := self.volumes.get("", volume_of(attachment))) is not None and driver_of(volume)
         }

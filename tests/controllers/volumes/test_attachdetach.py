@@ -150,3 +150,10 @@ def test_a_volume_of_a_driver_that_needs_no_attaching_is_used_without(world):
     world.run(10)
     assert world.all(ATTACHMENTS) == []
     assert world.get("pods", "default", "web")["status"]["phase"] == "Running"
+
+
+def test_an_attachment_that_a_client_created_is_left_alone(world):
+    spec = {"attacher": "example.com", "nodeName": "worker-1", "source": {"persistentVolumeName": "none"}}
+    created = world.create(ATTACHMENTS, {"metadata": {"name": "v"}, "spec": spec})
+    world.run(10)
+    assert world.all(ATTACHMENTS) == [created]
