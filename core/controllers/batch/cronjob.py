@@ -4,7 +4,6 @@ Watches CronJobs and Jobs. Desired: for the latest time of the schedule that has
 that time so that it is never made twice; actual: `status.lastScheduleTime` and the Jobs it controls. Times that were
 missed are not made up for, but for the latest. `concurrencyPolicy` says what happens while a Job still runs; finished
 Jobs beyond the history limits go. Behaves like the real one's `pkg/controller/cronjob/cronjob_controllerv2.go`.
-Simplified: the real one also warns of more than a hundred missed times.
 """
 
 from typing import Any
@@ -20,6 +19,7 @@ from core.kube.times import parse_timestamp, timestamp
 
 JOBS = "jobs.batch"
 SCHEDULED_FOR = "batch.kubernetes.io/cronjob-scheduled-timestamp"
+MISSED_MAX = 100  # missed start times above which the controller warns
 LATE = 0.1  # seconds after its time at which a Job is made
 
 UNPARSEABLE = 'unparseable schedule: "{schedule}" : {why}'
@@ -29,6 +29,8 @@ ALREADY_ACTIVE = "Not starting job because prior execution is running and concur
 CREATED, DELETED = "Created job {name}", "Deleted job {name}"
 COMPLETED = "Saw completed job: {name}, condition: {condition}"
 MISSING = "Active job went missing: {name}"
+UNEXPECTED = "Saw a job that the controller did not create or forgot: {name}"
+TOO_MANY_MISSED = "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew"
 
 
 class CronJobController(Reconciler):
@@ -50,22 +52,33 @@ class CronJobController(Reconciler):
         jobs: list[Obj] = self.jobs.indexed("controller_uid", cron["metadata"]["uid"])
         status = dict(cron.get("status") or {})
         self._follow(cron, status, jobs)
-        wait = 0.0 if is_deleting(cron) else await self._run(cron, status)
-        await self._forget(cron, jobs)
+        wait, failure = 0.0, None
+        try:
+            if not is_deleting(cron):
+                wait = await self._run(cron, status)
+        except ApiError as error:
+            failure = error
+        failure = await self._forget(cron, jobs) or failure
         if status != (cron.get("status") or {}):
             await self.client.update_status("cronjobs.batch", {**cron, "status": status})
+        if failure is not None:
+            raise failure
         return again(wait) if wait else None
 
     def _follow(self, cron: Obj, status: dict[str, Any], jobs: list[Obj]) -> None:
         """Which of the Jobs that were active still are."""
         by_uid = {job["metadata"]["uid"]: job for job in jobs}
+        listed = {reference.get("uid") for reference in status.get("active", ())}
+        for uid, job in by_uid.items():
+            if uid not in listed and not is_finished(job):
+                self.events.warning(cron, "UnexpectedJob", UNEXPECTED.format(name=job["metadata"]["name"]))
         active = []
         for reference in status.pop("active", ()):
-            job = by_uid.get(reference.get("uid", ""))
-            if job is None:
+            known = by_uid.get(reference.get("uid", ""))
+            if known is None:
                 self.events.normal(cron, "MissingJob", MISSING.format(name=reference.get("name", "")))
-            elif is_finished(job):
-                kind = "Complete" if is_true(job, "Complete") else "Failed"
+            elif is_finished(known):
+                kind = "Complete" if is_true(known, "Complete") else "Failed"
                 text = COMPLETED.format(name=reference.get("name", ""), condition=kind)
                 self.events.normal(cron, "SawCompletedJob", text)
             else:
@@ -88,6 +101,8 @@ class CronJobController(Reconciler):
         wait = max(0.0, upcoming - self.now) + LATE if upcoming is not None else 0.0
         if moment is None:
             return wait
+        if missed_times(schedule, earliest, self.now) > MISSED_MAX:
+            self.events.warning(cron, "TooManyMissedTimes", TOO_MANY_MISSED)
         deadline = spec.get("startingDeadlineSeconds")
         if deadline is not None and moment + deadline < self.now:
             self.events.warning(cron, "MissSchedule", MISSED.format(time=timestamp(moment)))
@@ -97,8 +112,9 @@ class CronJobController(Reconciler):
             self.events.normal(cron, "JobAlreadyActive", ALREADY_ACTIVE)
             return wait
         if policy == "Replace":
-            for reference in status.pop("active", ()):
+            for reference in status.get("active", ()):
                 await self._delete(cron, reference["name"])
+            status.pop("active", None)
         await self._create(cron, status, moment)
         return wait
 
@@ -127,32 +143,53 @@ class CronJobController(Reconciler):
         try:
             made = await self.client.create(JOBS, job)
         except AlreadyExists:
-            return  # this time's Job is there: the status that would say so was not written, or is not seen yet
+            # The status write after an earlier attempt failed, or another client took the name.
+            made = await self.client.get(JOBS, job["metadata"]["namespace"], job["metadata"]["name"])
+            listed = any(reference.get("uid") == made["metadata"]["uid"] for reference in status.get("active", ()))
+            if listed or by_controller_uid(made) != [cron["metadata"]["uid"]]:
+                return
         except ApiError as error:
             self.events.warning(cron, "FailedCreate", f"Error creating job: {error.message}")
             raise
+        else:
+            self.events.normal(cron, "SuccessfulCreate", CREATED.format(name=made["metadata"]["name"]))
         meta = made["metadata"]
-        self.events.normal(cron, "SuccessfulCreate", CREATED.format(name=meta["name"]))
         reference = {"apiVersion": "batch/v1", "kind": "Job", "name": meta["name"], "namespace": meta["namespace"]}
         reference |= {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]}
         status["active"] = [*status.get("active", ()), reference]
         status["lastScheduleTime"] = timestamp(moment)
 
-    async def _forget(self, cron: Obj, jobs: list[Obj]) -> None:
-        """Delete the oldest finished Jobs beyond the limits."""
+    async def _forget(self, cron: Obj, jobs: list[Obj]) -> ApiError | None:
+        """Delete the oldest finished Jobs beyond the limits. Returns the first error."""
         for kind, limit in (("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")):
             most = cron["spec"].get(limit)
             ended = sorted((job for job in jobs if is_true(job, kind) and not is_deleting(job)), key=_started)
             if most is not None:
                 for job in ended[: max(0, len(ended) - most)]:
-                    await self._delete(cron, job["metadata"]["name"])
+                    try:
+                        await self._delete(cron, job["metadata"]["name"])
+                    except ApiError as error:
+                        return error
+        return None
 
     async def _delete(self, cron: Obj, name: str) -> None:
         try:
             await self.client.delete(JOBS, cron["metadata"]["namespace"], name, propagationPolicy="Background")
         except NotFound:
             return
+        except ApiError as error:
+            self.events.warning(cron, "FailedDelete", f"Deleted job: {error.message}")
+            raise
         self.events.normal(cron, "SuccessfulDelete", DELETED.format(name=name))
+
+
+def missed_times(schedule: Schedule, after: float, now: float) -> int:
+    """The start times between `after` and `now`, estimated from the interval between the first two, as Kubernetes does."""
+    first = schedule.next(after)
+    second = schedule.next(first) if first is not None else None
+    if first is None or second is None:
+        return 0
+    return int((now - first) // (second - first)) + 1
 
 
 def job_for(cron: Obj, moment: float) -> Obj:

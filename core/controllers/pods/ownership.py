@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from core.client import Client
 from core.kube.errors import ApiError, NotFound
-from core.kube.objects import Obj, controller_of, is_deleting, labels_of, owner_reference
+from core.kube.objects import Obj, controller_of, finalizers_of, is_deleting, labels_of, owner_reference
 from core.kube.requests import PatchType, Request
 
 Matches = Callable[[Mapping[str, str]], bool]
@@ -45,20 +45,26 @@ def claim(owner: Obj, matches: Matches, owned: Sequence[Obj], orphans: Sequence[
     return Claim(kept, adopt, release)
 
 
-async def settle(client: Client, resource: str, owner: Obj, found: Claim) -> None:
-    """Write what `found` asks for. Raises the first error; an object that is gone needs nothing."""
-    requests = [_set_owners(resource, child, [*_others(child), owner_reference(owner)]) for child in found.adopt]
-    uid = owner["metadata"]["uid"]
-    for child in found.release:
-        owners = [entry for entry in _others(child) if entry["uid"] != uid]
-        requests.append(_set_owners(resource, child, owners))
+async def settle(client: Client, resource: str, owner: Obj, found: Claim, finalizer: str = "") -> None:
+    """Write what `found` asks for, and add `finalizer` to each adopted object.
+
+    Raises the first error; an object that is gone needs nothing.
+    """
+    requests = []
+    for child in found.adopt:
+        request = _set_owners(resource, child, [*_others(child, owner), owner_reference(owner)])
+        if finalizer and finalizer not in finalizers_of(child):
+            request.body["metadata"]["finalizers"] = [*finalizers_of(child), finalizer]
+        requests.append(request)
+    requests += [_set_owners(resource, child, _others(child, owner)) for child in found.release]
     for answer in await client.batch(requests):
         if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
             raise answer
 
 
-def _others(child: Obj) -> list[Obj]:
-    return list(child["metadata"].get("ownerReferences") or ())
+def _others(child: Obj, owner: Obj) -> list[Obj]:
+    references = child["metadata"].get("ownerReferences") or ()
+    return [entry for entry in references if entry["uid"] != owner["metadata"]["uid"]]
 
 
 def _set_owners(resource: str, child: Obj, owners: list[Obj]) -> Request:

@@ -7,7 +7,6 @@ from core.client import Reconciler
 from core.client.reconciler import by_controller_uid
 from core.client.transport import WatchEvent
 from core.controllers.pods.ownership import Claim, Matches, by_orphan_namespace, claim
-from core.controllers.pods.podstate import is_active
 from core.kube.objects import Obj, controller_of, labels_of
 from core.kube.selectors import object_selector
 
@@ -45,6 +44,10 @@ class PodOwner(Reconciler):
                 if key.namespace == event.key.namespace and self.selector(owner)(labels):
                     self.enqueue(key, event.revision)
 
+    def can_adopt(self, owner: Obj, pod: Obj) -> bool:
+        """Whether an orphan that matches the selector qualifies."""
+        return True
+
     def claimed(self, owner: Obj) -> Claim:
         """The pods it owns, those it should adopt and those it should release."""
         meta = owner["metadata"]
@@ -52,5 +55,5 @@ class PodOwner(Reconciler):
             owner,
             self.selector(owner),
             self.pods.indexed("controller_uid", meta["uid"]),
-            [pod for pod in self.pods.indexed("orphan_namespace", meta["namespace"]) if is_active(pod)],
+            [pod for pod in self.pods.indexed("orphan_namespace", meta["namespace"]) if self.can_adopt(owner, pod)],
         )

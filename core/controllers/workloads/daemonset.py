@@ -10,17 +10,15 @@ pods away: they are tolerated. A new template is rolled out node by node (`rolli
 from typing import Any
 
 from core.client import Context, Result, again
-from core.client.calls import creation
 from core.client.reconciler import by_controller_uid
 from core.client.transport import WatchEvent
-from core.controllers.pods.ownership import settle
-from core.controllers.pods.poddeletion import pod_deletion
+from core.controllers.pods.ownership import by_orphan_namespace, settle
+from core.controllers.pods.podcontrol import create_pods, delete_pods
 from core.controllers.pods.podowner import PodOwner
 from core.controllers.pods.podstate import available_in
 from core.controllers.workloads import daemonpods, history
 from core.controllers.workloads.daemonpods import Placement, Plan
-from core.controllers.workloads.replication import CREATED, DELETED, NOT_CREATED, NOT_DELETED
-from core.kube.errors import ApiError, NotFound
+from core.kube.errors import ApiError
 from core.kube.objects import Obj, is_deleting, labels_of
 from core.kube.pods import is_ready, phase_of
 from core.kube.requests import service_account
@@ -48,7 +46,12 @@ class DaemonSetController(PodOwner):
         """Nodes wake it as well: each new one may want a pod."""
         super().start()
         self.nodes = self.watch("nodes", self.on_node)
-        self.revisions = self.watch(history.RESOURCE, self.enqueue_owner("DaemonSet"), controller_uid=by_controller_uid)
+        self.revisions = self.watch(
+            history.RESOURCE,
+            self.enqueue_owner(self.kind),
+            controller_uid=by_controller_uid,
+            orphan_namespace=by_orphan_namespace,
+        )
 
     def on_node(self, event: WatchEvent) -> None:
         """A node that came, went, or was labelled or tainted is every DaemonSet's business; a heartbeat is nobody's."""
@@ -69,7 +72,11 @@ class DaemonSetController(PodOwner):
             return None  # the pods wake this loop again
         if is_deleting(owner):
             return None
-        revisions = self.revisions.indexed("controller_uid", owner["metadata"]["uid"])
+        owned = history.claimed(self.revisions, owner)
+        if not owned.is_settled:
+            await settle(self.client, history.RESOURCE, owner, owned)
+            return None  # the revisions wake this loop again
+        revisions = owned.kept
         collisions = (owner.get("status") or {}).get("collisionCount", 0)
         revision, collisions = await history.ensure_revision(self.client, owner, revisions, collisions)
         digest = history.hash_of(revision)
@@ -77,46 +84,26 @@ class DaemonSetController(PodOwner):
         wanted = [bool(placement.pods) for placement in placements if placement.should_run]
         self.compare(key, (noted("nodes with its pod"), sum(wanted), len(wanted)))
         plan = daemonpods.plan(owner, placements, digest, self._availability(owner))
-        wait = await self._carry_out(key, owner, plan, digest)
+        wait, error = await self._carry_out(key, owner, plan, digest)
         live = {digest, *map(history.hash_of, found.kept)}
         named = {each["metadata"]["name"] for each in revisions if history.hash_of(each) in live}
         await history.forget_history(self.client, owner, revisions, named)
         status, until_available = self._status(owner, placements, digest, collisions)
         if status != owner.get("status"):
             await self.client.update_status(self.resource, {**owner, "status": status})
+        if error is not None:
+            raise error
         waits = [each for each in (wait, until_available) if each]
         return again(min(waits)) if waits else None
 
-    async def _carry_out(self, key: str, owner: Obj, plan: Plan, digest: str) -> float:
-        """Delete and create what the plan says; seconds until a node in backoff may have its pod replaced."""
+    async def _carry_out(self, key: str, owner: Obj, plan: Plan, digest: str) -> tuple[float, ApiError | None]:
+        """Delete and create the planned pods. Returns the seconds until a node's back-off ends, and the first error."""
         waits = [self._pause(key, owner, pod) for pod in plan.ended]
         ended = [pod for pod, wait in zip(plan.ended, waits, strict=True) if not wait]
-        await self._delete(owner, [*ended, *plan.delete][:BURST])
-        await self._create(owner, plan.create[:BURST], digest)
-        return min((wait for wait in waits if wait), default=0.0)
-
-    async def _create(self, owner: Obj, nodes: list[str], digest: str) -> None:
-        """Slowly at first, as ReplicaSets do. Raises the first error."""
-        done, size = 0, 1
-        while done < len(nodes):
-            chunk = nodes[done : done + size]
-            pods = [creation("pods", daemonpods.pod_for(owner, node, digest)) for node in chunk]
-            answers = await self.client.batch(pods)
-            for answer in answers:
-                if isinstance(answer, ApiError):
-                    self.events.warning(owner, "FailedCreate", NOT_CREATED.format(why=answer.message))
-                    raise answer
-                self.events.normal(owner, "SuccessfulCreate", CREATED.format(name=answer["metadata"]["name"]))
-            done, size = done + size, size * 2
-
-    async def _delete(self, owner: Obj, pods: list[Obj]) -> None:
-        requests = [pod_deletion(pod) for pod in pods]
-        for pod, answer in zip(pods, await self.client.batch(requests) if requests else (), strict=True):
-            if not isinstance(answer, ApiError):
-                self.events.normal(owner, "SuccessfulDelete", DELETED.format(name=pod["metadata"]["name"]))
-            elif not isinstance(answer, NotFound):
-                self.events.warning(owner, "FailedDelete", NOT_DELETED.format(why=answer.message))
-                raise answer
+        deleted = await delete_pods(self, owner, [*ended, *plan.delete][:BURST])
+        pods = [daemonpods.pod_for(owner, node, digest) for node in plan.create[:BURST]]
+        created = await create_pods(self, owner, pods)
+        return min((wait for wait in waits if wait), default=0.0), deleted.error or created.error
 
     def _pause(self, key: str, owner: Obj, pod: Obj) -> float:
         """Seconds until a pod that ended may be replaced; 0: now, and then the next one waits twice as long."""

@@ -7,12 +7,14 @@ template that comes back gets its old revision with a new, higher number. Refere
 from collections.abc import Collection, Iterable
 from typing import Any, NamedTuple
 
-from core.client import Client
+from core.client import Client, Informer
 from core.client.calls import deletion
+from core.controllers.pods.ownership import Claim, claim
 from core.kube.errors import AlreadyExists
 from core.kube.names import template_hash
 from core.kube.numbers import following, saturated
-from core.kube.objects import Obj, labels_of, owner_reference
+from core.kube.objects import Obj, annotations_of, labels_of, owner_reference
+from core.kube.selectors import object_selector
 
 RESOURCE = "controllerrevisions.apps"
 HASH_LABEL = "controller-revision-hash"
@@ -26,12 +28,20 @@ class Found(NamedTuple):
     collisions: int
 
 
+def claimed(revisions: Informer, owner: Obj) -> Claim:
+    """The revisions that the owner controls, and those that it has to adopt or release."""
+    meta = owner["metadata"]
+    owned = revisions.indexed("controller_uid", meta["uid"])
+    orphans = revisions.indexed("orphan_namespace", meta["namespace"])
+    return claim(owner, object_selector(owner["spec"]["selector"]), owned, orphans)
+
+
 async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], collisions: int) -> Found:
     """The revision that says what the owner's template is now, written down if it was not."""
     revisions = sorted(known, key=number_of)
     data = {"spec": {"template": {**owner["spec"]["template"], "$patch": "replace"}}}
     last = number_of(revisions[-1]) if revisions else 0
-    same = next((each for each in reversed(revisions) if each["data"] == data), None)
+    same = next((each for each in reversed(revisions) if each.get("data") == data), None)
     if same is not None:
         if number_of(same) == last:
             return Found(same, collisions)
@@ -43,7 +53,7 @@ async def ensure_revision(client: Client, owner: Obj, known: Iterable[Obj], coll
         except AlreadyExists:
             meta = revision["metadata"]
             taken = await client.get(RESOURCE, meta["namespace"], meta["name"])
-            if taken["data"] == data:
+            if taken.get("data") == data:
                 return Found(taken, collisions)
             collisions = following(collisions)
 
@@ -76,6 +86,7 @@ def hash_of(obj: Obj) -> str:
 
 
 def _revision(owner: Obj, data: Obj, number: int, collisions: int) -> Obj:
+    """The revision takes the owner's annotations: `kubectl rollout history` reads the change cause there."""
     meta: dict[str, Any] = owner["metadata"]
     digest = template_hash(data, collisions)
     labels = labels_of(owner["spec"]["template"]) | {HASH_LABEL: digest}
@@ -86,6 +97,7 @@ def _revision(owner: Obj, data: Obj, number: int, collisions: int) -> Obj:
             "name": f"{meta['name']}-{digest}",
             "namespace": meta["namespace"],
             "labels": labels,
+            **({"annotations": annotations_of(owner)} if annotations_of(owner) else {}),
             "ownerReferences": [owner_reference(owner)],
         },
         "data": data,

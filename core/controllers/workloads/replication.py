@@ -12,27 +12,20 @@ reconcile never starts before the informers have caught up with what the loop wr
 from typing import Any, ClassVar, NamedTuple
 
 from core.client import Result, again
-from core.client.calls import creation
 from core.controllers.pods.ownership import settle
-from core.controllers.pods.poddeletion import pod_deletion
+from core.controllers.pods.podcontrol import create_pods, delete_pods
 from core.controllers.pods.podowner import PodOwner
 from core.controllers.pods.podstate import available_in, is_active
 from core.controllers.workloads.ranking import victims
 from core.controllers.workloads.replicas import replicas_of
 from core.kube.conditions import new_condition, without_condition
-from core.kube.errors import NAMESPACE_TERMINATING, ApiError, NotFound
+from core.kube.errors import NAMESPACE_TERMINATING, ApiError
 from core.kube.objects import Obj, condition, is_deleting, labels_of, owner_reference
 from core.kube.pods import is_ready
 from core.kube.times import timestamp
 from core.language import noted, noted_n
 
 BURST = 500  # pods created or deleted in one go
-SLOW_START = 1
-
-CREATED = "Created pod: {name}"
-DELETED = "Deleted pod: {name}"
-NOT_CREATED = "Error creating: {why}"
-NOT_DELETED = "Error deleting: {why}"
 
 
 class Failure(NamedTuple):
@@ -47,6 +40,10 @@ class Replication(PodOwner):
 
     counts_terminating: ClassVar[bool] = True
     """Whether the status has `terminatingReplicas`."""
+
+    def can_adopt(self, owner: Obj, pod: Obj) -> bool:
+        """A finished pod is no replica."""
+        return is_active(pod)
 
     def neighbours(self, owner: Obj, pods: list[Obj]) -> list[Obj]:
         """The pods that make a node crowded for `owner`: its own."""
@@ -84,41 +81,13 @@ class Replication(PodOwner):
         """Create (positive) or delete (negative) the difference; how many, and what failed."""
         difference = replicas_of(owner) - len(active)
         if difference > 0:
-            return await self._create(owner, min(difference, BURST))
+            created, error = await create_pods(self, owner, [pod_from_template(owner)] * min(difference, BURST))
+            return len(created), Failure("FailedCreate", error) if error else None
         if difference < 0:
             chosen = victims(active, min(-difference, BURST), self.neighbours(owner, active), self.now)
-            return await self._delete(owner, chosen)
+            deleted, error = await delete_pods(self, owner, chosen)
+            return -len(deleted), Failure("FailedDelete", error) if error else None
         return 0, None
-
-    async def _create(self, owner: Obj, count: int) -> tuple[int, Failure | None]:
-        pod = pod_from_template(owner)
-        created, size = 0, SLOW_START
-        while created < count:
-            size = min(size, count - created)
-            failure = None
-            for answer in await self.client.batch([creation("pods", pod) for _ in range(size)]):
-                if not isinstance(answer, ApiError):
-                    created += 1
-                    self.events.normal(owner, "SuccessfulCreate", CREATED.format(name=answer["metadata"]["name"]))
-                else:
-                    failure = failure or Failure("FailedCreate", answer)
-                    if not answer.has_cause(NAMESPACE_TERMINATING):
-                        self.events.warning(owner, "FailedCreate", NOT_CREATED.format(why=answer.message))
-            if failure is not None:
-                return created, failure
-            size *= 2
-        return created, None
-
-    async def _delete(self, owner: Obj, chosen: list[Obj]) -> tuple[int, Failure | None]:
-        requests = [pod_deletion(pod) for pod in chosen]
-        failure = None
-        for pod, answer in zip(chosen, await self.client.batch(requests), strict=True):
-            if not isinstance(answer, ApiError):
-                self.events.normal(owner, "SuccessfulDelete", DELETED.format(name=pod["metadata"]["name"]))
-            elif not isinstance(answer, NotFound):
-                failure = failure or Failure("FailedDelete", answer)
-                self.events.warning(owner, "FailedDelete", NOT_DELETED.format(why=answer.message))
-        return -len(chosen), failure
 
     def _status(
         self, owner: Obj, active: list[Obj], kept: list[Obj], failure: Failure | None

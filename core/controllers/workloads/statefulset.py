@@ -3,94 +3,39 @@
 Watches StatefulSets, pods, claims and ControllerRevisions. Desired: a pod of each ordinal, each with its own name, its
 own claims, and below the headless Service its own DNS name; actual: the pods it controls, by ordinal. With OrderedReady
 one step at a time: the next pod comes when all before it are ready, the last one goes first, and nothing goes while
-another is unwell. A new template is rolled out from the highest ordinal down to `partition`, always one pod at a time;
-pods below it are, if lost, made from the old template again. Behaves like the real one's
+another is unwell. A new template is rolled out from the highest ordinal down to `partition`, `maxUnavailable` pods at a
+time; pods below it are, if lost, made from the old template again. Behaves like the real one's
 `pkg/controller/statefulset/stateful_set_control.go`.
 
 A claim is created with its pod, and outlives it, so that the pod of that name finds its data again; unless the set's
-`persistentVolumeClaimRetentionPolicy` says otherwise (`retention.py`). Simplified: `maxUnavailable` (alpha) is not honoured;
-labels that were changed on a running pod are not put right.
+`persistentVolumeClaimRetentionPolicy` says otherwise (`retention.py`). Simplified: identity labels that were changed on a
+running pod are not restored.
 """
 
-from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from core.client import Result, again
 from core.client.reconciler import by_controller_uid
-from core.controllers.pods.ownership import settle
+from core.controllers.pods.ownership import by_orphan_namespace, settle
+from core.controllers.pods.poddeletion import pod_deletion
 from core.controllers.pods.podowner import PodOwner
 from core.controllers.pods.podstate import available_in
 from core.controllers.workloads import history, ordinals, retention
-from core.controllers.workloads.replicas import replicas_of
-from core.kube.errors import ApiError, NotFound
+from core.controllers.workloads.statefulview import View
+from core.kube.errors import AlreadyExists, ApiError, NotFound
 from core.kube.objects import Obj, is_deleting
 from core.kube.pods import is_finished, is_ready
 from core.kube.requests import service_account
 from core.kube.storage import CLAIMS
-from core.language import noted
 
 POD_CREATED = "create Pod {pod} in StatefulSet {name} successful"
 POD_DELETED = "delete Pod {pod} in StatefulSet {name} successful"
 POD_FAILED = "create Pod {pod} in StatefulSet {name} failed error: {why}"
+POD_NOT_DELETED = "delete Pod {pod} in StatefulSet {name} failed error: {why}"
+CLAIM_FAILED = "create Claim {claim} for Pod {pod} in StatefulSet {name} failed error: {why}"
 CLAIM_CREATED = "create Claim {claim} Pod {pod} in StatefulSet {name} success"
 RECREATING = "StatefulSet {namespace}/{name} is recreating failed Pod {pod}"
-
-
-@dataclass(slots=True)
-class View:
-    """One reconcile's view: the set, its pods by ordinal, and the two templates it may be between."""
-
-    owner: Obj
-    pods: dict[int, Obj]
-    current: Obj
-    update: Obj
-
-    @property
-    def spec(self) -> Obj:
-        """Of the StatefulSet."""
-        return dict(self.owner["spec"])
-
-    @property
-    def is_ordered(self) -> bool:
-        """One pod at a time, and only when the one before is ready; else all at once."""
-        return bool(self.spec.get("podManagementPolicy", "OrderedReady") == "OrderedReady")
-
-    @property
-    def is_rolling(self) -> bool:
-        """Else pods keep their template until somebody deletes them (OnDelete)."""
-        strategy = self.spec.get("updateStrategy") or {}
-        return bool(strategy.get("type", "RollingUpdate") == "RollingUpdate")
-
-    @property
-    def first(self) -> int:
-        """The ordinal that counting starts at."""
-        return int((self.spec.get("ordinals") or {}).get("start", 0))
-
-    @property
-    def ordinals(self) -> range:
-        """Those that should have a pod."""
-        return range(self.first, self.first + replicas_of(self.owner))
-
-    @property
-    def partition(self) -> int:
-        """The ordinal from which on pods get the new template."""
-        strategy = self.spec.get("updateStrategy") or {}
-        return self.first + int((strategy.get("rollingUpdate") or {}).get("partition") or 0)
-
-    @property
-    def aims(self) -> list[tuple[str, int, int]]:
-        """How many pods there are and should be, and while they are replaced, how many of them with the newest template."""
-        wanted, newest = replicas_of(self.owner), _name(self.update)
-        found = [(noted("pods"), len(self.pods), wanted)]
-        if self.is_rolling:
-            new = sum(history.hash_of(pod) == newest for pod in self.pods.values())
-            kept = 0 if _name(self.current) == newest else min(wanted, max(0, self.partition - self.first))
-            found.append((noted("of the newest template"), new, wanted - kept))
-        return found
-
-    def revision_for(self, ordinal: int) -> Obj:
-        """Below the partition pods stay at the revision of before: a canary."""
-        return self.current if self.is_rolling and ordinal < self.partition else self.update
 
 
 class StatefulSetController(PodOwner):
@@ -106,8 +51,15 @@ class StatefulSetController(PodOwner):
         super().start()
         self.claims = self.watch(CLAIMS, lambda event: None)
         self.revisions = self.watch(
-            history.RESOURCE, self.enqueue_owner("StatefulSet"), controller_uid=by_controller_uid
+            history.RESOURCE,
+            self.enqueue_owner(self.kind),
+            controller_uid=by_controller_uid,
+            orphan_namespace=by_orphan_namespace,
         )
+
+    def can_adopt(self, owner: Obj, pod: Obj) -> bool:
+        """Only a pod whose name is the set's name with an ordinal."""
+        return ordinals.ordinal_of(owner, pod) is not None
 
     async def reconcile(self, key: str) -> Result | None:
         """The first thing that is to be done in the order of the ordinals, then the status."""
@@ -116,14 +68,16 @@ class StatefulSetController(PodOwner):
             return None
         found = self.claimed(owner)
         if not found.is_settled:
-            adopt = [pod for pod in found.adopt if ordinals.ordinal_of(owner, pod) is not None]
-            if adopt or found.release:
-                await settle(self.client, "pods", owner, found._replace(adopt=adopt))
-                return None  # the pods wake this loop again
+            await settle(self.client, "pods", owner, found)
+            return None  # the pods wake this loop again
         if is_deleting(owner):
             return None
         status = owner.get("status") or {}
-        revisions = self.revisions.indexed("controller_uid", owner["metadata"]["uid"])
+        owned = history.claimed(self.revisions, owner)
+        if not owned.is_settled:
+            await settle(self.client, history.RESOURCE, owner, owned)
+            return None  # the revisions wake this loop again
+        revisions = owned.kept
         update, collisions = await history.ensure_revision(
             self.client, owner, revisions, status.get("collisionCount", 0)
         )
@@ -132,13 +86,19 @@ class StatefulSetController(PodOwner):
         pods = {ordinal: pod for pod in found.kept if (ordinal := ordinals.ordinal_of(owner, pod)) is not None}
         view = View(owner, pods, current, update)
         self.compare(key, *view.aims)
-        await self._hand_over_claims(view)
-        await self._step(view)
+        failure = None
+        try:
+            await self._hand_over_claims(view)
+            await self._step(view)
+        except ApiError as error:
+            failure = error
         live = {history.hash_of(pod) for pod in found.kept} | {_name(current), _name(update)}
         await history.forget_history(self.client, owner, revisions, live)
         fresh, wait = self._status(view, collisions)
         if fresh != status:
             await self.client.update_status(self.resource, {**owner, "status": fresh})
+        if failure is not None:
+            raise failure
         return again(wait) if wait else None
 
     async def _hand_over_claims(self, view: View) -> None:
@@ -177,45 +137,46 @@ class StatefulSetController(PodOwner):
                 if view.is_ordered:
                     return
         if view.is_rolling:
-            await self._roll(view)
-
-    async def _roll(self, view: View) -> None:
-        """Take the highest pod that still has the old template, if all above it are well."""
-        for ordinal in reversed(view.ordinals):
-            pod = view.pods.get(ordinal)
-            if pod is None or ordinal < view.partition:
-                return
-            if history.hash_of(pod) != _name(view.update) and not is_deleting(pod):
+            for pod in view.to_replace(partial(self._is_well, view.owner)):
                 await self._delete(view.owner, pod)
-                return
-            if not self._is_well(view.owner, pod):
-                return
 
     async def _create(self, view: View, ordinal: int) -> None:
         """The pod of one ordinal, its claims first. Raises ApiError."""
         owner, revision = view.owner, view.revision_for(ordinal)
         pod = ordinals.pod_for(owner, ordinal, history.template_of(revision), _name(revision))
         words = {"pod": _name(pod), "name": _name(owner)}
+        for claim in ordinals.claims_for(owner, ordinal):
+            if self.claims.get(claim["metadata"]["namespace"], _name(claim)) is None:
+                await self._create_claim(owner, claim, words | {"claim": _name(claim)})
         try:
-            for claim in ordinals.claims_for(owner, ordinal):
-                if self.claims.get(claim["metadata"]["namespace"], _name(claim)) is None:
-                    await self.client.create(CLAIMS, claim)
-                    text = CLAIM_CREATED.format(**words, claim=_name(claim))
-                    self.events.normal(owner, "SuccessfulCreate", text)
             await self.client.create("pods", pod)
-        except ApiError as error:  # also when the name is taken by a pod that is not ours
-            self.events.warning(owner, "FailedCreate", POD_FAILED.format(**words, why=error.message))
+        except ApiError as error:
+            if not isinstance(error, AlreadyExists):  # Kubernetes retries a taken name without an Event
+                self.events.warning(owner, "FailedCreate", POD_FAILED.format(**words, why=error.message))
             raise
         self.events.normal(owner, "SuccessfulCreate", POD_CREATED.format(**words))
 
-    async def _delete(self, owner: Obj, pod: Obj) -> None:
-        meta = pod["metadata"]
+    async def _create_claim(self, owner: Obj, claim: Obj, words: dict[str, str]) -> None:
         try:
-            await self.client.delete("pods", meta["namespace"], meta["name"], preconditions={"uid": meta["uid"]})
+            await self.client.create(CLAIMS, claim)
+        except ApiError as error:
+            if not isinstance(error, AlreadyExists):
+                self.events.warning(owner, "FailedCreate", CLAIM_FAILED.format(**words, why=error.message))
+            why = f"failed to create PVC {_name(claim)}: {error.message}"
+            self.events.warning(owner, "FailedCreate", POD_FAILED.format(**words, why=why))
+            raise
+        self.events.normal(owner, "SuccessfulCreate", CLAIM_CREATED.format(**words))
+
+    async def _delete(self, owner: Obj, pod: Obj) -> None:
+        words = {"pod": _name(pod), "name": _name(owner)}
+        try:
+            await self.client.request(pod_deletion(pod))
         except NotFound:
             return
-        text = POD_DELETED.format(pod=meta["name"], name=_name(owner))
-        self.events.normal(owner, "SuccessfulDelete", text)
+        except ApiError as error:
+            self.events.warning(owner, "FailedDelete", POD_NOT_DELETED.format(**words, why=error.message))
+            raise
+        self.events.normal(owner, "SuccessfulDelete", POD_DELETED.format(**words))
 
     def _is_well(self, owner: Obj, pod: Obj) -> bool:
         """Whether the next step may be taken: it runs, is ready, has been so long enough, and stays."""

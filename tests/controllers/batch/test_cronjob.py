@@ -3,7 +3,7 @@
 import pytest
 
 from core.kube.errors import Invalid
-from core.kube.objects import is_deleting
+from core.kube.objects import is_deleting, owner_reference
 from tests.world import World, played_once
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -125,3 +125,21 @@ def test_deleting_it_takes_its_jobs_along(world):
     world.api("delete", CRONS, "default", "tick")
     world.run(60)
     assert world.all(JOBS) == world.all("pods") == []
+
+
+def test_a_job_that_a_client_created_from_it_is_unexpected(world):
+    cron = world.create(CRONS, cron_job())
+    meta = {"name": "once", "namespace": "default", "ownerReferences": [owner_reference(cron)]}
+    world.create(JOBS, {"metadata": meta, "spec": cron["spec"]["jobTemplate"]["spec"]})
+    world.run(1)
+    assert reasons(world) == ["UnexpectedJob"]
+    assert "active" not in status(world)
+
+
+@pytest.mark.parametrize(("last", "warns"), [("2025-12-31T22:20:00Z", False), ("2025-12-31T22:19:00Z", True)])
+def test_more_than_a_hundred_missed_times_give_a_warning_and_one_job(world, last, warns):
+    cron = world.create(CRONS, cron_job(suspend=True))
+    world.api("update", CRONS, "default", "tick", cron | {"status": {"lastScheduleTime": last}}, subresource="status")
+    world.patch(CRONS, "default", "tick", {"spec": {"suspend": False}})
+    world.run(1)
+    assert ("TooManyMissedTimes" in reasons(world), len(jobs(world))) == (warns, 1)

@@ -192,3 +192,21 @@ def test_claims_may_go_when_the_set_is_made_smaller(world):
 def test_an_ordinal_is_read_from_a_name(name, expected):
     owner = {"metadata": {"name": "web"}}
     assert ordinal_of(owner, {"metadata": {"name": name}}) == expected
+
+
+@pytest.mark.parametrize(
+    ("policy", "budget", "replaced"), [("OrderedReady", 2, 2), ("Parallel", "74%", 2), ("Parallel", "1%", 1)]
+)
+def test_max_unavailable_limits_the_pods_that_are_replaced_at_once(policy, budget, replaced):
+    world = World(workers=2)
+    strategy = {"rollingUpdate": {"maxUnavailable": budget}}
+    world.create(SETS, stateful_set(4, podManagementPolicy=policy, updateStrategy=strategy))
+    world.run(20)
+    change(world, template=template("nginx:9.99"))
+    world.run(20)
+    assert list(images(world).values()).count("1.27") == status(world)["readyReplicas"] == 4 - replaced
+    assert images(world)["0"] == images(world)["1"] == "1.27"
+    if policy == "Parallel":  # a pod that is already unavailable is replaced at once
+        change(world, template=template("nginx:1.26"))
+        world.run(60)
+        assert set(images(world).values()) == {"1.26"}

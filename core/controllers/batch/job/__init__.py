@@ -13,8 +13,8 @@ finished Job keeps its pods, so that their logs can be read.
     indexes     the completions of an Indexed Job, and the pod of each
     tracking    the finalizer by which each pod is counted once
 
-Start with: `controller.py`. Behaves like the real one's `pkg/controller/job/job_controller.go`. Simplified: it adopts no
-orphans; the failures of an index are read off its pods, so deleting them forgives.
+Start with: `controller.py`. Behaves like the real one's `pkg/controller/job/job_controller.go`. Simplified: the failures
+of an index are read from its pods, so deleting those pods resets the count.
 """
 
 from core.controllers.batch.job.controller import JobController

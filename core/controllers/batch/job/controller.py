@@ -1,17 +1,19 @@
 """The control loop: watches Jobs and pods, creates and deletes pods, counts those that ended, writes the status."""
 
-from core.client import Reconciler, Result, again
-from core.client.calls import creation
-from core.client.reconciler import by_controller_uid
+from contextlib import suppress
+
+from core.client import Result, again
 from core.client.transport import WatchEvent
 from core.controllers.batch.job.books import Books
 from core.controllers.batch.job.ends import ENDS, Status, deadline_in, end_of, is_finished
 from core.controllers.batch.job.indexes import pending_indexes, pod_of_index
 from core.controllers.batch.job.tracking import TRACKING, is_tracked, untracked
-from core.controllers.pods.poddeletion import pod_deletion
-from core.controllers.workloads.replication import CREATED, DELETED, NOT_CREATED, pod_from_template
+from core.controllers.pods.ownership import settle
+from core.controllers.pods.podcontrol import create_pods, delete_pods
+from core.controllers.pods.podowner import PodOwner
+from core.controllers.workloads.replication import pod_from_template
 from core.kube.conditions import new_condition, with_condition
-from core.kube.errors import ApiError, NotFound
+from core.kube.errors import ApiError, Conflict, NotFound
 from core.kube.objects import Key, Obj, condition, controller_of, is_deleting, is_true, key_of
 from core.kube.pods import is_ready
 from core.kube.requests import service_account
@@ -28,50 +30,66 @@ SUSPENDED = ("JobSuspended", "Job suspended")
 RESUMED = ("JobResumed", "Job resumed")
 
 
-class JobController(Reconciler):
+class JobController(PodOwner):
     """One key a Job, or a pod that lost its Job and still carries its finalizer."""
 
     name = "job"
     user = service_account("kube-system", "job-controller")
+    resource = JOBS
+    kind = "Job"
 
     def start(self) -> None:
         """Pods are indexed by the Job's uid, and by its name for what an earlier Job of it left behind."""
-        self.jobs = self.watch(JOBS)
-        self.pods = self.watch("pods", self.on_pod, controller_uid=by_controller_uid, job=by_job)
+        super().start()
+        self.informers("pods", job=by_job)
 
     def on_pod(self, event: WatchEvent) -> None:
         """A pod that no Job controls any longer must be released, or nobody could ever delete it."""
-        self.enqueue_owner("Job")(event)
+        super().on_pod(event)
         if event.type != "DELETED" and is_tracked(event.object) and controller_of(event.object) is None:
             self.enqueue(f"{ORPHAN}{event.key}", event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
         """Count what ended, see whether that ends the Job, else create or delete pods."""
         if key.startswith(ORPHAN):
-            pod = self.pods.by_key(key.removeprefix(ORPHAN))
-            await self._untrack([pod] if pod is not None and controller_of(pod) is None else [])
+            await self._untrack_orphan(self.pods.by_key(key.removeprefix(ORPHAN)))
             return None
-        job: Obj | None = self.jobs.by_key(key)
+        job: Obj | None = self.sets.by_key(key)
         uid = job["metadata"]["uid"] if job is not None else ""
         await self._release(key, uid)
         if job is None or is_finished(job) or job["spec"].get("managedBy", "") not in OURS:
             return None
+        if not (found := self.claimed(job)).is_settled:
+            await settle(self.client, "pods", job, found, TRACKING)
+            return None  # the pods wake this loop again
         books = Books(job, self.pods.indexed("controller_uid", uid))
         if is_deleting(job):
             await self._untrack(books.tracked)
             return None
         status = self._counts(books)
         end = end_of(books, status, self.now)
-        wait = 0.0
-        if end is None:
-            wait = await self._work(books, status)
-        else:
-            await self._delete(job, books.active)
-            status["terminating"] += status.pop("active", 0)
-            status["ready"] = 0
-            self._set_condition(status, *end)
+        wait, failure = 0.0, None
+        try:
+            if end is None:
+                wait = await self._work(books, status)
+            else:
+                self._set_condition(status, *end)
+                await self._delete(job, status, books.active)
+        except ApiError as error:
+            failure = error
         await self._account(books, status, end[0] if end else "")
+        if failure is not None:
+            raise failure
         return again(wait) if wait else None
+
+    async def _untrack_orphan(self, pod: Obj | None) -> None:
+        """The patch fails if a Job has adopted the pod in the meantime, because that Job needs the finalizer."""
+        if pod is None or controller_of(pod) is not None or not is_tracked(pod):
+            return
+        request = untracked(pod)
+        request.body["metadata"]["resourceVersion"] = pod["metadata"]["resourceVersion"]
+        with suppress(NotFound, Conflict):  # after a conflict, the pod's change enqueues it again
+            await self.client.request(request)
 
     # Pods.
 
@@ -97,9 +115,7 @@ class JobController(Reconciler):
         elif missing > 0:
             pods, backoff = self._new_pods(books, min(missing, BURST))
             waits += [backoff] if backoff else []
-            if pods:
-                await self._create(job, pods)
-                status["active"] = status.get("active", 0) + len(pods)
+            await self._create(job, status, pods)
         return min(waits, default=0.0)
 
     def _new_pods(self, books: Books, count: int) -> tuple[list[Obj], float]:
@@ -121,34 +137,28 @@ class JobController(Reconciler):
                 pods.append(pod_of_index(books.job, pod, index, failures))
         return pods, min(waits, default=0.0)
 
-    async def _create(self, job: Obj, pods: list[Obj]) -> None:
-        """Slowly at first, as ReplicaSets do. Raises the first error."""
-        done, size = 0, 1
-        while done < len(pods):
-            for answer in await self.client.batch([creation("pods", pod) for pod in pods[done : done + size]]):
-                if isinstance(answer, ApiError):
-                    self.events.warning(job, "FailedCreate", NOT_CREATED.format(why=answer.message))
-                    raise answer
-                self.events.normal(job, "SuccessfulCreate", CREATED.format(name=answer["metadata"]["name"]))
-            done, size = done + size, size * 2
-
     async def _dismiss(self, books: Books, status: Status, pods: list[Obj]) -> None:
         """Delete pods that have done nothing wrong: they are not counted as failed."""
         await self._untrack(pods)
-        await self._delete(books.job, pods)
-        status["active"] = status.get("active", 0) - len(pods)
-        status["terminating"] += len(pods)
-        status["ready"] -= sum(map(is_ready, pods))
-        if not status["active"]:
-            del status["active"]
+        await self._delete(books.job, status, pods)
 
-    async def _delete(self, job: Obj, pods: list[Obj]) -> None:
-        requests = [pod_deletion(pod) for pod in pods]
-        for pod, answer in zip(pods, await self.client.batch(requests) if requests else (), strict=True):
-            if not isinstance(answer, ApiError):
-                self.events.normal(job, "SuccessfulDelete", DELETED.format(name=pod["metadata"]["name"]))
-            elif not isinstance(answer, NotFound):
-                raise answer
+    async def _create(self, job: Obj, status: Status, pods: list[Obj]) -> None:
+        """Count the pods that were created as active, then raise the first error."""
+        created, error = await create_pods(self, job, pods)
+        if created:
+            status["active"] = status.get("active", 0) + len(created)
+        if error is not None:
+            raise error
+
+    async def _delete(self, job: Obj, status: Status, pods: list[Obj]) -> None:
+        """Count the pods that were deleted as terminating, then raise the first error."""
+        deleted, error = await delete_pods(self, job, pods)
+        status["terminating"] += len(deleted)
+        status["ready"] -= sum(map(is_ready, deleted))
+        if active := status.pop("active", 0) - len(deleted):
+            status["active"] = active
+        if error is not None:
+            raise error
 
     async def _untrack(self, pods: list[Obj]) -> None:
         """Take the finalizer off. Raises the first error; a pod that is gone needs nothing."""
@@ -182,7 +192,7 @@ class JobController(Reconciler):
             job = await self.client.update_status(JOBS, {**job, "status": dict(status)})
         await self._untrack(ended)
         books.count(status)
-        if end and not status["terminating"]:
+        if end and not status["terminating"] and "active" not in status:
             self._finish(job, status, end)
         if status != job.get("status"):
             await self.client.update_status(JOBS, {**job, "status": status})

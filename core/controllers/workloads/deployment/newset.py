@@ -50,8 +50,10 @@ async def ensure_new(rollout: Rollout) -> bool:
         if error.has_cause(NAMESPACE_TERMINATING):
             return False
         text = progress.CREATE_ERROR_TEXT.format(name=name, why=error.message)
-        note(rollout, "False", progress.CREATE_ERROR_REASON, text)
-        await rollout.client.update_status("deployments.apps", rollout.deployment)
+        rollout.events.warning(rollout.deployment, progress.CREATE_ERROR_REASON, text)
+        if progress.has_deadline(rollout.deployment):
+            note(rollout, "False", progress.CREATE_ERROR_REASON, text)
+            await rollout.client.update_status("deployments.apps", rollout.deployment)
         raise
     size = replicas_of(rollout.new)
     if size:
