@@ -14,6 +14,7 @@ from core.engine.clusterfile import BadFile, Header, Source, examine, read, writ
 from core.engine.clusters import TAKEN, BadCluster, check_name
 from core.engine.past import Forgotten
 from core.engine.rewinding import rewound
+from core.engine.upgrade import upgrade_checkpoint
 from core.etcd import Group
 from core.journal import announce
 from core.journal.events import Continued
@@ -58,7 +59,11 @@ def unpack(file: Source, name: str = "", *, by: str = "") -> Cluster:
     BadFile is one."""
     header, checkpoint = read(file)
     check_name(name or header.name)
-    examine(checkpoint)
+    try:
+        examine(checkpoint)
+    except BadFile:  # it may hold rows of an earlier version, which take time to convert
+        checkpoint = upgrade_checkpoint(checkpoint)
+        examine(checkpoint)
     try:
         return begin(checkpoint, name or header.name, Continued("file", header.name, by))
     except IntegrityError:

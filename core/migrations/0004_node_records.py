@@ -45,7 +45,7 @@ def sandbox(row):
     """Pulls that go on, and those that failed."""
     pulls = {
         name: {
-            "image": pull["image"],
+            "image": pull.get("image", ""),  # a later migration fills it in from the pod
             "started_at": pull.get("started", pull.get("at")),
             "done_at": pull.get("done", pull.get("at")),
             "failures": pull.get("failures", 0),

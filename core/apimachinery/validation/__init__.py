@@ -46,7 +46,7 @@ from core.apimachinery.validation.pods import changes
 from core.kube.objects import Obj
 from core.kube.resources import Resource
 
-__all__ = ["Cause", "invalid", "validate_create", "validate_update"]
+__all__ = ["Cause", "invalid", "validate_create", "validate_stored", "validate_update"]
 
 Rules = Callable[[Obj], Iterator[Cause]]
 Changes = Callable[[Obj, Obj], Iterator[Cause]]
@@ -193,9 +193,14 @@ CAUSES_MAX = 1000
 
 def validate_create(resource: Resource, obj: Obj) -> list[Cause]:
     """Everything wrong with a new object."""
-    named = common.metadata(obj["metadata"], NAMES.get(resource.name, formats.dns_subdomain))
     creation = CREATES.get(resource.name, _none)(obj)
-    return list(islice(chain(named, _rules(resource, obj), creation), CAUSES_MAX))
+    return list(islice(chain(validate_stored(resource, obj), creation), CAUSES_MAX))
+
+
+def validate_stored(resource: Resource, obj: Obj) -> list[Cause]:
+    """Everything wrong with an object at any time in its life: the rules that apply only on creation are left out."""
+    named = common.metadata(obj["metadata"], NAMES.get(resource.name, formats.dns_subdomain))
+    return list(islice(chain(named, _rules(resource, obj)), CAUSES_MAX))
 
 
 def validate_update(

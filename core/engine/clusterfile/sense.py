@@ -17,7 +17,7 @@ from core.apimachinery.compiled import validator
 from core.apimachinery.decode import check
 from core.apimachinery.schema import conform
 from core.apimachinery.structs import completed
-from core.apimachinery.validation import validate_create
+from core.apimachinery.validation import validate_stored
 from core.apiserver.admission.registry import PLUGINS
 from core.engine.checkpoint import Checkpoint
 from core.engine.clock import SPEEDS
@@ -207,7 +207,7 @@ def an_object(row: Row, known: _Known) -> None:
     meta = obj["metadata"]
     if (meta.get("namespace", ""), meta.get("name"), meta.get("uid")) != (row["namespace"], row["name"], row["uid"]):
         raise _Nonsense(noted("the object under {key} is another: its namespace, name or uid differ", key=row["key"]))
-    if causes := validate_create(resource, obj):
+    if causes := validate_stored(resource, obj):
         raise _Nonsense(
             noted(
                 "{key} is refused: {names}",

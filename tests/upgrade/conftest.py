@@ -1,0 +1,53 @@
+"""Databases that released versions wrote, opened as a start of this version opens them."""
+
+import lzma
+import shutil
+import sqlite3
+from contextlib import closing, contextmanager
+
+import pytest
+from django.core.management import call_command
+from django.db import connections
+
+from core.engine import servers
+from tests.upgrade.clusters import FIXTURES
+
+
+@contextmanager
+def default_database(path):
+    """Use the SQLite file at `path` in place of the test database."""
+    original = connections["default"]
+    connections["default"] = type(original)(original.settings_dict | {"NAME": str(path)}, "default")
+    try:
+        yield
+    finally:
+        connections["default"].close()
+        connections["default"] = original
+
+
+@pytest.fixture(scope="session")
+def migrated(tmp_path_factory, django_db_blocker):
+    """Return the path of a release's database after all migrations. Each is migrated once."""
+    folder = tmp_path_factory.mktemp("releases")
+
+    def migrate(release):
+        path = folder / f"{release}.sqlite3"
+        if not path.exists():
+            draft = path.with_suffix(".draft")
+            with closing(sqlite3.connect(draft)) as database:
+                database.executescript(lzma.decompress((FIXTURES / f"{release}.sql.xz").read_bytes()).decode())
+            with django_db_blocker.unblock(), default_database(draft):
+                call_command("migrate", verbosity=0)
+            draft.rename(path)
+        return path
+
+    return migrate
+
+
+@pytest.fixture
+def database(release, migrated, tmp_path, django_db_blocker, monkeypatch):
+    """A private copy of the migrated database of `release`."""
+    path = shutil.copy(migrated(release), tmp_path / "copy.sqlite3")
+    monkeypatch.setattr(servers, "_servers", {})  # cached by cluster number, and these numbers belong to another database
+    with django_db_blocker.unblock(), default_database(path):
+        yield
