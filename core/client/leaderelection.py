@@ -1,18 +1,17 @@
-"""Leader election: the Lease by which the one working instance of a component is known (`kubectl get leases -n
-kube-system`).
+"""Leader election: the Lease that names the one working instance of a component (`kubectl get leases -n kube-system`).
 
-The holder renews it every ten seconds; whoever waits may take it when fifteen have passed without. A start of the
-process is an identity of its own, so a restart shows as another holder and one transition more. Behaves like client-go
-`tools/leaderelection`.
+The leader renews the Lease. If it cannot do so for ten seconds, or finds another holder, the process exits and is restarted.
+A standby takes the Lease when it has seen no renewal for fifteen seconds. Each start of a process has its own identity, so a
+restart shows as a new holder and one more transition. Behaves like client-go `tools/leaderelection`.
 
-Simplified: an instance that is started again takes the Lease at once if its own predecessor had it, as if that had given it
-up at its end; and while a process has no rival, its loops do not wait for the Lease. Renewals fall on full tens of seconds
-of virtual time, where the real ones come every two, so that those of all components and nodes are few transactions: an idle
-cluster idles.
+Simplified for a process without a rival: it renews every ten seconds instead of every two, in the same transaction as the
+other Leases, so that an idle cluster stays idle. It takes over its predecessor's Lease without waiting for it to expire. Its
+loops wait for the Lease only after its predecessor lost it.
 """
 
 import uuid
 from collections.abc import Callable
+from math import inf
 from typing import ClassVar
 
 from core.client.reconciler import Context, Reconciler, Result, again
@@ -24,13 +23,20 @@ from core.kube.times import is_timestamp, micro_timestamp, parse_timestamp
 
 NAMESPACE = "kube-system"
 LEASE_SECONDS = 15  # --leader-elect-lease-duration
-RENEW_EVERY = 10.0  # seconds; --leader-elect-renew-deadline of the real one, which tries every 2
-RETRY = 2.0  # seconds; --leader-elect-retry-period
+RENEW_DEADLINE = 10.0  # seconds; --leader-elect-renew-deadline
+RETRY = 2.0  # seconds; --leader-elect-retry-period, and the renewal period of a leader with a rival
+RENEW_EVERY = 10.0  # seconds; the renewal period of a leader without a rival
 BECAME = ("LeaderElection", "{identity} became leader")
 
 
 class LeaderElection(Reconciler):
-    """Keeps the Lease `lease_name`, or waits for it. Memory that may be lost: the Lease as last answered."""
+    """Keeps the Lease `lease_name`, or waits for it. The driver of the process sets these attributes:
+
+    leads           whether the other loops of the process run; kept current here afterwards
+    has_rival       whether a second process of this kind exists
+    running_since   when the process was started or resumed: it cannot have observed the Lease any earlier
+    on_turn         called with True when the process becomes the leader, and with False when it has to exit
+    """
 
     lease_name: ClassVar[str]
 
@@ -39,9 +45,14 @@ class LeaderElection(Reconciler):
         self.host = host_of(context.id.component)
         self.identity = f"{self.host}_{uuid.UUID(int=self.random.getrandbits(128), version=4)}"
         self.lease: Obj | None = None
-        self.leads: bool | None = None
+        self.leads = False
+        self.has_rival = False
+        self.running_since = -inf
         self.on_turn: Callable[[bool], None] = lambda leads: None
-        """Told whether this process leads, when that changes: whoever drives it lets its other loops work only then."""
+        self._failing_since: float | None = None
+        self._may_lead = context.is_driven  # it led under another driver, and has not read the Lease under this one
+        self._observed: tuple[Obj, float] | None = None  # another holder's record, and when it was first read
+        self._unreachable_until = -inf  # of a standby that has never read the Lease
 
     @property
     def component(self) -> str:
@@ -52,48 +63,80 @@ class LeaderElection(Reconciler):
         """Nothing is watched: the Lease is looked at when it is time to renew it."""
         self.enqueue(self.lease_name)
 
+    def check_now(self) -> None:
+        """Read the Lease ahead of schedule, because a rival appeared or the API went away. A real leader, which renews
+        every two seconds, would notice either at once."""
+        self.lease = None
+        self.enqueue(self.lease_name)
+
     async def reconcile(self, key: str) -> Result | None:
-        """Renew or take the Lease; back at the next full ten seconds, or when another's is over."""
+        """Renew or take the Lease; run again at the next renewal, or when another holder's Lease expires."""
         try:
             left = await self._hold()
         except ApiError as error:
-            self.lease = None  # somebody changed or deleted it, or nobody answers: the next attempt reads it again
+            self.lease = None  # it was changed or deleted, or the API is away: the next attempt reads it again
+            self._note_failure()
             return again(RETRY, error.message)
-        leads = left == 0
-        if leads != self.leads:
-            self.leads = leads
-            self.on_turn(leads)
-        return again(left or RENEW_EVERY - self.now % RENEW_EVERY)
+        self._failing_since, self._may_lead = None, False
+        if self.leads != (left == 0):
+            self._turn(left == 0)
+        return again(left or self._period - self.now % self._period)
+
+    @property
+    def _period(self) -> float:
+        return RETRY if self.has_rival else RENEW_EVERY
+
+    def _turn(self, leads: bool) -> None:
+        self.leads, self._may_lead = leads, False
+        self.on_turn(leads)
+
+    def _note_failure(self) -> None:
+        """The renew deadline counts from the first failed attempt, so a driver that is merely late loses no Lease."""
+        if self._failing_since is None:
+            self._failing_since = self.now
+        if (self.leads or self._may_lead) and self.now >= self._failing_since + RENEW_DEADLINE:
+            self._turn(False)
+        if self._observed is None:
+            self._unreachable_until = self.now + RETRY
 
     async def _hold(self) -> float:
-        """Renew or take it; the seconds for which it is another's, 0 if it is ours."""
-        now = micro_timestamp(self.now)
-        if self.lease is None:
+        """Renew or take the Lease. Returns 0 if this process holds it, else the seconds until it may take it."""
+        now, lease = micro_timestamp(self.now), self.lease
+        if lease is None:
             try:
-                self.lease = await self.client.get(LEASES, NAMESPACE, self.lease_name)
+                lease = self.lease = await self.client.get(LEASES, NAMESPACE, self.lease_name)
             except NotFound:
                 await self._create(now)
                 return 0.0
-        spec = self.lease["spec"]
-        renewed = spec.get("renewTime") or ""
+        spec = lease["spec"]
         is_ours = spec.get("holderIdentity") == self.identity
         if not is_ours:
-            left = parse_timestamp(renewed) + LEASE_SECONDS - self.now if is_timestamp(renewed) else 0.0
-            if left > 0 and not str(spec.get("holderIdentity")).startswith(f"{self.host}_"):
+            if (left := self._expires(spec) - self.now) > 0:
                 self.lease = None
                 return left
             transitions = spec.get("leaseTransitions", 0) + 1
             spec = spec | {"holderIdentity": self.identity, "acquireTime": now, "leaseTransitions": transitions}
-        elif self._is_fresh(renewed):
-            return 0.0
-        self.lease = await self.client.update(LEASES, self.lease | {"spec": spec | {"renewTime": now}})
+        elif _renewed(spec) >= self.now - self.now % self._period:
+            return 0.0  # renewed in this period already, perhaps under another driver
+        self.lease = await self.client.update(LEASES, lease | {"spec": spec | {"renewTime": now}})
         if not is_ours:
             self._announce(self.lease)
         return 0.0
 
-    def _is_fresh(self, renewed: str) -> bool:
-        """Whether it was renewed in these ten seconds already: whoever takes the driving over goes on where it stands."""
-        return is_timestamp(renewed) and parse_timestamp(renewed) >= self.now - self.now % RENEW_EVERY
+    def _expires(self, spec: Obj) -> float:
+        """When this process may take the Lease from another holder.
+
+        It has to read the same record twice, a retry period apart: after a stall of the worker that drives both processes,
+        the leader's renewal is as late as this attempt.
+        """
+        holder = spec.get("holderIdentity")
+        if not holder or (not self.has_rival and holder.startswith(f"{self.host}_")):
+            return -inf
+        if self._observed is None or self._observed[0] != spec:
+            self._observed = spec, self.now
+        seen = self._observed[1]
+        last_sign = max(min(_renewed(spec), seen), self.running_since, self._unreachable_until)
+        return max(last_sign + LEASE_SECONDS, seen + RETRY)
 
     async def _create(self, now: str) -> None:
         lease: Obj = {
@@ -114,3 +157,8 @@ class LeaderElection(Reconciler):
     def _announce(self, lease: Obj) -> None:
         reason, text = BECAME
         self.events.normal(lease, reason, text.format(identity=self.identity))
+
+
+def _renewed(spec: Obj) -> float:
+    stamp = spec.get("renewTime") or ""
+    return parse_timestamp(stamp) if is_timestamp(stamp) else -inf

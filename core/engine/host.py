@@ -33,12 +33,13 @@ from core.engine.notes import Notes
 from core.engine.outbox import Outbox
 from core.engine.programmes import Programmes
 from core.engine.queues import Queues
+from core.engine.restarts import restart_after_lost_lease
 from core.engine.roles import CONTROL_PLANE, NODE_LOCAL, NODES, LoopFactory, Unit, units_of
 from core.engine.storetime import StoreTime
 from core.engine.traffic import Traffic
 from core.engine.transport import InProcess
 from core.engine.units import Units
-from core.etcd import Section
+from core.etcd import Section, group_status
 from core.journal.events import Relisted
 from core.kube.objects import Key
 from core.kubelet import PodWorkers
@@ -125,7 +126,7 @@ class Host:
         """Whether something waits for a critical section although no reconcile asks for one."""
         written = self.disks.have_changed or self.contents.changed
         waits = any((self.outbox, self.notes, self.lapses, self.failures.changed, self.units.fresh, written))
-        return waits or self.queues.have_moved
+        return waits or bool(self.units.exited) or self.queues.have_moved
 
     def save(self, section: Section) -> None:
         """Write what waits, inside a critical section. Raises Fenced, and then nothing is written."""
@@ -140,6 +141,8 @@ class Host:
             self.failures.save(section)
         if self.units.fresh:
             self.units.note_starts(self.cluster_id)
+        while self.units.exited:
+            restart_after_lost_lease(section, self.units.exited.pop(0))
 
     def _wants_detail(self, cluster: Cluster) -> bool:
         return cluster.is_watched(self.clock.wall())
@@ -171,6 +174,8 @@ class Host:
         if CONTROL_PLANE in self.roles:
             self.store_time.go_on()
             self.programmes.follow()
+            if not self._is_api_available():
+                self.units.check_leases()
         if NODES in self.roles:
             self._deliver()
             self.traffic.follow()
@@ -185,6 +190,9 @@ class Host:
             podkills.carry_out(
                 self.cluster_id, self.now(), self.informers, running, self._wake_kubelet, self.notes.record
             )
+
+    def _is_api_available(self) -> bool:
+        return self.transport.reachable and (not self.server.is_broken() or group_status(self.cluster_id)["quorum"])
 
     def _wake_kubelet(self, node: str, pod: Key) -> None:
         workers = self.units.loops.get(LoopId("kubelet", node, PodWorkers.name))

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from core.client import LoopId, Reconciler
 from core.cloud import REGISTRY as CLOUD
 from core.controllers import REGISTRY as CONTROLLERS
+from core.faults import ELECTING
 from core.kube.resources import CHATTER
 from core.kubelet import LOOPS as KUBELET
 from core.models import Component, ProxyMode, State, wire_of
@@ -61,6 +62,8 @@ class Unit:
     in_userspace   it is a kube-proxy in its historical mode
     is_driven      whether somebody drove this very start before: then nothing starts now, another of our processes goes on
     is_contested   whether there is a second process of the kind: then only one may work, the leader
+    lost_lease     whether it replaces a process that lost its Lease, and has not led since
+    since          virtual time at which it was started, paused or resumed
     """
 
     role: str
@@ -74,6 +77,8 @@ class Unit:
     is_contested: bool
     loops: tuple[LoopFactory, ...]
     in_userspace: bool = False
+    lost_lease: bool = False
+    since: float = 0.0
 
     def loop_id(self, factory: LoopFactory) -> LoopId:
         """The name of one of its loops."""
@@ -105,5 +110,7 @@ def units_of(role: str, components: Iterable[Component], cut: Collection[frozens
         is_driven = row.driven == starts
         in_userspace, is_contested = row.mode == ProxyMode.USERSPACE, rivals[row.kind] > 1
         place = (row.target, row.kind, row.node)
-        units.append(Unit(role, *place, starts, boot, paused, is_driven, is_contested, loops, in_userspace))
+        lost_lease = row.kind in ELECTING and row.starts > 1 and not row.driven  # see `core.engine.restarts`
+        state = (starts, boot, paused, is_driven, is_contested)
+        units.append(Unit(role, *place, *state, loops, in_userspace, lost_lease, row.since))
     return units

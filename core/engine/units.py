@@ -34,7 +34,9 @@ class Units:
         self.failures = failures
         self.loops: dict[LoopId, Reconciler] = {}
         self.fresh: dict[str, int] = {}  # what is driven for the first time: which start it is, not noted yet
+        self.exited: list[str] = []  # targets that lost their Lease, and whose restart is not stored yet
         self._running: dict[str, Running] = {}
+        self._elections: dict[str, LeaderElection] = {}
         self._context = context
         agenda.on_crash = self.crash
 
@@ -50,12 +52,19 @@ class Units:
         for target, unit in wanted.items():
             if target in self._running:
                 self._running[target].paused = unit.paused
+                self._update_election(unit)
             else:
                 self._start(unit)
             if not unit.paused:
                 for loop in self._loops_of(unit):
                     if loop.queue.has_ready():
                         self.agenda.stand(loop)
+
+    def check_leases(self) -> None:
+        """The API is away: have the leaders find that out now, so that their renew deadline begins."""
+        for election in self._elections.values():
+            if election.leads:
+                election.check_now()
 
     def let_go(self, target: str) -> None:
         """Stop a unit without its having ended: `follow` starts it again, as if another process went on with it."""
@@ -98,34 +107,49 @@ class Units:
         return [self.loops[loop_id] for factory in unit.loops if (loop_id := unit.loop_id(factory)) in self.loops]
 
     def _start(self, unit: Unit) -> None:
-        running = self._running[unit.target] = Running(unit, unit.paused, leads=not unit.is_contested)
-        if not unit.is_driven:
+        waits = unit.is_contested or unit.lost_lease
+        running = self._running[unit.target] = Running(unit, unit.paused, leads=not waits)
+        if running.leads and not unit.is_driven:
             self.fresh[unit.target] = unit.starts
         for factory in unit.loops:
             if running.leads or issubclass(factory, LeaderElection):
                 self._begin(unit, factory)
 
+    def _join_election(self, unit: Unit, election: LeaderElection) -> None:
+        self._elections[unit.target] = election
+        election.leads = self._running[unit.target].leads
+        election.has_rival, election.running_since = unit.is_contested, unit.since
+        # Through a timer, because the election calls this while the driver hands out responses.
+        election.on_turn = lambda leads: self.agenda.at(self.agenda.now, lambda: self._turn(unit, leads))
+
+    def _update_election(self, unit: Unit) -> None:
+        if (election := self._elections.get(unit.target)) is not None:
+            if unit.is_contested and not election.has_rival:
+                election.check_now()
+            election.has_rival, election.running_since = unit.is_contested, unit.since
+
     def _turn(self, unit: Unit, leads: bool) -> None:
-        """The process was elected, and begins to work; or another was, and it stops; a real one ends then."""
+        """The process was elected and starts its loops, or it lost the Lease and exits."""
         running = self._running.get(unit.target)
-        if running is None or running.unit.starts != unit.starts or running.leads == leads:
+        if running is None or running.unit.starts != unit.starts:
             return
-        running.leads = leads
+        if not leads:
+            self._stop(unit)
+            self.exited.append(unit.target)
+            return
+        running.leads = True
+        if not unit.is_driven:
+            self.fresh[unit.target] = unit.starts
         for factory in unit.loops:
-            if issubclass(factory, LeaderElection):
-                continue
-            if leads:
+            if not issubclass(factory, LeaderElection):
                 self._begin(unit, factory)
-            else:
-                self._end(unit, factory)
 
     def _begin(self, unit: Unit, factory: LoopFactory) -> None:
         loop_id, loop = unit.loop_id(factory), None
         try:
             loop = factory(self._context(unit, factory))
             if isinstance(loop, LeaderElection):
-                # In a moment: now the election's own answers are being given out.
-                loop.on_turn = lambda leads: self.agenda.at(self.agenda.now, lambda: self._turn(unit, leads))
+                self._join_election(unit, loop)
             loop.start()
             loop.open()
         except DatabaseError:
@@ -151,6 +175,7 @@ class Units:
 
     def _stop(self, unit: Unit) -> None:
         del self._running[unit.target]
+        self._elections.pop(unit.target, None)
         for factory in unit.loops:
             self._end(unit, factory)
 

@@ -368,6 +368,15 @@ class ComponentTurned(Happening):
 
 
 @dataclass(frozen=True, slots=True)
+class LeaseLost(Happening):
+    """A controller manager or scheduler could not renew its Lease, exited, and was restarted."""
+
+    kind = "lease.lost"
+    author = "target"
+    target: str
+
+
+@dataclass(frozen=True, slots=True)
 class ProgrammeTurned(Happening):
     """A chaos programme began, or is over."""
 
@@ -502,7 +511,7 @@ class Reported(Happening):
 JOURNALED: tuple[type[Happening], ...] = (
     RaftMessage, RoleChanged, VoteCast, Elected, Committed, QuorumChanged,
     RequestAnswered, WatchDelivered, Relisted, EventLost, CopyMended,
-    Reconciled, QueuesStood, LoopTurned, Decided, BackedOff, RuntimeCalled,
+    Reconciled, QueuesStood, LoopTurned, LeaseLost, Decided, BackedOff, RuntimeCalled,
     Intervened, ComponentTurned, ProgrammeTurned, DrainTurned, AdmissionSwitched, ClockSet, Continued, Before, Dropped,
 )  # fmt: skip
 """In the journal, numbered by it."""

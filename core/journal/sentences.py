@@ -21,6 +21,7 @@ from core.journal.events import (
     Elected,
     EventLost,
     Intervened,
+    LeaseLost,
     LoopTurned,
     ProgrammeTurned,
     QuorumChanged,
@@ -190,6 +191,11 @@ def loop(event: LoopTurned) -> str:
     return tr(failed, subject=subject, key=event.key, error=event.error)
 
 
+def lease_lost(event: LeaseLost) -> str:
+    """The new process does nothing until it holds the Lease."""
+    return tr("{target} could not renew its Lease: it restarted and waits to become leader", target=event.target)
+
+
 def programme(event: ProgrammeTurned) -> str:
     """From when on faults come by themselves, and until when."""
     if event.runs:
@@ -303,6 +309,7 @@ TOLD: dict[type[Happening], Callable[[Any], str]] = {
     Intervened: intervened,
     ComponentTurned: turned,
     LoopTurned: loop,
+    LeaseLost: lease_lost,
     ProgrammeTurned: programme,
     DrainTurned: drained,
     EventLost: lost,

@@ -15,6 +15,7 @@ export const WATCH_MENDED = 'watch.mended';
 export const RECONCILE = 'reconcile';
 export const RECONCILE_QUEUES = 'reconcile.queues';
 export const LOOP = 'loop';
+export const LEASE_LOST = 'lease.lost';
 export const SCHEDULE = 'schedule';
 export const SCHEDULE_BACKOFF = 'schedule.backoff';
 export const RUNTIME = 'runtime';

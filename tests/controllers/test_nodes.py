@@ -277,3 +277,22 @@ def test_a_process_that_drives_the_controller_on_knows_how_long_a_node_has_been_
     world.run(25)
     assert not is_true(world.get("nodes", "", "worker-1"), "Ready")
     assert is_true(world.get("nodes", "", "worker-2"), "Ready")
+
+
+def test_nodes_lose_their_no_execute_taints_when_the_last_one_falls_silent():
+    world = World()
+
+    def tainted():
+        taints = {node["metadata"]["name"]: node["spec"].get("taints") or [] for node in world.all("nodes")}
+        return [name for name, found in taints.items() if any(taint["effect"] == "NoExecute" for taint in found)]
+
+    for number in (1, 2, 3):
+        act(world.cluster, "kill", f"kubelet/worker-{number}", now=world.clock.now)
+        world.run(20)
+    world.run(15)
+    assert tainted() == ["worker-1", "worker-2"]
+    world.run(20)
+    assert tainted() == []
+    act(world.cluster, "restart", "kubelet/worker-3", now=world.clock.now)
+    world.run(20)
+    assert tainted() == ["worker-1", "worker-2"]

@@ -7,9 +7,9 @@ NoSchedule at once, NoExecute at most one node every ten seconds in a zone. The 
 When most of a zone is silent the fault is rather in the network than in the nodes, so the rate drops, and if no node at all
 is heard nobody is evicted. Behaves like the real one's `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
 
-The moment a node was heard is when its Lease was committed, noted by this process: after its start every node has its full
-grace again, but not when another of our processes only drives it on: then the Leases say when. The real one looks at all
-nodes every 5 s; here a timer stands at the moment a node's grace would be over.
+A node counts as heard when its Lease is committed. A controller manager that starts, or becomes the leader, gives every node
+a full grace period. When another worker only takes over driving it, the Leases tell when each node was heard. The real
+controller checks all nodes every 5 s; here a timer fires when a node's grace period ends.
 """
 
 from enum import StrEnum
@@ -17,7 +17,9 @@ from typing import NamedTuple
 
 from core.client import Phase, Reconciler, Result, again
 from core.client.calls import replacement
+from core.client.leaderelection import NAMESPACE as LEADER_NAMESPACE
 from core.client.transport import WatchEvent
+from core.controllers.cluster.leaderelection import ControllerManagerLease
 from core.controllers.pods.podstate import by_node
 from core.kube.conditions import new_condition, with_condition
 from core.kube.errors import ApiError, Conflict, NotFound
@@ -89,8 +91,9 @@ class NodeLifecycleController(Reconciler):
         self.heard: dict[str, float] = {}  # node → virtual time
         self.zones: dict[str, dict[str, bool]] = {}  # zone → node → whether it is ready
         self.slots: dict[str, float] = {}  # zone → when the next node of it may be tainted NoExecute
+        self.all_disrupted = True  # whether no zone has a ready node
         self.pods = self.informers("pods", assigned_node=by_node)
-        self.watch(LEASES, self.on_lease)
+        self.leases = self.watch(LEASES, self.on_lease)
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_lease(self, event: WatchEvent) -> None:
@@ -99,8 +102,12 @@ class NodeLifecycleController(Reconciler):
             self.heard[event.key.name] = event.time or self._told(event.object["spec"].get("renewTime"))
 
     def _told(self, stamp: str | None) -> float:
-        """When something was heard that is found on starting: now, unless this start began elsewhere long ago."""
-        return parse_timestamp(stamp) if stamp and self._goes_on else self.now
+        """When a Lease from the initial list counts as heard: never before this controller manager became the leader."""
+        if not stamp or not self._goes_on:
+            return self.now
+        own = self.leases.get(LEADER_NAMESPACE, ControllerManagerLease.lease_name)
+        acquired = (own["spec"].get("acquireTime") if own else None) or stamp
+        return min(self.now, max(parse_timestamp(stamp), parse_timestamp(acquired)))
 
     @property
     def _goes_on(self) -> bool:
@@ -114,6 +121,7 @@ class NodeLifecycleController(Reconciler):
             self.heard.pop(name, None)
             for nodes in self.zones.values():
                 nodes.pop(name, None)
+            self._handle_disruption()
             self.events.normal(node, "RemovingNode", REMOVING.format(name=name))
             return
         if event.type == "ADDED":
@@ -130,6 +138,19 @@ class NodeLifecycleController(Reconciler):
             self.events.normal(node, "NodeNotReady", NOW_NOT_READY.format(name=name))
         self.zones.setdefault(zone_of(node), {})[name] = ready
         self.enqueue(event.key, event.revision)
+        self._handle_disruption()
+
+    def _handle_disruption(self) -> None:
+        """When no node is ready, the likelier cause is that the control plane cannot hear them. So every node loses its
+        NoExecute taint when that begins, and gets a new grace period when it ends."""
+        all_disrupted = not any(any(nodes.values()) for nodes in self.zones.values())
+        if all_disrupted != self.all_disrupted and self.phase is Phase.RUNNING:
+            for name in self.heard:
+                if all_disrupted:
+                    self.enqueue(name)
+                else:
+                    self.heard[name] = max(self.heard[name], self.now)
+        self.all_disrupted = all_disrupted
 
     async def reconcile(self, key: str) -> Result | None:
         """Declare a silent node Unknown, taint it by its conditions, and tell its pods that they are not ready."""
@@ -141,6 +162,7 @@ class NodeLifecycleController(Reconciler):
         if left <= 0 and readiness(node) != "Unknown":
             node = await self.client.update_status("nodes", silenced(node, self.now))
             self.zones.setdefault(zone_of(node), {})[key] = False
+            self._handle_disruption()
         wait = await self._taint(node)
         if readiness(node) in ("False", "Unknown"):
             await self._mark_pods(node)
@@ -158,7 +180,7 @@ class NodeLifecycleController(Reconciler):
         executing = next((taint for taint in wanted if taint.effect == "NoExecute"), None)
         wait = 0.0
         if executing is not None:
-            if self._is_everything_silent():
+            if self.all_disrupted:
                 wanted.remove(executing)
                 wait = LOOK_AGAIN
             elif not any((entry["key"], entry["effect"]) == executing for entry in current):
@@ -179,10 +201,6 @@ class NodeLifecycleController(Reconciler):
             }
             await self.client.patch("nodes", "", node["metadata"]["name"], patch)
         return wait
-
-    def _is_everything_silent(self) -> bool:
-        """No zone has a node that is ready: rather than all nodes being dead, we cannot hear them."""
-        return all(zone_state(nodes) is ZoneState.FULL for nodes in self.zones.values() if nodes)
 
     def _take_slot(self, zone: str) -> float:
         """Take the zone's next turn if it has come (0), or tell how long it is until then."""
