@@ -19,11 +19,11 @@ django.setup(set_prefix=False)  # before everything that needs models
 # ruff: noqa: E402
 from core.apiserver.http.application import KubernetesApplication
 from core.classroom.sockets import guarded
-from core.dashboard.pages import Pages
 from core.dashboard.routing import websocket_application
 from core.dashboard.static import StaticFiles
 from core.engine.clock import WallClock
 from core.engine.servers import server_by_name
+from core.hosting.bodies import BoundedPages
 from core.hosting.forwarding import behind_proxy
 from core.processes.wakeups import start_listening
 
@@ -32,7 +32,8 @@ Receive = Callable[[], Awaitable[Any]]
 Send = Callable[[Any], Awaitable[None]]
 
 kubernetes = KubernetesApplication(server_by_name, WallClock().wall)
-dashboard = behind_proxy(StaticFiles(Pages()))
+pages = BoundedPages()
+dashboard = behind_proxy(StaticFiles(pages))
 sockets = behind_proxy(guarded(websocket_application))
 
 

@@ -62,7 +62,9 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "core.classroom.access.doorkeeper",
+    "core.hosting.bodies.body_refusals",
 ]
+DATA_UPLOAD_MAX_MEMORY_SIZE = 8 * 1024 * 1024  # of a form without its files: the editor's limit (core.hosting.limits)
 ROOT_URLCONF = "cluster_viz.urls"
 ASGI_APPLICATION = "cluster_viz.asgi.application"
 TEMPLATES = [

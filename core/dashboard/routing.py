@@ -1,16 +1,35 @@
 """The WebSocket routes. Only the dashboard's own pages may open them."""
 
+from collections.abc import MutableMapping
+from typing import Any
+
 from channels.routing import URLRouter  # type: ignore[import-untyped]
 from django.urls import path
 
 from core.dashboard.feed.consumers import ClusterConsumer
-from core.dashboard.languages import interpreted
+from core.dashboard.languages import Application, interpreted
 from core.dashboard.origins import same_origin_only
 from core.dashboard.terminal.consumer import TerminalConsumer
 
+TERMINAL_MESSAGE_MAX = 4 * 1024 * 1024  # bytes; a command can carry the editor's manifest
+
+
+def with_message_limit(size: int, consumer: Application) -> Application:
+    """The consumer, with its own limit for incoming messages (`core.processes.daphne_door.MESSAGE_LIMIT`)."""
+
+    async def application(scope: MutableMapping[str, Any], receive: Any, send: Any) -> None:
+        async def send_with_limit(message: dict[str, Any]) -> None:
+            await send(message | {"max_message_size": size} if message["type"] == "websocket.accept" else message)
+
+        await consumer(scope, receive, send_with_limit)
+
+    return application
+
+
+terminal = with_message_limit(TERMINAL_MESSAGE_MAX, TerminalConsumer.as_asgi())
 SOCKETS = [
     path("ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="feed"),
-    path("ws/clusters/<slug:name>/terminal/", TerminalConsumer.as_asgi(), name="terminal"),
+    path("ws/clusters/<slug:name>/terminal/", terminal, name="terminal"),
     path("shared/<slug:door>/ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="shared-feed"),
 ]
 

@@ -4,99 +4,31 @@ daphne's own `Server.run` owns its process: it makes an event loop when it is im
 reactor. Here the Kubernetes API lives on the same loop, so that one tail and one watch cache serve both doors; this module
 opens daphne on a loop that runs already, and closes it without stopping anybody else.
 
-What daphne leaves open is bounded: how long the head of a request may take to come (Twisted bounds its size), how much of a
-body is kept, and how much may wait for a browser that reads slowly. A page that is too slow holds its tail's queue up, which
-then tells it to start over (`core.dashboard.feed.broadcast`), instead of filling this process's memory.
+It also adds the limits that daphne lacks: those of HTTP connections (`daphne_http`), the size of a WebSocket message, and
+how much may wait for a browser that reads slowly. A slow page blocks its tail's queue, which then tells it to start over
+(`core.dashboard.feed.broadcast`), instead of filling this process's memory.
 """
 
 import asyncio
 import socket
 import sys
+from functools import partial
 from typing import Any
 
 import daphne.server  # type: ignore[import-untyped]
-from daphne.http_protocol import HTTPFactory, WebRequest  # type: ignore[import-untyped]
 from daphne.ws_protocol import WebSocketFactory, WebSocketProtocol  # type: ignore[import-untyped]
 from twisted.internet import asyncioreactor
 from twisted.internet.interfaces import IPushProducer
 from twisted.logger import ILogObserver, globalLogBeginner
-from twisted.web import http
 from zope.interface import implementer, provider
 
-from core.apiserver.http.serve import HEAD_SECONDS, IDLE_SECONDS, READ_MAX, WEBSOCKET_MESSAGE_MAX
+from core.apiserver.http.serve import WEBSOCKET_MESSAGE_MAX
+from core.processes.daphne_http import BoundedFactory
 
-BODY_MAX = 2_621_440  # bytes of a body that the pages hear of, as Django has it for a form
 FOR_EVER = -1
-TOO_LARGE = f"A request may have {BODY_MAX} bytes."
-
-
-class BoundedRequest(WebRequest):  # type: ignore[misc]
-    """A request whose body is kept up to a bound; what comes beyond it is read, not kept, and answered with 413."""
-
-    body_size = 0
-
-    def handleContentChunk(self, data: bytes) -> None:
-        """Keep it while there is room; beyond what anybody reads, hang up."""
-        self.body_size += len(data)
-        if self.body_size <= BODY_MAX:
-            super().handleContentChunk(data)
-        elif self.body_size > READ_MAX:
-            self.channel.transport.abortConnection()
-
-    def process(self) -> Any:
-        """The body is complete: hand it to the pages, or refuse it."""
-        if self.body_size > BODY_MAX:
-            self.basic_error(413, b"Content Too Large", TOO_LARGE)
-            return None
-        return super().process()
-
-
-class BoundedChannel(http.HTTPChannel):
-    """A connection on which heads come within bounded time."""
-
-    requestFactory = BoundedRequest
-    head_timer: Any = None
-
-    def connectionMade(self) -> None:
-        """The first head has to come from now on."""
-        super().connectionMade()
-        self._expect_head()
-
-    def dataReceived(self, data: bytes) -> None:
-        """The first byte after an answer begins the next head."""
-        if self.line_mode and self.head_timer is None:
-            self._expect_head()
-        super().dataReceived(data)
-
-    def allHeadersReceived(self) -> None:
-        """The head is there: a body may take its time, within `IDLE_SECONDS`."""
-        self._have_head()
-        super().allHeadersReceived()
-
-    def connectionLost(self, reason: Any) -> None:  # type: ignore[override]
-        """Nobody is waited for any more."""
-        self._have_head()
-        super().connectionLost(reason)
-
-    def _expect_head(self) -> None:
-        self.head_timer = self.callLater(HEAD_SECONDS, self.forceAbortClient)
-
-    def _have_head(self) -> None:
-        timer, self.head_timer = self.head_timer, None
-        if timer is not None and timer.active():
-            timer.cancel()
-
-
-class BoundedFactory(HTTPFactory):  # type: ignore[misc]
-    """Makes the bounded connections; daphne's own makes plain ones."""
-
-    def buildProtocol(self, addr: Any) -> BoundedChannel:
-        """As daphne's, with the channel above."""
-        channel = BoundedChannel()
-        channel.factory = self
-        channel.callLater = self.reactor.callLater  # type: ignore[method-assign]
-        channel.timeOut = IDLE_SECONDS
-        return channel
+BODY_STREAM = "body_stream"  # key in the scope, between `create_application` and `_with_body_stream`
+MESSAGE_LIMIT = "max_message_size"
+"""An application that expects larger messages than WEBSOCKET_MESSAGE_MAX adds this key to its `websocket.accept`."""
 
 
 class BoundedSocket(WebSocketProtocol):  # type: ignore[misc]
@@ -106,7 +38,9 @@ class BoundedSocket(WebSocketProtocol):  # type: ignore[misc]
     refusal = ""
 
     def handle_reply(self, message: dict[str, Any]) -> None:
-        """As daphne's, which drops the reason for refusing a handshake."""
+        """As daphne's, but with a reason for refusing a handshake, and with a message limit for this socket."""
+        if MESSAGE_LIMIT in message:
+            self.maxMessagePayloadSize = self.maxFramePayloadSize = message[MESSAGE_LIMIT]
         self.refusal = message.get("reason", "")
         super().handle_reply(message)
 
@@ -161,7 +95,7 @@ class Dashboard(daphne.server.Server):  # type: ignore[misc]
 
     def __init__(self, application: Any) -> None:
         super().__init__(
-            application,
+            partial(_with_body_stream, application),
             endpoints=["given"],
             websocket_timeout=FOR_EVER,
             websocket_max_message_size=WEBSOCKET_MESSAGE_MAX,
@@ -191,6 +125,7 @@ class Dashboard(daphne.server.Server):  # type: ignore[misc]
         factory.protocol = BoundedSocket
         factory.setProtocolOptions(
             autoPingTimeout=self.ping_timeout,
+            failByDrop=False,  # an oversized message gets a close frame that names the limit
             allowNullOrigin=True,  # who may open a socket is the application's business (core.dashboard.routing)
             openHandshakeTimeout=self.websocket_handshake_timeout,
             maxMessagePayloadSize=self.websocket_max_message_size,
@@ -214,7 +149,8 @@ class Dashboard(daphne.server.Server):  # type: ignore[misc]
 
     def create_application(self, protocol: Any, scope: dict[str, Any]) -> Any:
         """As daphne's, which lets a header of the request, meant for a proxy of its own, say where the pages are."""
-        return super().create_application(protocol, scope | {"root_path": ""})
+        stream = getattr(protocol, "stream", None)
+        return super().create_application(protocol, scope | {"root_path": "", BODY_STREAM: stream})
 
     async def handle_reply(self, protocol: Any, message: dict[str, Any]) -> None:
         """Hand an answer to the connection; of a WebSocket, wait until it can take the next."""
@@ -226,6 +162,12 @@ class Dashboard(daphne.server.Server):  # type: ignore[misc]
         await super().handle_reply(protocol, message)
         if message["type"] == "websocket.send":
             await protocol.valve.open.wait()
+
+
+async def _with_body_stream(application: Any, scope: dict[str, Any], receive: Any, send: Any) -> None:
+    """Run the application; a streamed body reaches it through `receive`."""
+    stream = scope.pop(BODY_STREAM)
+    await application(scope, partial(stream.receive, receive) if stream else receive, send)
 
 
 def put_reactor_on(loop: asyncio.AbstractEventLoop) -> None:

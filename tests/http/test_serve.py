@@ -10,7 +10,7 @@ import pytest
 from uvicorn import Config
 from uvicorn.server import ServerState
 
-from core.apiserver.http.serve import HEAD_MAX, HEAD_SECONDS, READ_MAX, BoundedProtocol, is_ours
+from core.apiserver.http.serve import DISCARD_SECONDS, HEAD_MAX, HEAD_SECONDS, LINGER_SECONDS, BoundedProtocol, is_ours
 
 
 class Line(asyncio.Transport):
@@ -36,6 +36,8 @@ class Line(asyncio.Transport):
     def pause_reading(self) -> None:
         """The application reads nothing here."""
 
+    resume_reading = pause_reading
+
 
 class Clock(asyncio.SelectorEventLoop):
     """An event loop whose time is set by hand, and that never waits."""
@@ -52,7 +54,10 @@ class Clock(asyncio.SelectorEventLoop):
 
 
 async def application(scope: Any, receive: Any, send: Any) -> None:
-    await asyncio.Event().wait()
+    if scope["path"] != "/refuse":
+        await asyncio.Event().wait()
+    await send({"type": "http.response.start", "status": 413})
+    await send({"type": "http.response.body"})
 
 
 @pytest.fixture
@@ -106,16 +111,31 @@ def test_request_may_take_its_time_once_its_head_is_there(
     assert not line.is_closed
 
 
-def test_body_without_end_is_cut_off(connection: tuple[BoundedProtocol, Line]) -> None:
+REFUSED = b"POST /refuse HTTP/1.1\r\nhost: x\r\nconnection: %s\r\ntransfer-encoding: chunked\r\n\r\n"
+
+
+@pytest.mark.parametrize("option", [b"keep-alive", b"close"])
+def test_refused_body_is_discarded_for_a_limited_time(connection, loop: Clock, option: bytes) -> None:
     protocol, line = connection
-    protocol.data_received(HEAD)
-    protocol.cycle.response_complete = True  # the application refused it long ago, and what comes is thrown away
+    protocol.data_received(REFUSED % option)
+    loop.pass_time(0)
+    assert line.heard.startswith(b"HTTP/1.1 413 ")
     chunk = b"%x\r\n%s\r\n" % (1024 * 1024, b"a" * 1024 * 1024)
-    sent = 0
-    while not line.is_closed and sent <= 2 * READ_MAX:
+    while not line.is_closed and loop.now < 2 * DISCARD_SECONDS:
         protocol.data_received(chunk)
-        sent += len(chunk)
-    assert READ_MAX < sent < READ_MAX + 3 * 1024 * 1024
+        loop.pass_time(1)
+    assert DISCARD_SECONDS < loop.now < DISCARD_SECONDS + 3
+
+
+@pytest.mark.parametrize(("rest", "seconds"), [(b"0\r\n\r\n", 0), (b"", LINGER_SECONDS + 1)], ids=["ends", "silent"])
+def test_refused_request_that_asks_to_close_is_closed(connection, loop: Clock, rest: bytes, seconds: float) -> None:
+    protocol, line = connection
+    protocol.data_received(REFUSED % b"close")
+    loop.pass_time(0)
+    assert not line.is_closed
+    protocol.data_received(rest)
+    loop.pass_time(seconds)
+    assert line.is_closed
 
 
 def test_log_tells_our_mistakes_and_not_the_clients() -> None:

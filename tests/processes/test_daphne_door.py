@@ -10,16 +10,10 @@ from twisted.internet.task import Clock
 from twisted.internet.testing import StringTransport
 from twisted.python.failure import Failure
 
-from core.apiserver.http.serve import is_ours
-from core.processes.daphne_door import (
-    BODY_MAX,
-    HEAD_SECONDS,
-    READ_MAX,
-    WEBSOCKET_MESSAGE_MAX,
-    BoundedChannel,
-    BoundedFactory,
-    Dashboard,
-)
+from core.apiserver.http.serve import DISCARD_SECONDS, HEAD_SECONDS, WEBSOCKET_MESSAGE_MAX, is_ours
+from core.dashboard.routing import with_message_limit
+from core.processes.daphne_door import Dashboard
+from core.processes.daphne_http import BUFFER_BYTES, BoundedChannel, BoundedFactory
 
 OK = {"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"2")]}
 HANDSHAKE = (
@@ -34,15 +28,19 @@ LONG = "a" * (2 * WEBSOCKET_MESSAGE_MAX)
 class Line(StringTransport):
     """The other end of a connection."""
 
-    is_cut = False
+    is_cut = is_paused = is_half_closed = False
 
     def abortConnection(self) -> None:
         self.is_cut = True
 
-    def resumeProducing(self) -> None:
-        """A real one takes no offence when it is closing already."""
+    def loseWriteConnection(self) -> None:
+        self.is_half_closed = True
 
-    pauseProducing = resumeProducing
+    def resumeProducing(self) -> None:
+        self.is_paused = False
+
+    def pauseProducing(self) -> None:
+        self.is_paused = True
 
     @property
     def is_closed(self) -> bool:
@@ -54,7 +52,9 @@ class Door:
 
     def __init__(self) -> None:
         self.scopes: list[Any] = []
-        self.heard: list[Any] = []  # by the application behind a socket
+        self.heard: list[Any] = []  # by the application
+        self.may_read = asyncio.Event()
+        self.may_read.set()
         self.clock, self.line = Clock(), Line()
         self.dashboard = Dashboard(self.application)
         self.dashboard.ws_factory = self.dashboard.sockets()
@@ -73,7 +73,11 @@ class Door:
             await receive()
             self.heard.append(await receive())
             return
-        await receive()
+        await self.may_read.wait()
+        while scope["path"] != "/refuse":
+            self.heard.append(await receive())
+            if not self.heard[-1].get("more_body"):
+                break
         await send(OK)
         await send({"type": "http.response.body", "body": b"ok"})
 
@@ -133,33 +137,60 @@ async def test_request_may_take_its_time_once_its_head_is_there(door: Door) -> N
     assert door.answer.startswith(b"HTTP/1.1 200 ")
 
 
+LARGE = b"a" * 4 * BUFFER_BYTES
+FRAMINGS = {
+    "counted": (b"content-length: %d\r\n\r\n" % (2 * len(LARGE)), LARGE, LARGE),
+    "chunked": (b"transfer-encoding: chunked\r\n\r\n", b"%x\r\n%s" % (2 * len(LARGE), LARGE), LARGE + b"\r\n0\r\n\r\n"),
+}
+framings = pytest.mark.parametrize(("head", "first", "rest"), FRAMINGS.values(), ids=FRAMINGS)
+
+
+@framings
+async def test_large_body_is_read_at_the_pace_of_the_application(door: Door, head: bytes, first: bytes, rest: bytes):
+    door.may_read.clear()
+    await door.hears(b"POST / HTTP/1.1\r\nhost: x\r\n" + head + first)
+    assert (len(door.scopes), door.line.is_paused) == (1, True)
+    door.may_read.set()
+    await door.hears(b"")
+    assert not door.line.is_paused
+    await door.hears(rest)
+    assert b"".join(message["body"] for message in door.heard) == 2 * LARGE
+    await door.hears(GET)
+    assert door.answer.count(b"HTTP/1.1 200 ") == 2
+
+
+@framings
+async def test_rest_of_a_refused_body_is_discarded_without_a_reset(door: Door, head: bytes, first: bytes, rest: bytes):
+    await door.hears(b"POST /refuse HTTP/1.1\r\nhost: x\r\n" + head + first)
+    assert door.answer.endswith(b"ok")
+    assert b"Connection: close" in door.answer
+    await door.hears(rest + GET)
+    assert (len(door.scopes), door.line.is_half_closed, door.line.is_paused) == (1, True, False)
+    for _ in range(int(DISCARD_SECONDS)):
+        assert not door.line.is_closed
+        await door.hears(LARGE)
+        door.clock.advance(1)
+    assert door.line.is_cut
+
+
 @pytest.mark.parametrize(
-    ("size", "code"),
-    [
-        pytest.param(BODY_MAX, b"200", id="as much as may be"),
-        pytest.param(BODY_MAX + 1, b"413", id="a byte more"),
-        pytest.param(4 * BODY_MAX, b"413", id="much more"),
-    ],
+    ("path", "length", "code"), [(b"/", 9, b"100"), (b"/", 10**9, b"100"), (b"/refuse", 10**9, b"200")]
 )
-@pytest.mark.parametrize("is_chunked", [False, True], ids=["counted", "chunked"])
-async def test_body_is_refused_by_its_size_and_the_client_hears_so(
-    door: Door, size: int, code: bytes, is_chunked: bool
-) -> None:
-    body, length = b"a" * size, b"content-length: %d" % size
-    if is_chunked:
-        body, length = b"%x\r\n%s\r\n0\r\n\r\n" % (size, body), b"transfer-encoding: chunked"
-    await door.hears(b"POST / HTTP/1.1\r\nhost: x\r\n" + length + b"\r\n\r\n" + body)
+async def test_client_is_asked_to_continue_only_for_a_body_that_is_read(
+    door: Door, path: bytes, length: int, code: bytes
+):
+    await door.hears(
+        b"POST %s HTTP/1.1\r\nhost: x\r\nexpect: 100-continue\r\ncontent-length: %d\r\n\r\n" % (path, length)
+    )
     assert door.answer.split()[1] == code
-    assert len(door.scopes) == (code == b"200")
 
 
-async def test_body_without_end_is_cut_off(door: Door) -> None:
-    await door.hears(b"POST / HTTP/1.1\r\nhost: x\r\ntransfer-encoding: chunked\r\n\r\n")
-    chunk, sent = b"%x\r\n%s\r\n" % (1024 * 1024, b"a" * 1024 * 1024), 0
-    while not door.line.is_cut and sent <= 2 * READ_MAX:
-        await door.hears(chunk)
-        sent += 1024 * 1024
-    assert READ_MAX < sent <= READ_MAX + 2 * 1024 * 1024
+async def test_application_learns_that_a_client_left_in_the_middle_of_its_body(door: Door) -> None:
+    await door.hears(b"POST / HTTP/1.1\r\nhost: x\r\n" + b"".join(FRAMINGS["counted"][:2]))
+    door.channel.connectionLost(Failure(ConnectionDone()))
+    for _ in range(10):
+        await asyncio.sleep(0)
+    assert door.heard[-1] == {"type": "http.disconnect"}
 
 
 async def test_no_client_says_where_the_pages_are(door: Door) -> None:
@@ -184,6 +215,9 @@ async def test_no_client_says_where_the_pages_are(door: Door) -> None:
         b"POST / HTTP/1.1\r\ncontent-type: multipart/form-data; boundary=\r\ncontent-length: 1\r\n\r\na",
         b"GET /ws/ HTTP/1.1\r\nhost: x\r\nupgrade: websocket\r\n\r\n",
         HANDSHAKE.replace(b"13", b"99"),
+        HANDSHAKE.replace(b"host: x", b"host: x\r\ncontent-length: 99999"),
+        b"POST /\xff HTTP/1.1\r\ncontent-length: 99999\r\n\r\nabc",
+        b"POST / HTTP/1.1\r\na.b: c\r\ncontent-length: 99999\r\n\r\nabc",
         HANDSHAKE + b"\xff\xff\xff\xff\xff\xff\xff\xff",
     ],
     ids=lambda raw: repr(raw[:30]),
@@ -222,7 +256,16 @@ async def test_only_what_a_browser_says_is_bounded(door: Door, over: int) -> Non
     assert b"athird" in door.answer
     await door.hears(frame(b"b" * (WEBSOCKET_MESSAGE_MAX + over)))
     assert len(door.heard) == 1 - over
-    assert door.line.is_closed == bool(over)
+    assert (b"limit of %d" % WEBSOCKET_MESSAGE_MAX in door.answer[-200:]) == bool(over)
+
+
+async def test_application_can_raise_the_message_limit_of_its_socket(door: Door) -> None:
+    door.dashboard.application = with_message_limit(len(LONG), door.application)
+    await door.hears(HANDSHAKE)
+    await door.hears(frame(LONG.encode()))
+    assert [message["text"] for message in door.heard] == [LONG]
+    await door.hears(frame(LONG.encode() + b"a"))
+    assert b"limit of %d" % len(LONG) in door.answer[-200:]
 
 
 async def test_refused_handshake_gives_the_reason(door: Door) -> None:

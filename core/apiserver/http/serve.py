@@ -2,7 +2,7 @@
 
 uvicorn hands a body over piece by piece and reads no further than the application asks, so it can refuse what is too large
 while it arrives. What uvicorn leaves open is bounded here: how large the head of a request may be and how long it may take
-to come, and how much of a body nobody wants is read off so that a client still gets its answer.
+to come, and for how long the rest of a refused body is discarded so that the client still gets its response.
 """
 
 import asyncio
@@ -20,7 +20,8 @@ from core.apiserver.http.certificates import ServerCertificate
 
 WEBSOCKET_MESSAGE_MAX = 65_536  # bytes
 HEAD_MAX = 65_536  # bytes of a request before its body
-READ_MAX = 64 * 1024 * 1024  # bytes read at all; each application refuses far less, and the rest is thrown away
+DISCARD_SECONDS = 300.0  # for the rest of a refused body; many clients read the response only after sending all of it
+LINGER_SECONDS = 2.0  # of silence that end a refused request with `Connection: close`
 HEAD_SECONDS = 20.0  # from a connection, or from the first byte of a later request, to the end of the head
 IDLE_SECONDS = 120  # longer than Go's clients keep an idle connection: who closes second can never lose a request
 CANNOT_LISTEN = "cannot listen on {host}:{port}: {why}"
@@ -35,8 +36,11 @@ class BoundedProtocol(HttpToolsProtocol):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.head_size = self.body_size = 0
+        self.head_size = 0
         self.head_timer: asyncio.TimerHandle | None = None
+        self.linger_timer: asyncio.TimerHandle | None = None
+        self.discard_until: float | None = None
+        self.close_after_body = False
         self.tls: dict[str, Any] = {}
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
@@ -50,6 +54,7 @@ class BoundedProtocol(HttpToolsProtocol):
     def connection_lost(self, exc: Exception | None) -> None:
         """No timer may outlive it."""
         self._have_head()
+        self._stop_lingering()
         super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
@@ -70,19 +75,44 @@ class BoundedProtocol(HttpToolsProtocol):
         self._expect_head()
 
     def on_headers_complete(self) -> None:
-        """From here on the application decides how much it reads."""
+        """From here on the application decides how much it reads. Closing before the body's end would cause a reset."""
         self._have_head()
+        previous = self.cycle
         super().on_headers_complete()
+        if self.cycle is not previous and not self.cycle.keep_alive:
+            self.close_after_body = self.cycle.keep_alive = True
 
     def on_body(self, body: bytes) -> None:
-        """The last resort against a body that the application has refused and that goes on coming."""
+        """uvicorn discards the body of a request that has its response; that may go on for DISCARD_SECONDS."""
         super().on_body(body)
-        self.body_size += len(body)
-        if self.body_size > READ_MAX:
-            self.transport.abort()
+        if self.cycle is not None and self.cycle.response_complete:
+            self.discard_until = self.discard_until or self.loop.time() + DISCARD_SECONDS
+            self._linger()
+            if self.loop.time() > self.discard_until:
+                self.transport.abort()
+
+    def on_message_complete(self) -> None:
+        """The body has ended, so the connection may close."""
+        super().on_message_complete()
+        if self.close_after_body:
+            self.shutdown()
+
+    def on_response_complete(self) -> None:
+        """A client that got an early response may never send its body."""
+        super().on_response_complete()
+        self._linger()
+
+    def _linger(self) -> None:
+        if self.close_after_body and not self.transport.is_closing():
+            self._stop_lingering()
+            self.linger_timer = self.loop.call_later(LINGER_SECONDS, self.transport.close)
+
+    def _stop_lingering(self) -> None:
+        if self.linger_timer is not None:
+            self.linger_timer.cancel()
 
     def _expect_head(self) -> None:
-        self.head_size = self.body_size = 0
+        self.head_size, self.discard_until = 0, None
         if self.head_timer is None:
             self.head_timer = self.loop.call_later(HEAD_SECONDS, self.transport.abort)
 

@@ -71,6 +71,7 @@ export function mount(form) {
     if (!text.trim()) return [];
     try {
       const answer = await fetch(form.dataset.check, { method: 'POST', body: new URLSearchParams({ text }), headers: { 'X-CSRFToken': token() } });
+      if (answer.status === 413) return underlined([[1, (await answer.json()).error]]);
       const faults = answer.ok ? (await answer.json()).faults : [];
       return underlined(refused.text === text && refused.faults.length ? refused.faults : faults); // that may have come first, and knows more
     } catch {

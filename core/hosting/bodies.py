@@ -1,0 +1,194 @@
+"""Reading a request body up to its limit, and refusing it in the route's own format.
+
+Django stores the whole body before any middleware runs, so the limit applies earlier, in the ASGI handler. The handler
+replaces a refused body by an empty one and leaves a `Refusal` in the scope; the middleware then writes the response.
+"""
+
+import asyncio
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
+from functools import partial
+from importlib import import_module
+from io import BytesIO
+from tempfile import SpooledTemporaryFile
+from typing import IO, Any
+
+from django.conf import settings
+from django.contrib.auth import get_user
+from django.core.exceptions import RequestAborted, RequestDataTooBig, TooManyFieldsSent, TooManyFilesSent
+from django.core.handlers.asgi import ASGIRequest
+from django.db import DatabaseError
+from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import render
+from django.urls import Resolver404, ResolverMatch, resolve
+from django_htmx.http import reswap
+
+from core.classroom.access import is_open, visitor_with
+from core.classroom.sockets import Message, Receive
+from core.dashboard.feed.broadcast import in_thread
+from core.dashboard.pages import Pages
+from core.dashboard.people.visitor import Visitor
+from core.dashboard.security import HtmxHttpRequest
+from core.dashboard.views.commands import said
+from core.hosting import limits
+from core.hosting.limits import BodyLimit
+from core.language import tr
+
+REFUSAL = "body_refusal"  # key in the scope
+IN_MEMORY_MAX = 256 * 1024  # bytes; a larger body goes to a temporary file
+JSON_ROUTES = ("/api/", "/editor/")
+
+_threads = ThreadPoolExecutor(2, "body-limit")  # so that a refusal does not wait behind pages and feeds
+
+
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    """`explain` is called later, when the visitor's language is known."""
+
+    status: int
+    explain: Callable[[], str]
+
+
+NO_SPACE = Refusal(507, lambda: tr("the server has no disk space for this upload"))
+BUSY = Refusal(503, lambda: tr("the server is receiving too many large uploads; try again in a minute"))
+
+
+class BodyReader:
+    """The body of one request. Once that is read, the reader is the request's `receive`."""
+
+    def __init__(self, scope: dict[str, Any], receive: Receive, pages: "BoundedPages") -> None:
+        self.scope, self.receive, self.pages = scope, receive, pages
+        self.limit: BodyLimit | None = None  # looked up when the body exceeds the anonymous limit
+        self.reserved = 0
+
+    async def __call__(self) -> Message:
+        """Django listens for a disconnect while the view runs; the rest of a refused body is not one."""
+        if REFUSAL in self.scope:
+            await asyncio.Event().wait()
+        return await self.receive()
+
+    async def read(self) -> IO[bytes]:
+        """The body, or an empty file if it is refused. Raises RequestAborted."""
+        declared = next((value for name, value in self.scope["headers"] if name == b"content-length"), b"")
+        refusal = await self._check(int(declared) if declared.isdigit() else 0)
+        with suppress(OSError), ExitStack() as cleanup:
+            body = cleanup.enter_context(SpooledTemporaryFile(IN_MEMORY_MAX))
+            refusal = refusal or await self._copy_to(body)
+            if refusal is None:
+                if not declared:  # Django reads no multipart form without a length
+                    self._set_length(body.tell())
+                body.seek(0)
+                cleanup.pop_all()
+                return body
+        self.scope[REFUSAL] = refusal or NO_SPACE
+        self._set_length(0)
+        return BytesIO()
+
+    async def _copy_to(self, body: IO[bytes]) -> Refusal | None:
+        while True:
+            message = await self.receive()
+            if message["type"] == "http.disconnect":
+                raise RequestAborted
+            chunk = message.get("body", b"")
+            if refusal := await self._check(body.tell() + len(chunk)):
+                return refusal
+            body.write(chunk)
+            if not message.get("more_body", False):
+                return None
+
+    async def _check(self, size: int) -> Refusal | None:
+        """Whether the body may have `size` bytes. If so, they count against the process's total."""
+        if size <= max(limits.ANONYMOUS.size, self.reserved):
+            return None
+        self.limit = self.limit or await in_thread(partial(limit_of, self.scope), _threads)
+        if size > self.limit.size + self.limit.overhead:
+            return Refusal(413, self.limit.explain)
+        if self.pages.reserved + size - self.reserved > limits.UPLOADS_MAX:
+            return BUSY
+        self.pages.reserved += size - self.reserved
+        self.reserved = size
+        return None
+
+    def _set_length(self, size: int) -> None:
+        headers = [header for header in self.scope["headers"] if header[0] != b"content-length"]
+        self.scope["headers"] = [*headers, (b"content-length", b"%d" % size)]
+
+
+class BoundedPages(Pages):
+    """The dashboard's ASGI handler, with a limit on every request body."""
+
+    reserved = 0  # bytes of the large bodies that are being read or handled
+
+    async def handle(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+        """Django passes `receive` on to `read_body`."""
+        reader = BodyReader(scope, receive, self)
+        try:
+            await super().handle(scope, reader, send)
+        finally:
+            self.reserved -= reader.reserved
+
+    async def read_body(self, receive: Any) -> IO[bytes]:
+        """Raises RequestAborted."""
+        reader: BodyReader = receive
+        return await reader.read()
+
+
+def limit_of(scope: dict[str, Any]) -> BodyLimit:
+    """The route's limit for a visitor who may use the route; the anonymous limit for any other."""
+    try:
+        request = ASGIRequest(scope, BytesIO())
+        request.session = import_module(settings.SESSION_ENGINE).SessionStore(
+            request.COOKIES.get(settings.SESSION_COOKIE_NAME)
+        )
+        visitor = visitor_with(request.session, get_user(request))
+        route = _route(request)
+        if not visitor.is_host and (visitor == Visitor() or not (route and is_open(visitor, route, scope["method"]))):
+            return limits.ANONYMOUS
+    except (UnicodeDecodeError, DatabaseError):  # Django runs into the same error next, and responds to it
+        return limits.ANONYMOUS
+    return limits.ROUTES.get(route.url_name or "", limits.DEFAULT) if route else limits.DEFAULT
+
+
+def _route(request: HttpRequest) -> ResolverMatch | None:
+    try:
+        return resolve(request.path_info)
+    except Resolver404:
+        return None
+
+
+def body_refusals(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HtmxHttpRequest], HttpResponse]:
+    """Middleware. It comes after the permission check, so that a missing login is reported first."""
+
+    def middleware(request: HtmxHttpRequest) -> HttpResponse:
+        refusal = getattr(request, "scope", {}).get(REFUSAL) or _parse_form(request)
+        return _response(request, refusal) if refusal else get_response(request)
+
+    return middleware
+
+
+def _parse_form(request: HttpRequest) -> Refusal | None:
+    """Parse a form now: Django would respond to its own limits with a bare 400 page, and to a full disk with a 500."""
+    if request.method != "POST" or request.path_info.startswith("/api/"):
+        return None
+    try:
+        request.POST  # noqa: B018  parses the body
+    except RequestDataTooBig:
+        return Refusal(413, BodyLimit(settings.DATA_UPLOAD_MAX_MEMORY_SIZE, limits.DEFAULT.message).explain)
+    except (TooManyFieldsSent, TooManyFilesSent):
+        most = {"fields": settings.DATA_UPLOAD_MAX_NUMBER_FIELDS, "files": settings.DATA_UPLOAD_MAX_NUMBER_FILES}
+        return Refusal(413, lambda: tr("a form can have at most {fields} fields and {files} files", **most))
+    except OSError:
+        return NO_SPACE
+    return None
+
+
+def _response(request: HtmxHttpRequest, refusal: Refusal) -> HttpResponse:
+    """JSON for the API, a notification for htmx, and a page for a plain form."""
+    message = refusal.explain()
+    if request.path_info.startswith(JSON_ROUTES):
+        return JsonResponse({"error": message}, status=refusal.status)
+    if request.htmx:
+        return said(reswap(HttpResponse(message, "text/plain; charset=utf-8", refusal.status), "none"), message, "bad")
+    return render(request, "hosting/refused.html", {"message": message}, status=refusal.status)
