@@ -135,7 +135,7 @@ def test_stopped_api_server_is_unavailable(api: Client, cluster: Cluster) -> Non
     cluster.components.filter(target="apiserver").update(state="stopped")
     reply = api.get(PODS)
     assert (reply.code, reply.json["reason"]) == (503, "ServiceUnavailable")
-    assert reply.header("retry-after") == "1"
+    assert reply.header("retry-after") == "", "with it, kubectl retries for a minute before it reports the outage"
 
 
 def test_kubeconfig_holds_a_token_that_works(application: KubernetesApplication, cluster: Cluster) -> None:

@@ -76,7 +76,7 @@ class Directory:
         except Cluster.DoesNotExist:
             raise self.missing(name) from None
         if not server.is_served():
-            raise Unavailable(DOWN, retry_after=1)
+            raise Unavailable(DOWN)
         return Entry(server, self._batcher(server), cluster, time.monotonic() + REMEMBERED, not server.is_broken())
 
     def _batcher(self, server: ApiServer) -> Batcher:

@@ -58,7 +58,7 @@ class Door:
         except NoSuchPath:
             return page_not_found()
         except NotWritable as error:
-            return of_error(Unavailable(str(error)), form, pretty=pretty)
+            return of_error(Unavailable(str(error), retry_after=1), form, pretty=pretty)
         except (OperationalError, InterfaceError):
             log.warning("%s %s: the database does not answer", incoming.method, incoming.raw_path, exc_info=True)
             return of_error(Unavailable(NO_DATABASE, retry_after=1), form)

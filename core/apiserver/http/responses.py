@@ -79,10 +79,8 @@ def of_error(error: ApiError, form: Form | None = None, *, pretty: bool = False)
         code = status.pop("code")
         status |= {"details": {}, "code": code}
     response = of_object(status, form or Form(), code=error.code, pretty=pretty)
-    # Never with a 429 that says none: a drain is to hear of the budget at once, not after its client's silent retries.
-    if error.retry_after is None and error.code == 503:
-        response.headers.append((b"retry-after", b"1"))
-    elif error.retry_after is not None:
+    # Only on request: client-go silently retries ten times when it sees Retry-After, which hides a lasting failure.
+    if error.retry_after is not None:
         response.headers.append((b"retry-after", str(int(error.retry_after)).encode()))
     if isinstance(error, NotAuthorized):
         response.headers.append(NO_SNIFF)
