@@ -50,7 +50,8 @@ export class Picture {
     if (regions?.size === 0) return false;
     const wants = (region) => !regions || regions.has(region);
     this.stage.svg.classList.toggle('crowded', state.tables.pods?.size >= CROWD);
-    if (wants('top')) this.drawTop(state); // first: it measures, and would wait for all that was changed before
+    const isResized = wants('health') && this.topbar.drawHealth(state);
+    if (wants('top') || isResized) this.drawTop(state); // first: it measures, and would wait for all that was changed before
     this.stage.draw(state, this.size, now, regions, this.view);
     this.cover();
     if (wants('story')) this.story.draw(state);

@@ -3,6 +3,7 @@ import { EVENT, RAFT_COMMIT, RAFT_MESSAGE, RECONCILE, REQUEST, RUNTIME, STATES, 
 import { decimal, tr, trc, trn } from './language.js';
 import { cuts } from './model/components.js';
 import { quorum } from './model/etcd.js';
+import { isHidden, warnings } from './model/health.js';
 import { nextAct } from './model/programme.js';
 import { untold } from './model/untold.js';
 import { clock, worded } from './words.js';
@@ -17,6 +18,8 @@ const MANY = {
   [RUNTIME]: (count) => trn('+{count} call of a runtime', '+{count} calls of runtimes', count),
   [EVENT]: (count) => trn('+{count} Event', '+{count} Events', count),
 };
+
+const WARNINGS_LISTED = 8;
 
 export class TopBar {
   /** `fault`: where what breaks or heals is sent. */
@@ -47,8 +50,8 @@ export class TopBar {
   }
 
   draw(state) {
-    const broken = brokenThings(state);
-    const signature = JSON.stringify([quorum(state), state.paused, state.speed, broken]);
+    this.drawHealth(state);
+    const signature = JSON.stringify([quorum(state), state.paused, state.speed, this.faults.textContent.length]);
     if (signature === this.drawn) return;
     this.drawn = signature;
     const gauge = quorum(state);
@@ -64,13 +67,46 @@ export class TopBar {
     const other = this.pace.querySelector('[data-other]'); // a speed set from elsewhere
     other.hidden = this.pace.querySelector(`[data-speed="${state.speed}"]`) !== null;
     other.textContent = `${decimal(state.speed)}×`;
-    this.faults.firstElementChild.textContent = broken.length ? tr('Broken · {count}', { count: broken.length }) : tr('All well');
-    this.faults.dataset.tone = broken.length ? 'bad' : 'ok';
-    this.list.replaceChildren(...broken.map((thing) => faultItem(thing, this.fault)));
-    window.htmx?.process(this.list);
-    if (!broken.length) this.list.textContent = this.works ? tr('Nothing is broken. Click a member, a node or a component to break it.') : tr('Nothing is broken.');
+  }
+
+  /** The health menu: injected faults first, then what the cluster's objects report. Returns whether its label changed in length. */
+  drawHealth(state) {
+    const [broken, found, hidden] = [brokenThings(state), warnings(state), isHidden(state)];
+    const listed = found.slice(0, WARNINGS_LISTED);
+    const signature = JSON.stringify([broken, listed, found.length, hidden]);
+    if (signature === this.health) return false;
+    this.health = signature;
+    const { text, tone } = healthLabel(broken.length, found.length, hidden);
+    const isResized = text.length !== this.faults.textContent.length;
+    this.faults.firstElementChild.textContent = text;
+    this.faults.dataset.tone = tone;
+    const notes = [
+      found.length > listed.length && tr('and {count} more', { count: found.length - listed.length }),
+      hidden && tr('An exercise hides the state of some components. This list shows only what you are allowed to see.'),
+    ].filter(Boolean);
+    // Keep the buttons of unchanged faults: warnings change often during an outage, and a replaced button loses its click and focus.
+    const faults = JSON.stringify(broken);
+    if (faults !== this.listedFaults) {
+      this.listedFaults = faults;
+      this.faultItems = broken.map((thing) => faultItem(thing, this.fault));
+      this.list.replaceChildren(...this.faultItems);
+      window.htmx?.process(this.list);
+    }
+    while (this.list.childNodes.length > this.faultItems.length) this.list.lastChild.remove();
+    this.list.append(...listed.map(({ name, symptom }) => textItem(`${name} · ${symptom}`)), ...notes.map(textItem));
+    if (tone === 'ok') this.list.textContent = this.works ? tr('Nothing is broken. Click a member, a node or a component to break it.') : tr('Nothing is broken.');
+    return isResized;
   }
 }
+
+/** The text and tone of the health menu's button. It claims health only when nothing is broken, failing or hidden. Pure. */
+export function healthLabel(faultCount, warningCount, hidden) {
+  if (faultCount) return { text: tr('Broken · {count}', { count: faultCount }), tone: 'bad' };
+  if (warningCount) return { text: tr('Warnings · {count}', { count: warningCount }), tone: 'wait' };
+  return hidden ? { text: tr('Health unknown'), tone: 'wait' } : { text: tr('All well'), tone: 'ok' };
+}
+
+const textItem = (textContent) => Object.assign(document.createElement('li'), { textContent });
 
 /** The first of `texts` that is not cut where it stands, the longest first. */
 function sayWhole(element, texts) {

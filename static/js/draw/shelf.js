@@ -1,6 +1,6 @@
 // The two rooms below the nodes: workloads (wanted against there) and services (addresses and who is behind them).
 import { tr, trc } from '../language.js';
-import { workloads } from '../model/objects.js';
+import { endpointCounts, workloads } from '../model/objects.js';
 import { CORNER } from '../layout/rhythm.js';
 import { fit, width } from './letters.js';
 
@@ -48,12 +48,7 @@ export function chosen(rows, fits, lacks) {
 }
 
 export function drawServices(pen, state, plan) {
-  const behind = new Map();
-  for (const [key, slice] of state.tables['endpointslices.discovery.k8s.io'] ?? []) {
-    const name = `${key.split('/')[0]}/${slice.service}`;
-    const sum = behind.get(name) ?? { ready: 0, total: 0 };
-    behind.set(name, { ready: sum.ready + slice.ready, total: sum.total + slice.total });
-  }
+  const behind = endpointCounts(state);
   const rows = [...(state.tables.services ?? [])];
   const room = shelfRoom(pen, plan.services, tr('SERVICES'), 'services/', 'net', rows.length, tr('no service yet'));
   const shown = chosen(rows, room.fits, ([key]) => !behind.get(key)?.ready).map(([key, { ip, ports }]) => {

@@ -7,14 +7,14 @@ const SHOWN_IN = {
   components: ['apiserver', 'controllers', 'scheduler', 'nodes', 'top'], faults: ['etcd', 'nodes', 'top'], failures: ['controllers', 'scheduler', 'nodes', 'top'], uses: ['nodes'],
   requests: ['apiserver'], rate: ['apiserver'], stages: ['apiserver'],
   loops: ['controllers'], cloud: ['controllers'], decision: ['scheduler'], rests: ['scheduler'], runtime: ['nodes'], proxies: ['nodes'],
-  story: ['story'],
+  story: ['story'], programme: ['health'],
 };
 
 const TABLES = {
-  pods: ['nodes', 'scheduler'], nodes: ['nodes', 'volumes'], 'leases.coordination.k8s.io': ['nodes', 'controllers', 'scheduler'],
-  services: ['services', 'nodes'], 'endpointslices.discovery.k8s.io': ['services'],
+  pods: ['nodes', 'scheduler', 'health'], nodes: ['nodes', 'volumes', 'health'], 'leases.coordination.k8s.io': ['nodes', 'controllers', 'scheduler'],
+  services: ['services', 'nodes', 'health'], 'endpointslices.discovery.k8s.io': ['services', 'health'],
   persistentvolumeclaims: ['volumes'], persistentvolumes: ['volumes'], 'volumeattachments.storage.k8s.io': ['volumes'],
-  ...Object.fromEntries(WORKLOADS.map((name) => [name, ['workloads']])),
+  ...Object.fromEntries(WORKLOADS.map((name) => [name, ['workloads', 'health']])),
 };
 
 const differing = (shown, before, after) => Object.keys(shown).filter((name) => before[name] !== after[name]).flatMap((name) => shown[name]);
