@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from core.cost.missing import ETCD
 from core.cost.noticing import THE, THE_KUBELET_OF
-from core.cost.telling import Bill
+from core.cost.telling import Bill, is_recovered
 from core.language import decimal, marked, tr, trc, trn
 
 MEMBER = "etcd-"
@@ -216,6 +216,16 @@ ASPECTS = (
     Aspect("lost", marked("Acknowledged writes lost"), lost),
 )
 """In the order in which they are told."""
+
+
+def caveat(bill: Bill) -> str:
+    """What a reader must know about a predicted bill: it is an estimate, and it may end before the recovery."""
+    text = tr(
+        "This is an estimate from a copy of the cluster that ran {ahead} ahead. Times and pod placement can differ "
+        "when you inject the fault.",
+        ahead=lasting(bill["until"]),
+    )
+    return text if is_recovered(bill) else f"{text} {tr('The copy had not recovered by then.')}"
 
 
 def in_words(bill: Bill) -> str:

@@ -60,5 +60,10 @@ def bill_of(cost: Cost) -> Bill:
     }
 
 
+def is_recovered(bill: Bill) -> bool:
+    """Whether every workload has its desired pods and etcd has a leader, at the end of the bill's period."""
+    return not bill["missing"] or bill["missing"]["back"] is not None
+
+
 def _lacks(lacks: tuple[Lack, ...]) -> list[Bill]:
     return [lack._asdict() for lack in lacks]

@@ -37,13 +37,13 @@ def is_on(pk: int) -> bool:
 
 def _look(prediction: Prediction) -> None:
     wish = Wish(prediction.verb, prediction.target, prediction.peer)
-    bill: Bill | None
+    bill: Bill | None = None
     try:
-        bill = oracle.ask(prediction.cluster, wish, is_wanted=lambda: _is_wanted(prediction.pk))
+        for bill in oracle.estimates(prediction.cluster, wish, is_wanted=lambda: _is_wanted(prediction.pk)):
+            predictions.told(prediction, bill)
     except oracle.NoForecast as error:
-        bill = {PROBLEM: str(error)} if _is_wanted(prediction.pk) else None
-    try:
-        predictions.told(prediction, bill)
+        if bill is None:  # otherwise the page keeps the estimate that it already shows
+            predictions.told(prediction, {PROBLEM: str(error)} if _is_wanted(prediction.pk) else None)
     finally:
         with _lock:
             del _asked[prediction.pk]

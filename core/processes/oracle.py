@@ -12,14 +12,14 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from multiprocessing.connection import Connection
 
 from django.conf import settings
 
 from core.cost.telling import Bill
 from core.engine import checkpoint
-from core.engine.forecast import AHEAD, Wish
+from core.engine.forecast import Wish
 from core.language import noted
 from core.models import Cluster, JournalEntry
 from core.processes import seer
@@ -43,9 +43,19 @@ class NoForecast(Exception):
     """There is no answer; the message says why."""
 
 
-def ask(cluster: Cluster, wish: Wish, *, ahead: float = AHEAD, is_wanted: Callable[[], bool] = lambda: True) -> Bill:
-    """What `wish` would cost the cluster in the next `ahead` virtual seconds, were it done now. Raises NoForecast, also when
-    nobody wants to know any more."""
+def ask(
+    cluster: Cluster, wish: Wish, *, ahead: float | None = None, is_wanted: Callable[[], bool] = lambda: True
+) -> Bill:
+    """The last of `estimates`."""
+    *_, last = estimates(cluster, wish, ahead=ahead, is_wanted=is_wanted)
+    return last
+
+
+def estimates(
+    cluster: Cluster, wish: Wish, *, ahead: float | None = None, is_wanted: Callable[[], bool] = lambda: True
+) -> Iterator[Bill]:
+    """What `wish` would cost if it were done now. Each bill looks further ahead, until the copy has recovered; with
+    `ahead` there is one, for that many virtual seconds. Raises NoForecast, also when `is_wanted` returns False."""
     if not _places.acquire(timeout=BUDGET):
         raise NoForecast(BUSY)
     try:
@@ -56,14 +66,20 @@ def ask(cluster: Cluster, wish: Wish, *, ahead: float = AHEAD, is_wanted: Callab
         with _line() as line:
             line.send((state, wish, ahead, BUDGET))
             deadline = time.monotonic() + PATIENCE
-            while not line.poll(LOOK_EVERY):
-                if time.monotonic() > deadline or not is_wanted():
-                    raise NoForecast(SILENT)
-            found: Bill | str = line.recv()
+            while (bill := _receive(line, deadline, is_wanted)) is not None:
+                yield bill
     except (OSError, EOFError):
         raise NoForecast(SILENT) from None
     finally:
         _places.release()
+
+
+def _receive(line: Connection, deadline: float, is_wanted: Callable[[], bool]) -> Bill | None:
+    """The child's next bill, or None after its last. Raises NoForecast."""
+    while not line.poll(LOOK_EVERY):
+        if time.monotonic() > deadline or not is_wanted():
+            raise NoForecast(SILENT)
+    found: Bill | str | None = line.recv()
     if isinstance(found, str):
         raise NoForecast(found)
     return found

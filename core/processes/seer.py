@@ -12,6 +12,7 @@ import signal
 import socket
 import sys
 import threading
+from collections.abc import Iterator
 from multiprocessing.connection import Connection
 from typing import Any
 
@@ -57,14 +58,16 @@ def prepare() -> None:
 
 
 def answer(asker: Connection) -> None:
-    """In a child: hear one question, answer it, and end."""
+    """In a child: receive one question, send each estimate and then None, and exit."""
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY_MAX, MEMORY_MAX))
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_MAX, CPU_MAX))
     code = 1
     try:
         question = asker.recv()
         threading.Thread(target=end_with, args=(asker,), daemon=True).start()
-        asker.send(foretold(*question))
+        for estimate in foretold(*question):
+            asker.send(estimate)
+        asker.send(None)
         code = 0
     except BaseException:
         sys.excepthook(*sys.exc_info())
@@ -81,13 +84,13 @@ def end_with(asker: Connection) -> None:
         os._exit(1)
 
 
-def foretold(*question: Any) -> Any:
-    """The bill, or the sentence for which the fault cannot be."""
+def foretold(*question: Any) -> Iterator[Any]:
+    """The bill of each estimate, or a message that says why the fault cannot be injected."""
     from django.apps import apps
     from django.db import connection
 
     from core.cost.telling import bill_of
-    from core.engine.forecast import foretell
+    from core.engine.forecast import estimates
     from core.faults import NothingToDo, UnknownTarget
 
     with connection.schema_editor() as editor:
@@ -96,9 +99,9 @@ def foretold(*question: Any) -> Any:
     connection.disable_constraint_checking()  # people are not copied, so a cluster's owner is nobody here
     state, wish, ahead, budget = question
     try:
-        return bill_of(foretell(state, wish, ahead=ahead, budget=budget))
+        yield from map(bill_of, estimates(state, wish, ahead=ahead, budget=budget))
     except (NothingToDo, UnknownTarget) as error:
-        return str(error)
+        yield str(error)
 
 
 if __name__ == "__main__":

@@ -4,10 +4,11 @@ from dataclasses import replace
 
 import pytest
 
+from core.cost.aspects import caveat
 from core.cost.telling import bill_of
 from core.engine import checkpoint, clusters, demo, programmes
 from core.engine.costs import NotKept, cost_of, read_span
-from core.engine.forecast import NAME, Wish, foretell
+from core.engine.forecast import NAME, Wish, estimates, foretell
 from core.faults import NothingToDo, act
 from core.journal.events import Intervened
 from core.journal.reading import newest
@@ -65,6 +66,23 @@ def test_a_dead_node_costs_what_its_controllers_wait(world):
     assert bill["writes"]["acknowledged"] > 100
     assert bill["writes"]["lost"] == []
     assert bill["requests"]["seen"] == 1.0
+
+
+def test_estimates_go_on_until_the_copy_has_recovered(world):
+    tolerant = {
+        "key": "node.kubernetes.io/unreachable",
+        "operator": "Exists",
+        "effect": "NoExecute",
+        "tolerationSeconds": 350,
+    }
+    world.patch("deployments.apps", "default", "web", {"spec": {"template": {"spec": {"tolerations": [tolerant]}}}})
+    world.run(40)
+    state = replace(checkpoint.take(world.cluster, without=frozenset({JournalEntry})), time=world.now)
+    bills = [bill_of(cost) for cost in estimates(state, WISHES[0])]
+    assert [(bill["until"], bool(bill["moved"])) for bill in bills] == [(360, False), (375, False), (420, True)]
+    assert caveat(bills[0]).endswith("The copy had not recovered by then.")
+    assert caveat(bills[-1]).startswith("This is an estimate from a copy of the cluster that ran 7 min ahead.")
+    assert "not recovered" not in caveat(bills[-1])
 
 
 def test_what_is_so_already_cannot_be_foretold(world):

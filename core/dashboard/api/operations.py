@@ -170,7 +170,7 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
     PREDICTIONS: {
         "post": Operation(
             trials.predict,
-            marked("Run a copy of the cluster six virtual minutes ahead with a fault in it"),
+            marked("Estimate a fault's impact: run a copy of the cluster ahead until it has recovered"),
             {
                 200: marked("the bill that the fault would have"),
                 409: marked("why it cannot be foretold; nothing changes in any case"),

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from core.cost.aspects import in_words
+from core.cost.aspects import caveat, in_words
 from core.engine.acting import VERBS, do
 from core.engine.forecast import Wish
 from core.faults import NothingToDo, UnknownTarget
@@ -35,7 +35,7 @@ class Command(ClusterCommand):
         parser.add_argument(
             "--predict",
             action="store_true",
-            help="do nothing; run a copy of the cluster ahead and say what it would cost",
+            help="do nothing; run a copy of the cluster ahead and estimate what it would cost",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -46,7 +46,7 @@ class Command(ClusterCommand):
                 bill = ask(cluster, Wish(options["verb"], options["target"], options["peer"]))
             except NoForecast as error:
                 raise CommandError(str(error)) from None
-            self.stdout.write(in_words(bill))
+            self.stdout.write(f"{in_words(bill)}\n{caveat(bill)}")
             return
         try:
             done = do(cluster, options["verb"], options["target"], options["peer"], by="command line")

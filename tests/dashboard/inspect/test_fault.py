@@ -68,6 +68,16 @@ def test_no_guess_is_judged_before_it_is_over():
     assert (found["noticed"].was_right, found["moved"].was_right) == (False, None)
 
 
+def test_a_guess_about_moving_pods_is_not_judged_while_pods_are_missing():
+    waiting = bill(*DEAD_NODE[:1], until=500.0)
+    assert rows(fault(moment(waiting, Prediction(guess={"moved": "1"})), "1"))["moved"].was_right is None
+
+
+def test_a_prediction_is_called_an_estimate():
+    panel = predict(moment(prediction=Prediction(bill=bill(*DEAD_NODE))), WISH)
+    assert panel.why.text.startswith("What will happen? This is an estimate")
+
+
 def test_what_is_missing_is_trouble_until_it_is_back():
     early = fault(moment(bill(until=110.0), states={"node/worker-1": "stopped"}), "node/worker-1")
     assert early.why.is_wrong

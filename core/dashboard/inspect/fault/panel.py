@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from core.cost.aspects import ASPECTS, Aspect, lasting, percent
-from core.cost.telling import Bill
+from core.cost.telling import Bill, is_recovered
 from core.dashboard.inspect.fault import facts, words
 from core.dashboard.inspect.fault.facts import Case
 from core.dashboard.inspect.moment import Moment
@@ -11,7 +11,7 @@ from core.dashboard.inspect.panel import Act, Panel, lifecycle
 from core.dashboard.inspect.spoken import clock
 from core.dashboard.inspect.strips import Piece, Strip, strip
 from core.dashboard.moments import moment_address
-from core.engine.forecast import AHEAD
+from core.engine.forecast import AHEAD, AHEAD_MAX
 from core.language import tr, trn
 from core.models import State
 
@@ -106,7 +106,8 @@ def row(found: Case, aspect: Aspect) -> Row:
 
 def is_over(bill: Bill, aspect: Aspect) -> bool:
     """Whether the answer is what it will be: before that no guess is judged."""
-    return bool(bill["until"] >= AHEAD) or aspect.is_known(bill)
+    is_pending = aspect.key == "moved" and not is_recovered(bill)  # pods can still move while some are missing
+    return bool(bill["until"] >= (AHEAD_MAX if is_pending else AHEAD)) or aspect.is_known(bill)
 
 
 def answers(service: Bill, until: float) -> Strip:

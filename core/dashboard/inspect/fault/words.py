@@ -1,20 +1,17 @@
 """What is said of a fault before and after it was done."""
 
-from core.cost.aspects import lasting
+from core.cost.aspects import caveat, lasting
 from core.cost.telling import Bill
 from core.dashboard.inspect.fault.facts import Case
 from core.dashboard.inspect.panel import Act, Why, well, wrong
 from core.dashboard.inspect.spoken import ago
-from core.engine.forecast import AHEAD, Wish
+from core.engine.forecast import AHEAD_MAX, Wish
 from core.journal.deeds import DEEDS
 from core.language import marked, retold, tr
 
 GUESS = marked(
-    "What will happen? Guess, or look: a copy of this cluster can run {ahead} ahead. Here nothing happens by it."
-)
-FORETOLD = marked(
-    "What will happen? This is what came of it in a copy of the cluster that ran {ahead} ahead. It will be so here, "
-    "as long as nobody does anything else."
+    "What will happen? Guess, or get an estimate from a copy of this cluster. The copy runs ahead until it has "
+    "recovered, for {ahead} at most. This cluster is not affected."
 )
 MEANWHILE = marked("Meanwhile this was done as well, and its cost is not told apart: {others}.")
 SIMULATED = marked(
@@ -39,8 +36,8 @@ def why(case: Case) -> Why:
     if case.happened is not None:
         return costing(case.happened, case.age)
     if case.foretold is None:
-        return well(tr(GUESS, ahead=lasting(AHEAD)))
-    return well(tr(FORETOLD, ahead=lasting(case.foretold["until"])))
+        return well(tr(GUESS, ahead=lasting(AHEAD_MAX)))
+    return well(tr("What will happen? {estimate}", estimate=caveat(case.foretold)))
 
 
 def costing(bill: Bill, age: float) -> Why:
