@@ -11,6 +11,6 @@ tries:
     see: Each step is one thing that one component did; the line below the picture says what.
     command: kubectl create deployment slow --image=httpd:2.4
   - do: Click the etcd leader (the filled one, L) and kill it.
-    see: An election, and no write is lost.
+    see: The other members elect a new leader, and no committed write is lost.
     command: python manage.py fault NAME kill etcd-0
 recording: {seconds: 0, every: 1, pace: 1, acts: []}

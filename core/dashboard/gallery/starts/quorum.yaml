@@ -8,7 +8,7 @@ tries:
     see: No majority is left, so no leader, and the gauge says so. The pods run on, for their kubelets need no write to keep them.
     command: python manage.py fault NAME kill etcd-1
   - do: Try to write.
-    see: It waits seven seconds and fails. Nothing of it is half there.
+    see: The request times out after seven seconds. If it reached a leader's log, etcd may still commit it later.
     command: kubectl create configmap lost --from-literal=a=b
   - do: Restart one of them, and write again.
     see: Two of three are a majority. An election, and the write goes through.

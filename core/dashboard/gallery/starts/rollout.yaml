@@ -5,7 +5,7 @@ workers: 3
 profile: classroom
 tries:
   - do: Roll out a version that does not exist.
-    see: New pods cannot pull their image. The old ones stay, because a rolling update never gives up too many at once.
+    see: New pods cannot pull their image. One old pod goes at once, as maxUnavailable allows, and the other four keep serving.
     command: kubectl set image deployment/shop shop=nginx:1.288
   - do: Ask how the rollout goes.
     see: It waits. After ten minutes without progress it is called failed, and still nothing is taken away.

@@ -20,7 +20,7 @@ def why(server: ApiServer) -> Why:
         return wrong(
             tr(
                 "Why do writes hang? {silence}, so nothing can be stored: a write waits {seconds:g} s and fails with "
-                "“etcdserver: request timed out”.",
+                "“etcdserver: request timed out”. If it reached a leader's log, etcd may still commit it later.",
                 silence=server.outage.sentence,
                 seconds=PATIENCE,
             )
@@ -29,7 +29,7 @@ def why(server: ApiServer) -> Why:
         return wrong(
             tr(
                 "Why do writes wait? etcd has no leader just now: a write waits until one is elected, for {seconds:g} "
-                "s at most.",
+                "s at most. In a real cluster, a write that was forwarded to the old leader times out.",
                 seconds=PATIENCE,
             )
         )

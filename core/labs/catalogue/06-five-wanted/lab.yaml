@@ -5,7 +5,7 @@ concepts: [desired state, control loop, level-triggered, ReplicaSet]
 misconceptions:
   - belief: A controller acts on messages, and what it did not hear is lost.
     step: While nobody looks
-  - belief: A pod that dies is started again.
+  - belief: A deleted pod is started again.
     step: One is missing
   - belief: A controller has to remember what it did.
     step: Your own thermostat

@@ -1,5 +1,5 @@
 title: Where does it run, and why not there?
-about: Make nodes unfit in four ways, and read the scheduler's reasons instead of guessing them.
+about: Make nodes unfit in three ways, and read the scheduler's reasons instead of guessing them.
 minutes: 20
 concepts: [scheduler, filter, score, node selector, taint, request]
 misconceptions:

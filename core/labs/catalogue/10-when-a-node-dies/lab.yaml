@@ -5,7 +5,7 @@ concepts: [node lease, NotReady, taint, toleration, eviction]
 misconceptions:
   - belief: When a node dies, its pods move to another one at once.
     step: How long until they go?
-  - belief: The cluster can see that a machine is dead.
+  - belief: The control plane notices at once when a machine dies.
     step: How long until somebody notices?
 sentences: [30, 42, 55, 58]
 members: 3

@@ -1,0 +1,23 @@
+"""Submissions of a released version open and get the same grade, however the lessons have changed since."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from core.labs.grading import OTHER_EDITION, grade
+
+FOLDER = Path(__file__).parent / "submissions" / "6d0b96d3"
+GRADES = yaml.safe_load((FOLDER / "grades.yaml").read_text())
+PREDICTION = {None: "", True: ", right", False: ", wrong"}
+
+
+@pytest.mark.long
+@pytest.mark.django_db
+@pytest.mark.parametrize("name", GRADES)
+def test_submission_gets_the_same_grade(name):
+    with (FOLDER / f"{name}.cvz").open("rb") as file:
+        result = grade(file)
+    steps = [(row.title, ("passed" if row.passed else "open") + PREDICTION[row.right]) for row in result.rows]
+    assert steps == list(GRADES[name].items()), "a run in progress also stores its place in this order"
+    assert set(result.notes) <= {OTHER_EDITION}
