@@ -1,10 +1,11 @@
 """Why an image's own program refuses to run: a setting that it cannot do without, or a folder into which it cannot write.
 
-Both are in the catalogue (`needs_env`, `writes`), in the program's own words.
+Both are in the catalogue (see `startupenv.py`, and `writes`), in the program's own words.
 """
 
 from core.runtime.images import Image
 from core.runtime.shell.files import DENIED, READ_ONLY, Files
+from core.runtime.startupenv import startup_error
 from core.runtime.world import World
 
 ERRNO = {DENIED: 13, READ_ONLY: 30}
@@ -12,9 +13,8 @@ ERRNO = {DENIED: 13, READ_ONLY: 30}
 
 def complaint(image: Image, world: World) -> tuple[str, ...]:
     """Why the image's program refuses to run in what it finds, if it does: the lines it prints."""
-    env = dict(world.env)
-    if image.needs_env and not any(env.get(name) for name in image.needs_env):
-        return (image.needs_env_message,)
+    if error := startup_error(image, world):
+        return tuple(error.splitlines())
     files = Files(world)
     for need in image.writes:
         refusals = [files.refusal(folder, is_open=need.is_open) for folder in need.folders]

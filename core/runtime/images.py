@@ -62,6 +62,13 @@ class Need(NamedTuple):
     chown: str
 
 
+class EnvError(NamedTuple):
+    """The entry point exits with `message` if each variable in `when` matches its regular expression."""
+
+    when: tuple[tuple[str, str], ...]
+    message: str
+
+
 @dataclass(frozen=True, slots=True)
 class Image:
     """An image of a registry: the parts of its manifest and config that the node needs.
@@ -74,6 +81,9 @@ class Image:
     stop_code        its exit code on SIGTERM; None: it ignores the signal
     completes_after  seconds after which it ends by itself; None: it stays up
     needs_env        without one of these variables it ends at once with code 1 and `needs_env_message`
+    file_env         variables that can come from the file that NAME_FILE names; setting both is `file_env_conflict`
+    env_aliases      a variable, and the one that is read in its place if it is empty
+    env_errors       other combinations of variables with which it does not start
     writes           what it has to write, or ends
     """
 
@@ -99,6 +109,17 @@ class Image:
     request_millis: float
     memory_mib: float
     log: tuple[str, ...]
+    file_env: tuple[str, ...] = ()
+    file_env_conflict: str = ""
+    env_aliases: tuple[tuple[str, str], ...] = ()
+    env_errors: tuple[EnvError, ...] = ()
+
+    @property
+    def startup_variables(self) -> frozenset[str]:
+        """The variables that decide whether it starts."""
+        names = {*self.needs_env, *self.file_env, *(f"{name}_FILE" for name in self.file_env)}
+        names.update(*self.env_aliases, (name for rule in self.env_errors for name, _ in rule.when))
+        return frozenset(names)
 
     @property
     def id(self) -> str:
@@ -216,6 +237,12 @@ def _build(reference: Reference, entry: dict[str, Any], *, known: bool) -> Image
         request_millis=entry.get("request", 1),
         memory_mib=entry.get("memory", 10),
         log=tuple(entry.get("log", ())),
+        file_env=tuple(entry.get("file_env", ())),
+        file_env_conflict=entry.get("file_env_conflict", ""),
+        env_aliases=tuple(entry.get("env_aliases", {}).items()),
+        env_errors=tuple(
+            EnvError(tuple(rule["when"].items()), rule["message"]) for rule in entry.get("env_errors", ())
+        ),
     )
 
 

@@ -24,3 +24,8 @@ def words_of(container: Obj) -> str:
     """Everything in the container that may be a script."""
     beside = (word for _, command in commands_beside(container) for word in command)
     return " ".join((*(container.get("command") or ()), *(container.get("args") or ()), *beside))
+
+
+def may_read_files(container: Obj) -> bool:
+    """Whether it has a script, or a variable such as POSTGRES_PASSWORD_FILE that points its entry point to a file."""
+    return bool(words_of(container)) or any(each["name"].endswith("_FILE") for each in container.get("env") or ())

@@ -14,7 +14,7 @@ from typing import Any
 from core.kube.objects import Obj, annotations_of
 from core.kubelet.environment import ConfigError, environment, expand, hostname
 from core.kubelet.node import internal_ip
-from core.kubelet.pod.commands import POST_START, commands_beside, words_of
+from core.kubelet.pod.commands import POST_START, commands_beside, may_read_files, words_of
 from core.kubelet.pod.files import files_at_start, followed, mounts_of, rooms_of, scripts_in
 from core.kubelet.pod.look import Kind, Look, Slot, policy_of
 from core.kubelet.pod.refusals import Refused, check_paths, check_security, security_of
@@ -36,7 +36,8 @@ def config_of(look: Look, slot: Slot) -> Config:
     spec, image = slot.spec, resolve(slot.spec["image"])
     check_security(look.pod, spec, image)
     command, args = tuple(spec.get("command") or ()), tuple(spec.get("args") or ())
-    volumes, looks_around = followed(look, spec), words_of(spec) or (image.writes and _is_restricted(look.pod, spec))
+    volumes = followed(look, spec)
+    looks_around = may_read_files(spec) or (image.writes and _is_restricted(look.pod, spec))
     files = files_at_start(look, volumes) if looks_around else ()
     scripts = scripts_in(files)
     env: dict[str, str] = {}
@@ -57,7 +58,7 @@ def config_of(look: Look, slot: Slot) -> Config:
         completes=_completes(look, slot),
         message_path=normpath(spec.get("terminationMessagePath") or TERMINATION_LOG),
         message_from_log=spec.get("terminationMessagePolicy") == "FallbackToLogsOnError",
-        mounts=mounts_of(look.pod, spec) if volumes or looks_around else (),
+        mounts=mounts_of(look.pod, spec) if volumes or looks_around or image.file_env else (),
         volumes=volumes,
         files=files,
         rooms=rooms_of(look, spec),
@@ -108,7 +109,7 @@ def _needs_environment(container: Obj, image: Image) -> bool:
     if container.get("envFrom") or any("valueFrom" in variable for variable in container.get("env") or ()):
         return True
     words = words_of(container)
-    return bool(image.needs_env) or "$" in words or READS_ALL.search(words) is not None
+    return bool(image.startup_variables) or "$" in words or READS_ALL.search(words) is not None
 
 
 def _what_is_read(variables: Mapping[str, str], image: Image, container: Obj, command: Iterable[str]) -> dict[str, str]:
@@ -117,7 +118,8 @@ def _what_is_read(variables: Mapping[str, str], image: Image, container: Obj, co
     everything = {"PATH": PATH, **dict(image.env), **variables}
     if READS_ALL.search(words):
         return everything
-    return {name: value for name, value in everything.items() if name in image.needs_env or name in words}
+    checked = image.startup_variables
+    return {name: value for name, value in everything.items() if name in checked or name in words}
 
 
 def _with_surroundings(config: Config, look: Look, slot: Slot, image: Image) -> Config:
