@@ -10,7 +10,10 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from core.kube.objects import Obj
+from core.kube.pods import containers_of, node_of
 from core.kube.quantities import count
+from core.kubelet.eviction.thresholds import allocatable
+from core.kubelet.machine import capacity
 
 Find = Callable[[str, str], Obj | None]  # (resource, name) → the object in the pod's namespace
 
@@ -105,7 +108,7 @@ def _value_from(source: Obj, pod: Obj, container: Obj, find: Find, ip: str, host
     if "fieldRef" in source:
         return field_value(pod, source["fieldRef"]["fieldPath"], ip, host_ip)
     if "resourceFieldRef" in source:
-        return resource_value(container, source["resourceFieldRef"])
+        return resource_value(pod, container, source["resourceFieldRef"])
     for kind, resource, noun in (("configMapKeyRef", "configmaps", "ConfigMap"), ("secretKeyRef", "secrets", "Secret")):
         if kind in source:
             reference = source[kind]
@@ -142,12 +145,22 @@ def field_value(pod: Obj, path: str, ip: str, host_ip: str) -> str:
     )
 
 
-def resource_value(container: Obj, reference: Obj) -> str:
-    """What the downward API gives of a container's requests and limits, in the units that are asked for."""
+def resource_value(pod: Obj, container: Obj, reference: Obj) -> str:
+    """A request or limit of `container`, or of the container that `reference` names, in the units of its divisor.
+
+    An unset limit is the pod's limit, or else the node's allocatable amount. Raises ConfigError.
+    """
+    if wanted := reference.get("containerName"):
+        container = next((each for each in containers_of(pod["spec"]) if each["name"] == wanted), {})
+        if not container:
+            raise ConfigError(f"container {wanted} not found")
     kind, _, name = reference["resource"].partition(".")
-    text = str(((container.get("resources") or {}).get(kind) or {}).get(name, "0"))
+    sources = [(container.get("resources") or {}).get(kind) or {}]
+    if kind == "limits":
+        sources += [(pod["spec"].get("resources") or {}).get(kind) or {}, allocatable(capacity(node_of(pod)))]
+    amount = next(filter(None, (count(name, str(source.get(name, "0"))) for source in sources)), 0)
     divisor = count(name, str(reference.get("divisor") or "0")) or (1000 if name == "cpu" else 1)
-    return str(-(-count(name, text) // divisor))
+    return str(-(-amount // divisor))
 
 
 def _values(resource: str, reference: dict[str, Any], find: Find) -> dict[str, str] | None:

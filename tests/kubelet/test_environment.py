@@ -73,3 +73,25 @@ def test_service_variables() -> None:
     assert found["REDIS_MASTER_SERVICE_PORT_TCP"] == "6379"
     assert found["REDIS_MASTER_PORT_6379_TCP_ADDR"] == "10.0.0.11"
     assert found["REDIS_MASTER_PORT"] == "tcp://10.0.0.11:6379"
+
+
+@pytest.mark.parametrize(
+    ("reference", "spec", "value"),
+    [
+        ({"resource": "limits.cpu"}, {}, "4"),
+        ({"resource": "limits.cpu", "divisor": "1m"}, {"nodeName": "small-1"}, "1000"),
+        ({"resource": "limits.memory", "divisor": "1Mi"}, {}, "8092"),
+        ({"resource": "limits.ephemeral-storage", "divisor": "1Gi"}, {}, "90"),
+        ({"resource": "limits.hugepages-2Mi"}, {}, "0"),
+        ({"resource": "requests.cpu"}, {}, "0"),
+        ({"resource": "limits.cpu"}, {"resources": {"limits": {"cpu": "2"}}}, "2"),
+        (
+            {"resource": "limits.cpu", "containerName": "i"},
+            {"initContainers": [{"name": "i", "resources": {"limits": {"cpu": "3"}}}]},
+            "3",
+        ),
+    ],
+)
+def test_an_unset_limit_is_that_of_the_pod_or_of_the_node(reference: dict, spec: dict, value: str) -> None:
+    container = {"name": "c", "env": [{"name": "X", "valueFrom": {"resourceFieldRef": reference}}]}
+    assert environment(pod(container, **spec), container, lambda *key: None)["X"] == value

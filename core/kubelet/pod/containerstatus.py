@@ -12,12 +12,12 @@ from core.runtime.records import Container, State
 CONTAINER_CREATING, POD_INITIALIZING = "ContainerCreating", "PodInitializing"
 
 
-def container_status(standing: Standing, *, begun: bool = True) -> Obj:
-    """`begun`: the pod's initialization is over, so what waits waits for itself."""
+def container_status(standing: Standing, *, has_inits: bool = False) -> Obj:
+    """`has_inits`: the pod has init containers, so every container that has not started waits as PodInitializing."""
     slot, record = standing.slot, standing.slot.record
     spec, is_ephemeral = slot.spec, slot.kind is Kind.EPHEMERAL
     status: Obj = {"name": slot.name}
-    status["state"], status["lastState"] = _states(standing, begun)
+    status["state"], status["lastState"] = _states(standing, POD_INITIALIZING if has_inits else CONTAINER_CREATING)
     status["ready"] = standing.ready and not is_ephemeral
     status["restartCount"] = record.attempt if record else 0
     status["image"] = record.image if record else spec["image"]
@@ -37,19 +37,19 @@ def container_status(standing: Standing, *, begun: bool = True) -> Obj:
     return status
 
 
-def _states(standing: Standing, begun: bool) -> tuple[Obj, Obj]:
+def _states(standing: Standing, default_reason: str) -> tuple[Obj, Obj]:
     """The present state, and the last one before it that was an end."""
     record, previous = standing.slot.record, standing.slot.previous
     last = _terminated(previous) if previous else {}
     if record is None:
-        reason, message = standing.waiting or (CONTAINER_CREATING if begun else POD_INITIALIZING, "")
+        reason, message = standing.waiting or (default_reason, "")
         return _waiting(reason, message), last
     if standing.state is State.EXITED:
         ended = _terminated(record)
         return (ended, last) if standing.waiting is None else (_waiting(*standing.waiting), ended)
     if standing.state is State.RUNNING and record.started_at is not None:
         return {"running": {"startedAt": timestamp(record.started_at)}}, last
-    return _waiting(CONTAINER_CREATING), last
+    return _waiting(default_reason), last
 
 
 def _waiting(reason: str, message: str = "") -> Obj:

@@ -16,8 +16,8 @@ from typing import Any, NamedTuple
 from core.kube.objects import Obj, key_of
 from core.kube.pods import containers_of
 from core.kube.times import parse_timestamp
-from core.kubelet.environment import field_value, resource_value
-from core.kubelet.pod.commands import words_of
+from core.kubelet.environment import ConfigError, field_value, resource_value
+from core.kubelet.pod.commands import may_read_files, words_of
 from core.kubelet.pod.look import Find, Look
 from core.runtime.volumes import NOW, Content
 from core.runtime.volumes import key_of as volume_key
@@ -66,7 +66,7 @@ def read_in(pod: Obj) -> Iterator[Obj]:
     """The volumes of a pod that the kubelet writes, and that a script in it could look at. Most pods have no scripts."""
     spec = pod["spec"]
     containers = (*containers_of(spec), *(spec.get("ephemeralContainers") or ()))
-    readers = [each for each in containers if words_of(each)]
+    readers = [each for each in containers if may_read_files(each)]
     if not readers:
         return
     volumes = {volume["name"]: volume for volume in spec.get("volumes") or () if is_given(volume)}
@@ -100,7 +100,7 @@ def files_of(pod: Obj, volume: Obj, find: Find, tokens: Mapping[str, str]) -> Fi
             token = tokens.get(f"{volume['name']}/{source.asked['path']}")
             found = None if token is None else {source.asked["path"]: (File(token), None)}
         else:
-            found = _told(pod, source) if source.kind == "downwardAPI" else _chosen(source, find)
+            found = _downward_files(pod, source) if source.kind == "downwardAPI" else _chosen(source, find)
         if found is None:
             return None
         for path, (entry, mode) in found.items():
@@ -193,18 +193,18 @@ def _chosen(source: Source, find: Find) -> Found | None:
     return {item["path"]: (data[item["key"]], item.get("mode")) for item in items if item["key"] in data}
 
 
-def _told(pod: Obj, source: Source) -> Found:
-    """What the downward API gives."""
-    return {item["path"]: (File(_field(pod, item)), item.get("mode")) for item in source.asked.get("items") or ()}
+def _downward_files(pod: Obj, source: Source) -> Found | None:
+    """The files of a downward API source; None if one names a container that the pod does not have."""
+    try:
+        return {item["path"]: (File(_field(pod, item)), item.get("mode")) for item in source.asked.get("items") or ()}
+    except ConfigError:
+        return None
 
 
 def _field(pod: Obj, item: Obj) -> str:
     """One file's text. Labels and annotations come a line each."""
     if "resourceFieldRef" in item:
-        reference = item["resourceFieldRef"]
-        spec = pod["spec"]
-        every = (*spec["containers"], *(spec.get("initContainers") or ()))
-        return resource_value(next(each for each in every if each["name"] == reference["containerName"]), reference)
+        return resource_value(pod, {}, item["resourceFieldRef"])
     path = item["fieldRef"]["fieldPath"]
     if path in ("metadata.labels", "metadata.annotations"):
         values = pod["metadata"].get(path.partition(".")[2]) or {}

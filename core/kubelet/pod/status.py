@@ -49,18 +49,17 @@ def pod_status(look: Look, waits: Iterable[Action] = (), end: End | None = None)
     status["startTime"] = old.get("startTime") or moment
     if failure:
         status["reason"], status["message"] = failure
-    begun = not inits or any(each.slot.record is not None for each in mains)
     if inits:
-        status["initContainerStatuses"] = [container_status(each) for each in inits]
+        status["initContainerStatuses"] = [container_status(each, has_inits=True) for each in inits]
     ordered = sorted(mains, key=lambda each: each.slot.name)
-    status["containerStatuses"] = [container_status(each, begun=begun) for each in ordered]
+    status["containerStatuses"] = [container_status(each, has_inits=bool(inits)) for each in ordered]
     status["qosClass"] = old.get("qosClass") or qos_class(pod["spec"])
     if asked := _asked_by_the_pod(pod["spec"]):
         if "requests" in asked:
             status["allocatedResources"] = asked["requests"]
         status["resources"] = asked
     if ephemerals := [each for each in every if each.slot.kind is Kind.EPHEMERAL]:
-        status["ephemeralContainerStatuses"] = [container_status(each) for each in ephemerals]
+        status["ephemeralContainerStatuses"] = [container_status(each, has_inits=bool(inits)) for each in ephemerals]
     return status | {name: old[name] for name in KEPT if name in old}
 
 

@@ -3,8 +3,8 @@ use.
 
 The kubelet attaches nothing itself. It says in its Node's status which volumes it needs (`volumesInUse`), waits until the
 attach/detach controller says there that they are attached (`volumesAttached`), and mounts them. So a volume is never
-taken from a node that writes to it. Every 2 min 3 s an Event tells what is still missing. Reference: kubelet
-`volumemanager`.
+taken from a node that writes to it. An Event reports an unusable claim at once, and a volume that is not attached every
+2 min 3 s. Reference: kubelet `volumemanager`.
 """
 
 from collections.abc import Iterator
@@ -28,6 +28,7 @@ from core.kubelet.pod.look import Find, Look
 from core.language import noted
 
 PATIENCE = 123.0  # seconds; podAttachAndMountTimeout
+RETRY = 12.0  # seconds until an unusable claim is reported again: backOffPeriod with its jitter
 UNMOUNTED = (
     "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[{unattached}], "
     "failed to process volumes=[{unprocessed}]: {why}"
@@ -47,7 +48,10 @@ def attach(look: Look) -> Iterator[Action]:
     if not unusable and not awaited:
         return
     started, told = (look.pod.get("status") or {}).get("startTime"), look.said.get("attach")
-    due = (told.at if told else parse_timestamp(started) if started else look.now) + PATIENCE
+    if unusable:
+        due = told.at + RETRY if told else look.now
+    else:
+        due = (told.at if told else parse_timestamp(started) if started else look.now) + PATIENCE
     why = "; ".join(unusable.values())
     if look.now >= due:
         words = {"unattached": " ".join(awaited), "unprocessed": " ".join(unusable), "why": why or TIMED_OUT}

@@ -11,6 +11,7 @@ from typing import Any
 
 from core.kube.backoff import backoff
 from core.kube.objects import Obj
+from core.kubelet.environment import ConfigError, resource_value
 from core.kubelet.pod.actions import Action, Tell, Wait, WriteVolume
 from core.kubelet.pod.given import can_change, changed_at, files_in, files_of, key_in, laid_out, read_in, renewed_at
 from core.kubelet.pod.look import Find, Kind, Look
@@ -87,9 +88,9 @@ def _is_at_hand(look: Look) -> bool:
 def missing_volume(pod: Obj, find: Find) -> str:
     """Why the first volume that cannot be mounted cannot; empty when all can."""
     for volume in pod["spec"].get("volumes") or ():
-        why = [*_missing_in(volume, find, 1)]
+        why = [*_missing_in(volume, find, 1), *_missing_containers(pod, volume)]
         for source in (volume.get("projected") or {}).get("sources") or ():
-            why += _missing_in(source, find, 2)
+            why += [*_missing_in(source, find, 2), *_missing_containers(pod, source)]
         if why:
             return FAILED_MOUNT.format(volume=volume["name"], why=why[0] if len(why) == 1 else f"[{', '.join(why)}]")
     return ""
@@ -98,6 +99,15 @@ def missing_volume(pod: Obj, find: Find) -> str:
 def retry_delay(failures: int) -> float:
     """Seconds to the next attempt, after `failures` in a row."""
     return backoff(RETRY, RETRY_MAX, failures)
+
+
+def _missing_containers(pod: Obj, source: Obj) -> Iterator[str]:
+    for item in (source.get("downwardAPI") or {}).get("items") or ():
+        if "resourceFieldRef" in item:
+            try:
+                resource_value(pod, {}, item["resourceFieldRef"])
+            except ConfigError as error:
+                yield str(error)
 
 
 def _missing_in(volume: dict[str, Any], find: Find, naming: int) -> Iterator[str]:
