@@ -109,7 +109,8 @@ def answers(probe: dict[str, Any], does: Behaviour, ports: dict[str, int], offse
     for kind in ("httpGet", "tcpSocket", "grpc"):
         if kind in probe:
             port = probe[kind].get("port")
-            return does.serves(offset, ports.get(port) if isinstance(port, str) else port)
+            check = does.accepts if kind == "tcpSocket" else does.serves
+            return check(offset, ports.get(port) if isinstance(port, str) else port)
     return True
 
 
@@ -124,6 +125,7 @@ FAILED = {
     ("tcpSocket", REFUSED): "dial tcp {ip}:{port}: connect: connection refused",
     ("tcpSocket", SILENT): "dial tcp {ip}:{port}: i/o timeout",
     ("grpc", REFUSED): 'timeout: failed to connect service "{ip}:{port}" within {timeout}s: context deadline exceeded',
+    ("grpc", BAD_STATUS): 'service unhealthy (responded with "NOT_SERVING")',
     ("grpc", SILENT): "timeout: health rpc did not complete within {timeout}s: context deadline exceeded",
 }
 
@@ -137,7 +139,7 @@ def failure_text(probe: dict[str, Any], does: Behaviour, ports: dict[str, int], 
     port = action.get("port")
     number = ports.get(port, port) if isinstance(port, str) else port
     how = SILENT if offset >= does.serves_until and (does.ports is None or number in does.ports) else REFUSED
-    if how is SILENT and does.http_error and kind == "httpGet":
+    if how is SILENT and does.http_error and kind != "tcpSocket":
         how = BAD_STATUS
     return FAILED[kind, how].format(
         scheme=action.get("scheme", "HTTP").lower(),

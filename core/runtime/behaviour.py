@@ -75,6 +75,10 @@ class Behaviour:
             return False
         return self.ports is None or port is None or port in self.ports
 
+    def accepts(self, offset: float, port: int | None = None) -> bool:
+        """Whether it accepts a TCP connection at `offset`: a server that answers with an error still does."""
+        return self.serves(min(offset, self.serves_from) if self.http_error else offset, port)
+
     def executes(self, argv: tuple[str, ...], offset: float, timeout: float = 60.0) -> "Executed":
         """`argv`, run inside the container at `offset`; what is not understood asks for its health."""
         try:

@@ -15,6 +15,18 @@ from core.kube.quantities import whole
 MIB = 1 << 20
 WORKERS_MAX = 1_000_000  # of stress; no machine starts more
 UNITS = {"B": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30}  # as stress writes sizes: 250M
+AGNHOST_PORTS: dict[str, dict[str, str]] = {
+    # a subcommand that stays up → the flags that set its ports, with their defaults
+    "pause": {},
+    "test-webserver": {"--port": "80"},
+    "netexec": {"--http-port": "8080", "--udp-port": "8081"},
+    "serve-hostname": {"--port": "9376"},
+    "grpc-health-checking": {"--port": "5000", "--http-port": "8080"},
+    "nettest": {"--port": "8080"},
+    "guestbook": {"--http-port": "80"},
+    "webhook": {"--port": "443"},
+    "crd-conversion-webhook": {"--port": "443"},
+}
 
 
 def changes(program: str, arguments: Sequence[str]) -> dict[str, Any]:
@@ -42,10 +54,19 @@ def _stress(arguments: list[str]) -> dict[str, Any]:
 
 
 def _agnhost(arguments: list[str]) -> dict[str, Any]:
-    """`agnhost liveness` is well for ten seconds and answers 500 from then on."""
-    if arguments[:1] == ["liveness"]:
+    """The ports of agnhost's subcommands. `liveness` is healthy for ten seconds and answers 500 from then on."""
+    command, words = arguments[0] if arguments else "", [part for word in arguments for part in word.split("=", 1)]
+    if command == "liveness":
         return {"ports": (8080,), "serves_until": 10.0, "http_error": 500}
-    return {}
+    if command not in AGNHOST_PORTS:
+        return {}
+    flags = dict(pairwise(words))
+    ports = (count(flags.get(flag, default)) for flag, default in AGNHOST_PORTS[command].items())
+    found: dict[str, Any] = {"ports": tuple(filter(None, ports))}
+    unhealthy_after = count(flags.get("--delay-unhealthy-sec", ""))
+    if command == "grpc-health-checking" and unhealthy_after is not None:
+        found |= {"serves_until": float(unhealthy_after), "http_error": 503}
+    return found
 
 
 PROGRAMS: dict[str, Callable[[list[str]], dict[str, Any]]] = {"stress": _stress, "agnhost": _agnhost}

@@ -98,3 +98,23 @@ def test_healthy_pod_wakes_nobody() -> None:
     world.run(11)  # its kubelet has looked once at what it uses
     workers = world.host.units.loops[LoopId("kubelet", "worker-1", "pod-workers")]
     assert not workers.queue._delayed
+
+
+def test_agnhost_answers_probes_only_on_the_ports_of_its_subcommand() -> None:
+    world = World(workers=1)
+    cases = {
+        "web": (["test-webserver"], {"tcpSocket": {"port": 80}}),
+        "web-other-port": (["test-webserver"], {"tcpSocket": {"port": 9999}}),
+        "grpc": (["grpc-health-checking"], {"grpc": {"port": 5000}}),
+        "grpc-other-port": (["grpc-health-checking"], {"grpc": {"port": 2333}}),
+        "grpc-unhealthy": (["grpc-health-checking", "--delay-unhealthy-sec=5"], {"grpc": {"port": 5000}}),
+        "liveness-tcp": (["liveness"], {"tcpSocket": {"port": 8080}}),
+    }
+    for name, (args, probe) in cases.items():
+        image = "registry.k8s.io/e2e-test-images/agnhost:2.40"
+        world.create("pods", make_pod(name, image=image, args=args, readinessProbe=probe | {"periodSeconds": 3}))
+    world.run(30)
+    assert [name for name in cases if container(world, name)["ready"]] == ["web", "grpc", "liveness-tcp"]
+    assert 'Readiness probe failed: service unhealthy (responded with "NOT_SERVING")' in messages(
+        world, "grpc-unhealthy"
+    )

@@ -20,7 +20,10 @@ from core.runtime.programs import changes
         ("stress --cpu 99999999999", {"cpu_millis": 1e9}),
         ("stress", {}),
         ("agnhost liveness", {"ports": (8080,), "serves_until": 10.0, "http_error": 500}),
-        ("agnhost netexec", {}),
+        ("agnhost netexec --http-port=81 --udp-port -1", {"ports": (81,)}),
+        ("agnhost serve-hostname --port 80", {"ports": (80,)}),
+        ("agnhost pause", {"ports": ()}),
+        ("agnhost porter", {}),
         ("nginx --cpu 2", {}),
     ],
 )

@@ -85,8 +85,8 @@ def serves(pod: Obj, record: Container, port: int, now: float) -> bool:
         return False
     does, age = behaviour_of(record), now - record.started_at
     if does.ports is not None:
-        return does.serves(age, port)
-    return port in declared(pod) and does.serves(age)
+        return does.accepts(age, port)
+    return port in declared(pod) and does.accepts(age)
 
 
 def declared(pod: Obj) -> list[int]:
