@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Mapping
 
 from core.client import Informer, Informers
 from core.kube.objects import Key, Obj, is_deleting, labels_of
-from core.kube.pods import phase_of
+from core.kube.pods import phase_of, serving_containers
 from core.kube.wellknown import SERVICE_NAME
 from core.models import LOAD, Fault
 from core.runtime import Disk
@@ -100,7 +100,7 @@ class Traffic:
 
 
 def _loops(pod: Obj) -> Iterator[Asking]:
-    for container in pod["spec"]["containers"]:
+    for container in serving_containers(pod["spec"]):
         words = [*(container.get("command") or ()), *(container.get("args") or ())]
         if words and (found := asked_by(words)):
             yield found

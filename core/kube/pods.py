@@ -14,6 +14,18 @@ HUGE_PAGES = "hugepages-"
 GRACE_SECONDS = 30
 ANY_ADDRESS = "0.0.0.0"  # what an absent hostIP means
 
+TEMPLATES: dict[str, tuple[str, ...]] = {
+    # workload → where its pod template is
+    "podtemplates": ("template",),
+    "replicationcontrollers": ("spec", "template"),
+    "deployments.apps": ("spec", "template"),
+    "replicasets.apps": ("spec", "template"),
+    "daemonsets.apps": ("spec", "template"),
+    "statefulsets.apps": ("spec", "template"),
+    "jobs.batch": ("spec", "template"),
+    "cronjobs.batch": ("spec", "jobTemplate", "spec", "template"),
+}
+
 
 def is_extended(resource: str) -> bool:
     """Whether somebody outside Kubernetes counts it, as `example.com/dongle` (v1helper.IsExtendedResourceName)."""
@@ -60,6 +72,11 @@ def containers_of(spec: Obj) -> Iterator[Obj]:
 def is_sidecar(container: Obj) -> bool:
     """An init container that keeps running beside the others."""
     return container.get("restartPolicy") == "Always"
+
+
+def serving_containers(spec: Obj) -> list[Obj]:
+    """The containers and then the sidecars: those that run side by side once the pod is initialized."""
+    return [*(spec.get("containers") or ()), *filter(is_sidecar, spec.get("initContainers") or ())]
 
 
 def lasting_containers(pod: Obj) -> list[tuple[Obj, Obj]]:
@@ -146,7 +163,7 @@ def host_ports(spec: Obj) -> list[tuple[str, str, int]]:
     """(address, protocol, port) on the node that the pod wants for itself."""
     return [
         (port.get("hostIP") or ANY_ADDRESS, port.get("protocol", "TCP"), port["hostPort"])
-        for container in containers_of(spec)
+        for container in serving_containers(spec)
         for port in container.get("ports") or ()
         if port.get("hostPort")
     ]

@@ -10,7 +10,7 @@ from typing import Any
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.objects import Obj
-from core.kube.pods import containers_of, resources_of
+from core.kube.pods import resources_of
 from core.kube.quantities import amounts, parse, write
 from core.language import noted
 
@@ -62,6 +62,12 @@ def _items(limit_range: Obj, kind: str) -> Iterator[Mapping[str, Any]]:
             yield item
 
 
+def _containers(spec: Obj) -> Iterator[tuple[str, Obj]]:
+    """Each container with the term that the annotation uses for it, init containers last."""
+    for field, kind in (("containers", "container"), ("initContainers", "init container")):
+        yield from ((kind, container) for container in spec.get(field) or ())
+
+
 def _set_defaults(spec: dict[str, Any], limit_range: Obj) -> list[str]:
     """Fill what the containers leave open; answers what was set, for the annotation."""
     limits: dict[str, str] = {}
@@ -71,7 +77,7 @@ def _set_defaults(spec: dict[str, Any], limit_range: Obj) -> list[str]:
         requests |= (item.get("min") or {}) | (item.get("default") or item.get("max") or {})
         requests |= item.get("defaultRequest") or {}
     said = []
-    for container in containers_of(spec):
+    for kind, container in _containers(spec):
         resources = container.get("resources") or {}
         own_limits, own_requests = dict(resources.get("limits") or {}), dict(resources.get("requests") or {})
         own_requests = own_limits | own_requests
@@ -84,7 +90,7 @@ def _set_defaults(spec: dict[str, Any], limit_range: Obj) -> list[str]:
         }
         for side, names in (("request", new_requests), ("limit", new_limits)):
             if names:
-                said.append(f"{', '.join(names)} {side} for container {container.get('name')}")
+                said.append(f"{', '.join(names)} {side} for {kind} {container.get('name')}")
     return said
 
 
@@ -98,7 +104,7 @@ def _violations(attempt: Attempt, limit_range: Obj) -> list[str]:
             wrong += _check(item, "PersistentVolumeClaim", asked, asked)
         return wrong
     for item in _items(limit_range, "Container"):
-        for container in containers_of(spec):
+        for _, container in _containers(spec):
             alone = {"containers": [container]}
             wrong += _check(item, "Container", resources_of(alone, "requests"), resources_of(alone, "limits"))
     for item in _items(limit_range, "Pod"):

@@ -11,7 +11,7 @@ from decimal import Decimal
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.objects import Obj, clone
-from core.kube.pods import resources_of
+from core.kube.pods import containers_of, resources_of
 from core.kube.quantities import Amounts, parse, write_like
 from core.kube.quota import counted_by, in_scope, total, usage
 from core.kube.requests import Request
@@ -88,9 +88,12 @@ def _used(quota: Obj, hard: dict[str, str], batch: Batch) -> Amounts:
 
 
 def _require(quota: Obj, hard: dict[str, str], attempt: Attempt, pod: Obj) -> None:
-    """A quota on computing resources makes saying what one needs a duty."""
+    """A quota on CPU or memory requires every container to specify it, unless the pod sets resources as a whole."""
+    spec = pod.get("spec") or {}
+    if any((spec.get("resources") or {}).get(side) for side in ("requests", "limits")):
+        return
     missing: dict[str, list[str]] = {}
-    for container in (pod.get("spec") or {}).get("containers") or ():
+    for container in containers_of(spec):
         alone = {"containers": [container]}
         said = {f"requests.{name}" for name in resources_of(alone, "requests")}
         said |= {f"limits.{name}" for name in resources_of(alone, "limits")} | set(resources_of(alone, "requests"))
@@ -98,7 +101,7 @@ def _require(quota: Obj, hard: dict[str, str], attempt: Attempt, pod: Obj) -> No
             if name.removeprefix("requests.").removeprefix("limits.") in ("cpu", "memory") and name not in said:
                 missing.setdefault(name, []).append(str(container.get("name")))
     if missing:
-        text = "; ".join(f"{name} for: {','.join(names)}" for name, names in sorted(missing.items()))
+        text = "; ".join(f"{name} for: {','.join(sorted(names))}" for name, names in sorted(missing.items()))
         raise attempt.forbidden(MUST_SPECIFY.format(quota=quota["metadata"]["name"], missing=text))
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from core.kube.objects import Obj
+from core.kube.pods import TEMPLATES
 from core.language import noted
 
 WHOLE = noted("{kind} is stored, without effect here: {why}")
@@ -127,18 +128,6 @@ OTHERS = (
         for mode in ("enforce", "audit", "warn")
     ),
 )
-
-TEMPLATES = {
-    # workload → where its pod template is
-    "podtemplates": ("template",),
-    "replicationcontrollers": ("spec", "template"),
-    "deployments.apps": ("spec", "template"),
-    "replicasets.apps": ("spec", "template"),
-    "daemonsets.apps": ("spec", "template"),
-    "statefulsets.apps": ("spec", "template"),
-    "jobs.batch": ("spec", "template"),
-    "cronjobs.batch": ("spec", "jobTemplate", "spec", "template"),
-}
 
 TABLE = (*KINDS, *POD, *STORAGE, *OTHERS)
 

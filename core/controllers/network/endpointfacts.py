@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from core.client import Informer
 from core.client.transport import WatchEvent
 from core.kube.objects import Key, Obj, is_deleting, labels_of
-from core.kube.pods import is_finished, is_ready, node_of
+from core.kube.pods import is_finished, is_ready, node_of, serving_containers
 
 TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time"
 HEADLESS = "service.kubernetes.io/headless"
@@ -74,7 +74,7 @@ def target_port(port: Obj, pod: Obj) -> int | None:
     if isinstance(target, int):
         return target
     protocol = port.get("protocol", "TCP")
-    for container in pod["spec"]["containers"]:
+    for container in serving_containers(pod["spec"]):
         for entry in container.get("ports") or ():
             if entry.get("name") == target and entry.get("protocol", "TCP") == protocol:
                 return int(entry["containerPort"])

@@ -1,7 +1,7 @@
 """What controllers ask about a pod: pure predicates, as `pkg/api/v1/pod` and `pkg/controller/controller_utils.go`."""
 
 from core.kube.objects import Obj, condition, is_deleting
-from core.kube.pods import is_finished, node_of
+from core.kube.pods import is_finished, is_sidecar, lasting_containers, node_of
 from core.kube.times import parse_timestamp
 
 
@@ -20,10 +20,12 @@ def available_in(pod: Obj, min_ready_seconds: float, now: float) -> float | None
     return max(0.0, parse_timestamp(found["lastTransitionTime"]) + min_ready_seconds - now)
 
 
-def restarts_of(pod: Obj) -> int:
-    """Of the container that restarted most."""
-    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
-    return max((entry.get("restartCount", 0) for entry in statuses), default=0)
+def restarts_of(pod: Obj) -> tuple[int, int]:
+    """The highest restart count among its containers, and among its sidecars."""
+    most = [0, 0]
+    for container, state in lasting_containers(pod):
+        most[is_sidecar(container)] = max(most[is_sidecar(container)], state.get("restartCount", 0))
+    return most[0], most[1]
 
 
 def by_node(pod: Obj) -> list[str]:

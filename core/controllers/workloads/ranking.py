@@ -46,7 +46,7 @@ def rank(pod: Obj, crowd: int, now: float) -> tuple[Any, ...]:
         deletion_cost(pod),
         -crowd,
         magnitude(ready_for),
-        -restarts_of(pod),
+        [-restarts for restarts in restarts_of(pod)],
         magnitude(age),
         pod["metadata"]["uid"],
     )

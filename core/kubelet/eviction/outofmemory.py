@@ -7,7 +7,7 @@ of service of its pod. Reference: kubelet `qos/policy.go`, Linux `mm/oom_kill.c`
 from collections.abc import Iterable
 
 from core.kube.objects import Obj, key_of
-from core.kube.pods import BEST_EFFORT, GUARANTEED, qos_class
+from core.kube.pods import BEST_EFFORT, GUARANTEED, containers_of, qos_class
 from core.kubelet.eviction.ranking import Candidate
 from core.kubelet.stats import NodeStats
 from core.runtime.cgroups import limits_of
@@ -22,7 +22,7 @@ def adjustment(pod: Obj, name: str, memory: int) -> int:
     quality = qos_class(pod["spec"])
     if quality in (GUARANTEED, BEST_EFFORT):
         return GUARANTEED_ADJUSTMENT if quality == GUARANTEED else BEST_EFFORT_ADJUSTMENT
-    container = next(each for each in pod["spec"]["containers"] if each["name"] == name)
+    container = next((each for each in containers_of(pod["spec"]) if each["name"] == name), {})  # or ephemeral
     return min(max(1000 - 1000 * limits_of(container).memory_request // memory, 2), 999)
 
 

@@ -3,7 +3,7 @@
 Reference: kubelet `eviction/helpers.go` (evictionMessage).
 """
 
-from core.kube.pods import resources_of
+from core.kube.pods import containers_of, resources_of, serving_containers
 from core.kube.quantities import whole, write, write_size
 from core.kubelet.eviction.ranking import Candidate, used_of
 from core.kubelet.eviction.thresholds import PIDS, STORAGE, Met
@@ -19,7 +19,7 @@ def for_others(met: Met, candidate: Candidate) -> str:
     """The node was low on something, and which containers of the pod used more of it than they requested."""
     resource, (least, available) = met.threshold.resource, met.words
     text = LOW.format(resource=resource, least=least, available=available)
-    for container in candidate.pod["spec"]["containers"]:
+    for container in containers_of(candidate.pod["spec"]):
         usage = candidate.containers.get(container["name"])
         request = ((container.get("resources") or {}).get("requests") or {}).get(resource, "0")
         if usage is not None and resource != PIDS and used_of(usage, resource) > whole(request):
@@ -40,7 +40,7 @@ def for_itself(candidate: Candidate) -> str:
         return ""
     if candidate.uses(STORAGE) > limit:
         return POD_OVER_LIMIT.format(limit=write_size(limit) if limit >= 1024 else write(limit))
-    for container in spec["containers"]:
+    for container in serving_containers(spec):
         usage = candidate.containers.get(container["name"])
         own = ((container.get("resources") or {}).get("limits") or {}).get(STORAGE)
         if usage is not None and own is not None and usage.disk_bytes > whole(own):

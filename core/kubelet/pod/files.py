@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from posixpath import normpath
 
 from core.kube.objects import Obj
+from core.kube.pods import containers_of, resources_of
 from core.kube.quantities import whole
 from core.kube.storage import CLAIMS, DISK_DRIVER, VOLUMES, claims_of, driver_of
 from core.kubelet.eviction.thresholds import allocatable
@@ -68,10 +69,10 @@ def rooms_of(look: Look, container: Obj) -> tuple[tuple[str, int], ...]:
     sizes = {volume["name"]: volume["emptyDir"] for volume in spec.get("volumes") or () if is_in_memory(volume)}
     if not sizes:
         return ()
-    limits = [limits_of(each).memory_limit for each in spec["containers"]]
+    limits = [limits_of(each).memory_limit for each in containers_of(spec)]
     most = [whole(allocatable(capacity(look.node))["memory"])]
     if None not in limits:
-        most.append(sum(filter(None, limits)))
+        most.append(whole(resources_of(spec, "limits")["memory"]))
     return tuple(
         (normpath(mount["mountPath"]), min(*most, whole(sizes[mount["name"]].get("sizeLimit") or "0") or most[0]))
         for mount in container.get("volumeMounts") or ()

@@ -1,6 +1,7 @@
 """NodePorts: two pods of a node cannot have the same host port on the same address and protocol."""
 
 from core.kube.objects import Obj
+from core.kube.pods import host_ports
 from core.scheduler.events import ASSIGNED_POD, NODE, Action, ClusterEvent, Interest
 from core.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Status
 from core.scheduler.handle import Handle
@@ -13,8 +14,7 @@ ERR_REASON = "node(s) didn't have free ports for the requested pod ports"
 def _had_host_port(pod: PodInfo, event: ClusterEvent) -> bool:
     gone: Obj = event.old or {"spec": {"containers": []}}
     wanted = {port for *_, port in pod.host_ports}
-    ports = (port for container in gone["spec"]["containers"] for port in container.get("ports") or ())
-    return any(port.get("hostPort") in wanted for port in ports)
+    return any(port in wanted for *_, port in host_ports(gone["spec"]))
 
 
 class NodePorts(PreFilter, Filter):

@@ -18,7 +18,7 @@ from core.controllers.pods.podstate import is_active
 from core.kube.backoff import backoff
 from core.kube.numbers import count
 from core.kube.objects import Obj, annotations_of, is_deleting
-from core.kube.pods import is_finished, phase_of
+from core.kube.pods import is_finished, lasting_containers, phase_of
 from core.kube.times import parse_timestamp
 
 BACKOFF = 10.0  # seconds; DefaultJobPodFailureBackOff
@@ -238,10 +238,10 @@ class Books:
 
 
 def ended_at(pod: Obj) -> float:
-    """When the last of its containers ended; its creation if that is all there is to go by."""
+    """When the last of its containers and sidecars ended; its creation if that is all there is to go by."""
     ends = [
         ended["finishedAt"]
-        for entry in (pod.get("status") or {}).get("containerStatuses") or ()
+        for _, entry in lasting_containers(pod)
         if (ended := (entry.get("state") or {}).get("terminated")) and ended.get("finishedAt")
     ]
     return parse_timestamp(max(ends) if ends else pod["metadata"]["creationTimestamp"])

@@ -15,7 +15,7 @@ from core.dashboard.inspect.spoken import lasting
 from core.dashboard.inspect.strips import Piece, Strip, since_when, strip
 from core.kube.events import about, first_seen, times_seen
 from core.kube.objects import Obj, is_deleting, is_true, revision_of
-from core.kube.pods import is_finished, is_ready, node_of, phase_of
+from core.kube.pods import is_finished, is_ready, node_of, phase_of, serving_containers
 from core.kube.podsummary import summary
 from core.language import marked, tr, trc
 
@@ -200,7 +200,7 @@ def _container(name: str, before: Obj, after: Obj) -> Iterator[tuple[str, Turn]]
 
 def _is_probed(pod: Obj) -> bool:
     """Whether somebody asks it before it is called ready."""
-    return any({"readinessProbe", "startupProbe"} & container.keys() for container in pod["spec"]["containers"])
+    return any({"readinessProbe", "startupProbe"} & container.keys() for container in serving_containers(pod["spec"]))
 
 
 def _runs(pod: Obj) -> bool:
