@@ -150,6 +150,8 @@ def turn_member(act: Act) -> str:
         member.turn(State.STOPPED)
     member.turn(turn.result)
     act.section.record(ComponentTurned(act.target, turn.result))
+    if act.verb == "restart" and member.hard_state.blank:
+        return f"{_said(act)}; {wordings.WIPED_RESTART}"
     return _said(act)
 
 

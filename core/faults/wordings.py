@@ -20,6 +20,10 @@ ALREADY = {
     "resume": noted("{target} is not paused"),
     "wipe": noted("{target} still runs; kill it before its disk is replaced"),
 }
+WIPED_RESTART = noted(
+    "simulated repair: real etcd refuses to start with an empty disk, so you would run etcdctl member remove and etcdctl"
+    " member add, and then start the member with --initial-cluster-state=existing"
+)
 STANDS_BY = noted("{name} was started: it does nothing while another process holds the Lease kube-{kind}")
 HAS_STANDBY = noted("there are two of the {kind} already; the second is {name}")
 TERMINATED = noted(

@@ -74,3 +74,13 @@ def test_a_wiped_member_is_told_alike_everywhere(client: Client) -> None:
     home = " ".join(client.get("/").content.decode().split())
     assert f'title="{say}">no quorum' in home
     assert ">∅</text>" in home
+
+
+def test_the_repair_of_a_wiped_member_is_marked_as_simulated(client: Client) -> None:
+    world = World("lab", workers=0)
+    verbs = ("kill", "restart", "kill", "wipe", "restart")
+    messages = [act(world.cluster, verb, "etcd-1", now=lambda cluster: world.now).message for verb in verbs]
+    assert ["real etcd refuses" in message for message in messages] == [False, False, False, False, True]
+    world.run(5)
+    pages = [client.get(f"/clusters/lab/inspect/member/etcd-{number}").content.decode() for number in (0, 1)]
+    assert ["etcdctl member remove" in page for page in pages] == [False, True]

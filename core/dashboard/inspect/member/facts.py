@@ -71,6 +71,7 @@ class Member:
     waited       how long it had waited for a leader then, and others would have, in words; nothing if none can be compared
     timeout      seconds without a leader after which it stands for election, if it may
     killed       seconds since somebody stopped it, if it is stopped
+    was_wiped    whether the journal records a wipe of its disk
     """
 
     name: str
@@ -94,6 +95,7 @@ class Member:
     last_index: int = 0
     log: tuple[Entry, ...] = ()
     peers: tuple[Peer, ...] = ()
+    was_wiped: bool = False
 
 
 def read(moment: Moment, name: str) -> Member:
@@ -134,6 +136,7 @@ def read(moment: Moment, name: str) -> Member:
         last_index=row["last_index"],
         log=log(row, etcd["members"]),
         peers=tuple(peer(moment, row, other) for other in others),
+        was_wiped=bool(moment.journal(Intervened, most=1, target=name, verb="wipe")),
     )
 
 

@@ -15,6 +15,7 @@ def member(moment: Moment, name: str) -> Panel:
         title=f"{name} · {words.standing(found)}",
         tone="etcd",
         why=words.why(found),
+        notes=words.notes(found),
         figures=(
             (tr("term"), found.term),
             (tr("voted for"), found.voted_for or trc("voted for", "nobody")),

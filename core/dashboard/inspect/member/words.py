@@ -74,6 +74,19 @@ def why(member: Member) -> Why:
     return leaderless(member)
 
 
+def notes(member: Member) -> tuple[str, ...]:
+    """How the repair of a wiped member differs from etcd."""
+    if not member.is_blank and not member.was_wiped:
+        return ()
+    return (
+        tr(
+            "Simulated: a member with an empty disk rejoins by itself here. Real etcd refuses to start it. On a real "
+            "cluster, you run etcdctl member remove and etcdctl member add, and then start the member with "
+            "--initial-cluster-state=existing."
+        ),
+    )
+
+
 def learning(member: Member) -> Why:
     """It joined a group that ran already."""
     if not member.is_led:
