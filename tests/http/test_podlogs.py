@@ -1,5 +1,8 @@
 """`kubectl logs` as the HTTP door answers it, from a cluster that is at work."""
 
+import asyncio
+import base64
+
 import pytest
 
 from core.apiserver.access.kubeconfig import issue_token
@@ -144,3 +147,40 @@ def test_reading_logs_is_a_right_of_its_own(door):
 
 def test_a_log_cannot_be_written(api):
     assert api.request("POST", LOG.format("talker"), {}).code == 405
+
+
+def over_websocket(client, query, protocols):
+    """The ASGI messages for a handshake; the client leaves after the first text of a log that it follows."""
+    sent, has_text = [], asyncio.Event()
+    incoming = iter([{"type": "websocket.connect"}])
+
+    async def receive():
+        return next(incoming, None) or (await has_text.wait() and {"type": "websocket.disconnect"})
+
+    async def send(message):
+        sent.append(message)
+        if message.get("bytes") or message.get("text"):
+            has_text.set()
+
+    scope = {
+        "type": "websocket",
+        "path": client.base + LOG.format("talker"),
+        "query_string": query,
+        "headers": [(b"authorization", f"Bearer {client.token}".encode())],
+        "subprotocols": protocols,
+        "extensions": {"websocket.http.response": {}},
+    }
+    asyncio.run(client.application(scope, receive, send))
+    return sent
+
+
+def test_a_log_is_served_over_a_websocket(door):
+    admin, alice = door
+    text = b"one\ntwo\nthree\n"
+    for query in (b"", b"follow=true"):
+        accept, *messages, close = over_websocket(admin, query, ["binary.k8s.io"])
+        assert (accept["subprotocol"], close["type"]) == ("binary.k8s.io", "websocket.close")
+        assert [message["bytes"] for message in messages] == [b"", text]
+    assert base64.b64decode(over_websocket(admin, b"", ["other", "base64.binary.k8s.io"])[2]["text"]) == text
+    assert over_websocket(admin, b"", ["other"])[0]["status"] == 400
+    assert over_websocket(alice, b"", [])[0]["status"] == 403

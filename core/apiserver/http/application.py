@@ -14,6 +14,7 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any
 
+from core.apiserver.http import podlogs, websocket
 from core.apiserver.http.door import Door, Lookup, too_many_requests
 from core.apiserver.http.incoming import BODY_MAX, Incoming, too_large
 from core.apiserver.http.paths import meant_by
@@ -93,7 +94,7 @@ class KubernetesApplication:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """One request from head to answer. Whatever a client does wrong is answered, not raised."""
         if scope["type"] == "websocket":
-            await self.refuse_handshake(scope, receive, send)
+            await self.handshake(scope, receive, send)
             return
         try:
             with self.holding() as body:
@@ -108,8 +109,8 @@ class KubernetesApplication:
             await asyncio.sleep(answer.held)
         await self.reply(scope, answer, incoming.audit_id, receive, send)
 
-    async def refuse_handshake(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Answer a WebSocket's handshake as the same request without it would be, since no streams are spoken yet.
+    async def handshake(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Upgrade a request for a container's log. Any other handshake gets the response to the same HTTP request.
 
         A client that wanted to run a command reads then why it cannot, rather than a bare 403 that looks like a missing
         right; and whether the pod is there at all is told first.
@@ -119,8 +120,17 @@ class KubernetesApplication:
             await send({"type": "websocket.close", "code": 1008})
             return
         path = scope.get("raw_path") or scope["path"].encode()
-        incoming = Incoming("GET", path.partition(b"?")[0], scope["query_string"], scope["headers"], b"")
+        path = path.partition(b"?")[0]
+        incoming = Incoming("GET", path, scope["query_string"], scope["headers"], b"", certificate_of(scope))
         answer = await self.answer(incoming)
+        if answer.content_type == podlogs.TEXT and path.rstrip(b"/").endswith(b"/log"):
+            try:
+                messages = websocket.as_messages(send, websocket.choose_protocol(scope.get("subprotocols") or ()))
+            except ApiError as error:
+                answer = of_error(error)
+            else:
+                await self.reply({"method": "GET"}, answer, incoming.audit_id, receive, messages)
+                return
         if isinstance(answer, Stream):
             answer = of_error(MethodNotAllowed(NO_WEBSOCKETS))
         head = {"status": answer.code, "headers": head_of(answer, incoming.audit_id)}
@@ -216,5 +226,5 @@ class KubernetesApplication:
 
     async def left(self, receive: Receive) -> None:
         """Return when the client has gone."""
-        while (await receive())["type"] != "http.disconnect":
+        while (await receive())["type"] not in ("http.disconnect", "websocket.disconnect"):
             pass
