@@ -9,4 +9,5 @@ speaks is `core.kube`. May import: `kube`. Start with: `decode.py`. What a body 
     patches     an object and a patch → another object
     defaults    what was left out is filled in
     validation  every rule it breaks becomes a cause (`causes`) of an Invalid answer (`core.kube.errors`)
+    warnings    what is valid, but deprecated or probably a mistake
 """
