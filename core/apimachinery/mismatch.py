@@ -12,7 +12,8 @@ from core.kube.times import is_timestamp
 
 CANNOT_UNMARSHAL = "json: cannot unmarshal {found} into Go struct field {struct}.{path} of type {wanted}"
 BAD_TIME = 'parsing time "{text}" as "2006-01-02T15:04:05Z07:00": cannot parse "{text}" as "2006"'
-BAD_BASE64 = "illegal base64 data at input byte 0"
+BAD_BASE64 = "illegal base64 data at input byte {offset}"
+BASE64_PREFIX = re.compile(r"[A-Za-z0-9+/\r\n]*")
 PLAIN_TYPES = {"string": str, "boolean": bool, "object": dict, "array": list}
 
 
@@ -44,7 +45,7 @@ def walk(value: Any, schema: Definition, path: str, struct: str, unknown: list[s
         )
     if isinstance(value, str):
         if definition.get("format") == "byte" and not is_base64(value):
-            raise Mismatch(BAD_BASE64)
+            raise Mismatch(BAD_BASE64.format(offset=_base64_error_offset(value)))
     elif isinstance(value, list) and isinstance(definition.get("items"), dict):
         for index, child in enumerate(value):
             walk(child, definition["items"], f"{path}[{index}]", struct, unknown)
@@ -67,6 +68,23 @@ def _walk_fields(value: Obj, definition: Definition, path: str, struct: str, unk
             del value[key]
         elif isinstance(others, dict):
             walk(value[key], others, below, struct, unknown)
+
+
+def _base64_error_offset(text: str) -> int:
+    """Where Go's decoder gives up on text that is not base64. It skips line breaks, and counts them."""
+    prefix = BASE64_PREFIX.match(text)
+    end = prefix.end() if prefix else 0
+    pending = (end - text.count("\n", 0, end) - text.count("\r", 0, end)) % 4  # characters of the unfinished group
+    if end == len(text):
+        return end - pending
+    if text[end] != "=" or pending < 2:
+        return end
+    rest = text[end + 1 :].lstrip("\r\n")
+    if pending == 2:  # a second "=" has to follow
+        if not rest.startswith("="):
+            return len(text) - len(rest) - bool(rest)
+        rest = rest[1:].lstrip("\r\n")
+    return len(text) - len(rest)
 
 
 def _check_quantity(value: Any) -> None:

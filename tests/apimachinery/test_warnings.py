@@ -82,7 +82,7 @@ CASES = {
             }
         ),
         [
-            'metadata.annotations[security.alpha.kubernetes.io/sysctls]: non-functional in v1.11+; use the'
+            "metadata.annotations[security.alpha.kubernetes.io/sysctls]: non-functional in v1.11+; use the"
             ' "sysctls" field instead',
             "metadata.annotations[seccomp.security.alpha.kubernetes.io/pod]: non-functional in v1.27+; use the"
             ' "seccompProfile" field instead',
