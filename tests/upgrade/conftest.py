@@ -48,6 +48,8 @@ def migrated(tmp_path_factory, django_db_blocker):
 def database(release, migrated, tmp_path, django_db_blocker, monkeypatch):
     """A private copy of the migrated database of `release`."""
     path = shutil.copy(migrated(release), tmp_path / "copy.sqlite3")
-    monkeypatch.setattr(servers, "_servers", {})  # cached by cluster number, and these numbers belong to another database
+    monkeypatch.setattr(
+        servers, "_servers", {}
+    )  # cached by cluster number, and these numbers belong to another database
     with django_db_blocker.unblock(), default_database(path):
         yield

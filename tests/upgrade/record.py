@@ -62,7 +62,11 @@ def record_shop():
     create_all(world, FIXTURES / "workloads.yaml")
     world.run(40)
     change = {"spec": {"template": {"metadata": {"annotations": {"edition": "2"}}}}}
-    for resource, name in (("deployments.apps", "frontend"), ("statefulsets.apps", "cache"), ("daemonsets.apps", "each")):
+    for resource, name in (
+        ("deployments.apps", "frontend"),
+        ("statefulsets.apps", "cache"),
+        ("daemonsets.apps", "each"),
+    ):
         world.patch(resource, "default", name, change)
     inject(world, "kill", "pod/default/counter")
     inject(world, "kill", "etcd-2")

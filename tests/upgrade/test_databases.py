@@ -52,7 +52,10 @@ def test_workloads_keep_running_through_upgrade_writes_export_and_import():
     assert log(world, "counter")[: len(ticks) + 1] == [*ticks, f"tick {len(ticks)}"]
     assert world.get("jobs.batch", "default", "slow")["status"]["succeeded"] == 1
     phases = {pod["metadata"]["name"]: pod["status"]["phase"] for pod in world.all("pods")}
-    assert [name for name, phase in phases.items() if phase not in ("Running", "Succeeded")] == ["misspelt", "oversized"]
+    assert [name for name, phase in phases.items() if phase not in ("Running", "Succeeded")] == [
+        "misspelt",
+        "oversized",
+    ]
     assert world.cluster.members.get(name="etcd-2").state == "stopped"
 
     copy = reimport(world, "copy")
