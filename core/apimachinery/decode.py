@@ -9,6 +9,7 @@ Reference: apimachinery `serializer/json`, apiserver `limitedReadBody`.
 
 import json
 import math
+import re
 from dataclasses import dataclass
 from typing import Any
 
@@ -23,6 +24,7 @@ YAML_BYTES_MAX = 256 * 1024
 """The real server takes 3 MiB of YAML too. A Python reader needs seconds for a megabyte, and clients send JSON."""
 INT_MIN, INT_MAX = -(2**63), 2**63 - 1
 SHOWN_BYTES = 30
+NUL_ESCAPE = re.compile(rb"(\\\\)|\\u0000")  # an escaped backslash comes first, and stays
 
 JSON_TYPES = frozenset(
     (
@@ -136,6 +138,13 @@ def check(value: Any) -> str | None:
             return TOO_DEEP
         level = below
     return None
+
+
+def without_nul(text: bytes) -> bytes:
+    """Replace each NUL in JSON by U+FFFD. For what a component writes, such as a container's termination message."""
+    if rb"\u0000" not in text:
+        return text
+    return NUL_ESCAPE.sub(lambda match: match[1] or rb"\ufffd", text)
 
 
 def _number_fault(number: float) -> str | None:

@@ -141,7 +141,8 @@ def path_segment(text: str) -> str | None:
     for part in "/%":
         if part in text:
             return PATH_SEGMENT[1].format(part=part)
-    return None
+    # The real server has no limit here. This is the width of the column that holds an object's name.
+    return f"must be no more than {SUBDOMAIN_MAX} characters" if len(text) > SUBDOMAIN_MAX else None
 
 
 @remembered(4096)

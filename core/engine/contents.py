@@ -4,10 +4,9 @@ Few pods have files that anybody reads, so a volume is read when it is asked for
 section that its change belongs to.
 """
 
-import orjson
-
 from core.engine.disks import Disks
 from core.models import Component, State, VolumeContent
+from core.models.fields import dump_json, load_json
 from core.runtime import Disk
 from core.runtime.volumes import Content, Volumes
 
@@ -27,7 +26,7 @@ class Contents:
     def get(self, key: str) -> Content | None:
         """None of a volume that nobody has used yet."""
         if key not in self._known:
-            row = VolumeContent.objects.filter(cluster_id=self.cluster_id, key=key).first()
+            row = VolumeContent.objects.filter(cluster_id=self.cluster_id, key=VolumeContent.row_key(key)).first()
             self._known[key] = Content.from_row(row.data) if row is not None else None
         return self._known[key]
 
@@ -41,12 +40,13 @@ class Contents:
 
     def save(self) -> None:
         """Write what changed; called inside the critical section of the batch it belongs to."""
-        for key, record in self.changed.items():
+        for volume, record in self.changed.items():
+            key = VolumeContent.row_key(volume)
             rows = VolumeContent.objects.filter(cluster_id=self.cluster_id, key=key)
             if record is None:
                 rows.delete()
                 continue
-            data = orjson.loads(orjson.dumps(record))
+            data = load_json(dump_json(record))
             defaults = {"node": record.node, "data": data}
             VolumeContent.objects.update_or_create(cluster_id=self.cluster_id, key=key, defaults=defaults)
         self.changed.clear()

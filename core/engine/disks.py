@@ -6,10 +6,10 @@ Saving is on the path of every started container, so it is plain SQL: through th
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-import orjson
 from django.db import connection
 
 from core.models import Container, Image, KernelTable, Sandbox
+from core.models.fields import dump_json, load_json
 from core.runtime import Disk, records
 
 
@@ -86,7 +86,7 @@ def load_disk(cluster_id: int, node: str, *shelves: str) -> Disk:
                 f"SELECT {table.key}, data FROM {table.name} WHERE cluster_id = %s AND node = %s ORDER BY id",
                 [cluster_id, node],
             )
-            getattr(disk, shelf).fill(table.record_of(key, _parsed(data)) for key, data in cursor.fetchall())
+            getattr(disk, shelf).fill(table.record_of(key, load_json(data)) for key, data in cursor.fetchall())
     return disk
 
 
@@ -115,16 +115,10 @@ def save_changes(cluster_id: int, disk: Disk) -> None:
                     disk.node,
                     key,
                     *(getattr(record, column) for column in table.columns),
-                    orjson.dumps(record).decode(),
+                    dump_json(record),
                 )
                 for key, record in mine
                 if record is not None
             ]
             if rows:
                 cursor.executemany(table.upsert, rows)
-
-
-def _parsed(data: Any) -> records.Row:
-    """PostgreSQL answers JSON as it is, SQLite as text."""
-    row: records.Row = orjson.loads(data) if isinstance(data, str | bytes) else data
-    return row

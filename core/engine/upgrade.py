@@ -15,7 +15,7 @@ from typing import Any
 
 import orjson
 
-from core.apimachinery.decode import check
+from core.apimachinery.decode import check, without_nul
 from core.apimachinery.defaults import apply_defaults
 from core.apimachinery.schema import conform
 from core.apimachinery.structs import completed
@@ -51,8 +51,8 @@ LOOP_COMPONENTS = {
 def upgrade_object(key: str, text: str) -> str:
     """Return the JSON of the object under an etcd key, as the API server would store it now."""
     with suppress(*MALFORMED):
-        stored = orjson.loads(text)
-        if check(stored) is None and (current := _normalize(resource_of_key(key), clone(stored))) != stored:
+        obj = orjson.loads(without_nul(text.encode()))
+        if check(obj) is None and (current := _normalize(resource_of_key(key), obj)) != orjson.loads(text):
             return orjson.dumps(current).decode()
     return text
 

@@ -13,6 +13,7 @@ from django.db import connection
 
 from core.etcd.mvcc import Change, CompactedError, Entry, Op
 from core.models import Cluster
+from core.models.journal import ACTOR_MAX
 
 Name = tuple[int, int]
 """An entry's (term, index)."""
@@ -40,7 +41,7 @@ def write_applied(cluster_id: int, applied: Iterable[tuple[Entry, Change]]) -> N
     _write(
         (
             cluster_id, entry.term, entry.index, 0, change.revision, *_columns(entry.op), change.prev_revision,
-            change.create_revision, change.version, change.actor, change.cause, change.time,
+            change.create_revision, change.version, change.actor[:ACTOR_MAX], change.cause, change.time,
         )
         for entry, change in applied
     )  # fmt: skip
@@ -59,7 +60,7 @@ def write_open(cluster_id: int, entries: Iterable[Entry], now: float) -> None:
             0,
             0,
             0,
-            entry.op.actor,
+            entry.op.actor[:ACTOR_MAX],
             entry.op.cause,
             now,
         )

@@ -1,10 +1,11 @@
 """The minutes of a section: what happened in it, numbered under the cluster's lock and written when it ends."""
 
-import orjson
 from django.db import connection
 
 from core.journal.happening import Happening
 from core.models import Cluster
+from core.models.fields import dump_json
+from core.models.journal import ACTOR_MAX
 
 WRITE = (
     "INSERT INTO core_journalentry (cluster_id, seq, time, revision, kind, actor, data)"
@@ -26,12 +27,9 @@ class Minutes:
     def record(self, happening: Happening) -> None:
         """Give it the next number."""
         self.cluster.journal_seq += 1
-        number, revision, told = (
-            self.cluster.journal_seq,
-            self.cluster.revision,
-            orjson.dumps(happening.to_wire()).decode(),
-        )
-        self._rows.append((self.cluster.pk, number, self.time, revision, happening.kind, happening.who, told))
+        number, revision, data = self.cluster.journal_seq, self.cluster.revision, dump_json(happening.to_wire())
+        actor = happening.who[:ACTOR_MAX]
+        self._rows.append((self.cluster.pk, number, self.time, revision, happening.kind, actor, data))
 
     def save(self) -> None:
         """Write them, in plain SQL as all that every section writes."""

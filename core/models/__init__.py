@@ -10,6 +10,8 @@ and `Prediction` are what people try on one. `limits.py` says what one cluster m
 May import: `language`. Start with: `cluster.py`.
 """
 
+from django.db.backends.signals import connection_created
+
 from core.models.access import ApiToken, ViewLink, maker
 from core.models.checkpoints import SavedCheckpoint
 from core.models.classroom import Classroom, Student
@@ -31,11 +33,14 @@ from core.models.faults import (
     cut_among,
     wire_of,
 )
+from core.models.fields import adapt_text
 from core.models.journal import JournalEntry
 from core.models.labs import LabRun, Showing
 from core.models.node import NODE_DISK, Container, Image, KernelTable, Sandbox, VolumeContent
 from core.models.states import ProxyMode, State
 from core.models.trials import Prediction, Programme
+
+connection_created.connect(adapt_text)
 
 __all__ = [
     "DRIFT",

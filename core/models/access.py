@@ -5,6 +5,7 @@ from contextvars import ContextVar
 from django.db import models
 
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
 
 maker: ContextVar[int | None] = ContextVar("maker", default=None)
 """The login for which something is done: a cluster that is made meanwhile is theirs. The doorkeeper says it
@@ -17,7 +18,7 @@ class ApiToken(models.Model):
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="tokens")
     digest = models.CharField(max_length=64, unique=True, help_text="SHA-256 of the token, hexadecimal")
     username = models.CharField(max_length=253)
-    groups = models.JSONField(default=list)
+    groups = JSONField(default=list)
     expires = models.FloatField(help_text="wall seconds since the Unix epoch")
 
     def __str__(self) -> str:

@@ -8,6 +8,7 @@ from django.db import models
 
 from core.language import marked
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
 
 
 class Classroom(models.Model):
@@ -22,7 +23,7 @@ class Classroom(models.Model):
     opened = models.FloatField(help_text="wall seconds")
     closed = models.FloatField(null=True, help_text="wall seconds; null: students can join")
     frozen = models.BooleanField(default=False, help_text="all clocks stand, because the teacher speaks")
-    told = models.JSONField(default=dict, blank=True, help_text="title of a step → how much of its poll the class sees")
+    told = JSONField(default=dict, blank=True, help_text="title of a step → how much of its poll the class sees")
     mirrored = models.ForeignKey(
         "Student",
         null=True,

@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 
 from core.language import noted
 from core.models import limits
+from core.models.fields import JSONField
 from core.models.prepared import prepared
 
 
@@ -68,7 +69,7 @@ class Cluster(models.Model):
     )
     forked_at = models.FloatField(null=True, blank=True, help_text="virtual seconds at which their ways parted")
 
-    admission = models.JSONField(
+    admission = JSONField(
         default=dict, blank=True, help_text="admission plugins switched against their default: name → on"
     )
 

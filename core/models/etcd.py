@@ -7,6 +7,8 @@ A Raft entry is stored once per cluster as one or more `Revision` rows, because 
 from django.db import models
 
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
+from core.models.journal import ACTOR_MAX
 from core.models.states import State
 
 
@@ -23,15 +25,15 @@ class EtcdMember(models.Model):
     commit = models.BigIntegerField(default=0)
     snapshot_index = models.BigIntegerField(default=0)
     snapshot_term = models.BigIntegerField(default=0)
-    runs = models.JSONField(default=list, help_text="the log as runs [term, first index, last index]")
-    configurations = models.JSONField(
+    runs = JSONField(default=list, help_text="the log as runs [term, first index, last index]")
+    configurations = JSONField(
         default=list, help_text="who belongs to the group as of an entry: [index, voters, learners], by node_id"
     )
 
     blank = models.BooleanField(default=False, help_text="its disk was replaced: no vote until a leader has filled it")
 
     applied = models.BigIntegerField(default=0, help_text="index up to which the key space of this member is applied")
-    memory = models.JSONField(default=dict, help_text="volatile Raft state: role, leader, timers, progress")
+    memory = JSONField(default=dict, help_text="volatile Raft state: role, leader, timers, progress")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "name"], name="one_member_per_name")]
@@ -64,7 +66,7 @@ class Revision(models.Model):
     create_revision = models.BigIntegerField(default=0)
     version = models.BigIntegerField(default=0, help_text="changes since created; 0 for a tombstone")
 
-    actor = models.CharField(max_length=253, blank=True, help_text="username that made the request")
+    actor = models.CharField(max_length=ACTOR_MAX, blank=True, help_text="username that made the request")
     cause = models.BigIntegerField(default=0, help_text="revision that was being handled when this was written")
     time = models.FloatField(help_text="virtual seconds")
 

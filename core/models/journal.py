@@ -3,6 +3,10 @@
 from django.db import models
 
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
+
+ACTOR_MAX = 253
+"""Characters of a user name that the history records. An impersonated name can be longer."""
 
 
 class JournalEntry(models.Model):
@@ -13,8 +17,8 @@ class JournalEntry(models.Model):
     time = models.FloatField(help_text="virtual seconds")
     revision = models.BigIntegerField(help_text="the store's revision when it happened")
     kind = models.CharField(max_length=32, help_text="one of core.journal.KINDS")
-    actor = models.CharField(max_length=253, blank=True)
-    data = models.JSONField(default=dict)
+    actor = models.CharField(max_length=ACTOR_MAX, blank=True)
+    data = JSONField(default=dict)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "seq"], name="one_entry_per_number")]

@@ -3,6 +3,7 @@
 from django.db import models
 
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
 
 
 class LabRun(models.Model):
@@ -12,11 +13,11 @@ class LabRun(models.Model):
     lab = models.CharField(max_length=63, help_text="the lab's name")
     moved = models.FloatField(default=0, help_text="wall seconds at which the student came to this step")
     step = models.PositiveSmallIntegerField(default=0, help_text="where the student is")
-    steps = models.JSONField(
+    steps = JSONField(
         default=dict,
         help_text="title of a step → where it began, the answer, how many tries and hints, when it was passed",
     )
-    fog = models.JSONField(default=dict, help_text="part of the cluster → why the student may not look into it yet")
+    fog = JSONField(default=dict, help_text="part of the cluster → why the student may not look into it yet")
 
     def __str__(self) -> str:
         return f"{self.lab} in {self.cluster}"
@@ -32,9 +33,9 @@ class Showing(models.Model):
     busy = models.BooleanField(default=False, help_text="a page does the next one right now")
     waits = models.FloatField(null=True, help_text="virtual seconds since which the next one waits; null: it does not")
     problem = models.TextField(blank=True, help_text="why the act cannot go on")
-    acts = models.JSONField(default=dict, help_text="number of an act → the moment before it, and what was said in it")
-    known = models.JSONField(default=dict, help_text="what was given a name")
-    since = models.JSONField(default=dict, help_text="where the last change by the script was")
+    acts = JSONField(default=dict, help_text="number of an act → the moment before it, and what was said in it")
+    known = JSONField(default=dict, help_text="what was given a name")
+    since = JSONField(default=dict, help_text="where the last change by the script was")
 
     def __str__(self) -> str:
         return f"{self.script} in {self.cluster}"

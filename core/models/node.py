@@ -4,9 +4,14 @@ volumes, which are no node's own.
 The columns are what is looked up; `data` is the record itself as `core.runtime` defines it (JSON).
 """
 
+from hashlib import sha256
+
 from django.db import models
 
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
+
+KEY_MAX = 253
 
 
 class Sandbox(models.Model):
@@ -16,7 +21,7 @@ class Sandbox(models.Model):
     node = models.CharField(max_length=63)
     sandbox_id = models.CharField(max_length=64)
     pod_uid = models.CharField(max_length=36)
-    data = models.JSONField(default=dict)
+    data = JSONField(default=dict)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "node", "sandbox_id"], name="one_sandbox_per_id")]
@@ -34,7 +39,7 @@ class Container(models.Model):
     container_id = models.CharField(max_length=64)
     sandbox_id = models.CharField(max_length=64)
     name = models.CharField(max_length=63)
-    data = models.JSONField(default=dict)
+    data = JSONField(default=dict)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "node", "container_id"], name="one_container_per_id")]
@@ -49,7 +54,7 @@ class Image(models.Model):
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE)
     node = models.CharField(max_length=63)
     reference = models.CharField(max_length=512)
-    data = models.JSONField(default=dict)
+    data = JSONField(default=dict)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "node", "reference"], name="one_image_per_reference")]
@@ -66,7 +71,7 @@ class KernelTable(models.Model):
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE)
     node = models.CharField(max_length=63)
     name = models.CharField(max_length=63, help_text="iptables, kubelet …")
-    data = models.JSONField(default=dict)
+    data = JSONField(default=dict)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "node", "name"], name="one_kernel_table_per_name")]
@@ -79,15 +84,20 @@ class VolumeContent(models.Model):
     """What lies in a volume: a pod's own, or a disk that goes from node to node."""
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE)
-    key = models.CharField(max_length=253, help_text="the pod's uid and the volume's name, or the disk's handle")
+    key = models.CharField(max_length=KEY_MAX, help_text="the pod's uid and the volume's name, or the disk's handle")
     node = models.CharField(max_length=63, help_text="who has it mounted, or had it last")
-    data = models.JSONField(default=dict)
+    data = JSONField(default=dict)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "key"], name="one_content_per_volume")]
 
     def __str__(self) -> str:
         return self.key
+
+    @staticmethod
+    def row_key(key: str) -> str:
+        """Return a volume's key as it fits the column. A user chooses a disk's handle, and it can have any length."""
+        return key if len(key) <= KEY_MAX else sha256(key.encode()).hexdigest()
 
 
 NODE_DISK: tuple[type[models.Model], ...] = (Sandbox, Container, Image, KernelTable)

@@ -4,6 +4,7 @@ from django.db import models
 from django.db.models import QuerySet
 
 from core.models.cluster import Cluster
+from core.models.fields import JSONField
 from core.models.prepared import prepared
 
 
@@ -15,8 +16,8 @@ class Programme(models.Model):
     text = models.TextField(help_text="as it was written")
     began = models.FloatField(help_text="virtual seconds")
     ended = models.FloatField(null=True, help_text="virtual seconds; null: it runs")
-    agenda = models.JSONField(default=list, help_text="what is to be done, the next first")
-    hides = models.JSONField(default=list, help_text="the targets of a blind drill that nobody has found yet")
+    agenda = JSONField(default=list, help_text="what is to be done, the next first")
+    hides = JSONField(default=list, help_text="the targets of a blind drill that nobody has found yet")
     guesses = models.PositiveIntegerField(default=0, help_text="how often somebody was wrong about them")
 
     class Meta:
@@ -50,8 +51,8 @@ class Prediction(models.Model):
     target = models.CharField(max_length=320)
     peer = models.CharField(max_length=128, blank=True)
     time = models.FloatField(help_text="virtual seconds")
-    guess = models.JSONField(default=dict, help_text="question → answer")
-    bill = models.JSONField(null=True, help_text="what it would cost (core.cost); null: nobody asked")
+    guess = JSONField(default=dict, help_text="question → answer")
+    bill = JSONField(null=True, help_text="what it would cost (core.cost); null: nobody asked")
 
     class Meta:
         ordering = ["id"]

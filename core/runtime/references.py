@@ -10,6 +10,7 @@ from typing import NamedTuple
 from core.kube.remembering import remembered
 
 REFERENCE_MAX = 512  # characters of a reference that is remembered
+NAME_MAX = 255  # characters without the tag or digest, as in the reference package
 DOCKER_HUB = "docker.io"
 OLD_DOCKER_HUB = "index.docker.io"
 PATTERN = re.compile(
@@ -47,7 +48,7 @@ class Reference(NamedTuple):
 def parse_reference(text: str) -> Reference:
     """Raises BadReference."""
     match = PATTERN.fullmatch(text)
-    if match is None:
+    if match is None or len(match["name"]) > NAME_MAX:
         raise BadReference
     name, tag, digest = match["name"], match["tag"] or "", match["digest"] or ""
     first, slash, rest = name.partition("/")

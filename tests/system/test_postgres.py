@@ -1,13 +1,18 @@
 """Scale-out: the same code over PostgreSQL and a Redis server, each role started on its own."""
 
+import os
+import subprocess
+import sys
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import psycopg
 import pytest
 import requests
 
-from tests.machine import eventually
-from tests.scaleout import ROLES, scaled_out
+from tests.machine import ROOT, eventually
+from tests.scaleout import ROLES, postgres, scaled_out
 from tests.system import guestbook
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
@@ -31,6 +36,15 @@ def test_guestbook_runs_over_postgresql_with_roles_started_separately():
             epochs = [epoch for (epoch,) in connection.execute("SELECT epoch FROM core_rolestate WHERE role = 'nodes'")]
         assert len(epochs) == 2
         assert max(epochs) <= 3, "a cluster stays with the worker that holds its caches"
+
+
+def test_any_text_can_be_stored():
+    with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
+        command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "tests/models/test_fields.py"]
+        result = subprocess.run(
+            command, cwd=ROOT, env=os.environ | {"DATABASE_URL": url}, capture_output=True, text=True
+        )
+    assert result.returncode == 0, result.stdout
 
 
 def test_a_cluster_is_deleted_while_somebody_writes_into_it():

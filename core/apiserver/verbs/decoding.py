@@ -9,7 +9,7 @@ from typing import Any
 import orjson
 
 from core.apimachinery.conversion import spoken_row, to_stored
-from core.apimachinery.decode import BODY_BYTES_MAX
+from core.apimachinery.decode import BODY_BYTES_MAX, without_nul
 from core.apimachinery.schema import conform
 from core.kube.errors import BadRequest, TooLarge
 from core.kube.objects import Obj
@@ -52,7 +52,7 @@ def unpack(packed: bytes) -> Obj:
     """A copy of what may be looked at. Raises TooLarge."""
     if len(packed) > BODY_BYTES_MAX:
         raise TooLarge(TOO_LARGE)
-    obj: Obj = orjson.loads(packed)
+    obj: Obj = orjson.loads(without_nul(packed))
     return obj
 
 

@@ -296,7 +296,7 @@ def on_a_disk(shelf: str) -> "Judge":
 
 def in_a_volume(row: Row, known: _Known) -> None:
     """The machine that had it last may be gone."""
-    if _check_record(lambda: Content.from_row(_parsed(row["data"]))).key != row["key"]:
+    if VolumeContent.row_key(_check_record(lambda: Content.from_row(_parsed(row["data"]))).key) != row["key"]:
         raise _Nonsense(noted("the record is another than its row says"))
 
 

@@ -18,6 +18,7 @@ from core.engine.clusterfile.layout import (
     fields_of,
     fields_of_the_cluster,
 )
+from core.models.fields import unescape
 
 FAST = 1
 """zlib's level. The slowest makes the file a third smaller and takes ten times as long."""
@@ -78,7 +79,9 @@ def plain(column: str, field: "Field[Any, Any]") -> Plain | None:
     """What makes JSON of a column's values, if they are not so in the database already."""
     if isinstance(field, BooleanField):
         return bool  # SQLite has numbers for them
-    return embedded if isinstance(field, JSONField) or column == OBJECT else None
+    if isinstance(field, JSONField):
+        return lambda value: embedded(unescape(value) if isinstance(value, str) else value)
+    return embedded if column == OBJECT else None
 
 
 def embedded(value: Any) -> Any:
