@@ -8,7 +8,6 @@ that ends soon) is written anew; a token that still holds is kept, and so is wha
 import base64
 import hashlib
 import logging
-import os
 import shlex
 from pathlib import Path
 from urllib.parse import quote
@@ -20,6 +19,7 @@ from core.apiserver.access.kubeconfig import KNOWN_USERS, issue_token, kubeconfi
 from core.apiserver.http.certificates import authority_pem
 from core.engine.addresses import api_url, public_api_url
 from core.engine.clock import WallClock
+from core.engine.files import write_file
 from core.models import ApiToken, Cluster
 
 FOLDER = "kubeconfig"
@@ -48,7 +48,7 @@ def keep(cluster: Cluster) -> Path:
         username, groups = KNOWN_USERS[USER]
         token = token or issue_token(cluster, username, groups, WallClock().wall(), LIFETIME)
         path.parent.mkdir(mode=0o700, exist_ok=True)
-        _write(path, kubeconfig_with(cluster, USER, token, url, authority))
+        write_file(path, kubeconfig_with(cluster, USER, token, url, authority).encode(), mode=0o600)
     return path
 
 
@@ -123,11 +123,3 @@ def _decoded(text: str) -> bytes:
 def _holds(cluster: Cluster, token: str) -> bool:
     digest = hashlib.sha256(token.encode()).hexdigest()
     return ApiToken.objects.filter(cluster=cluster, digest=digest, expires__gt=WallClock().wall() + RENEW).exists()
-
-
-def _write(path: Path, text: str) -> None:
-    """At once, and readable by the owner only."""
-    draft = path.with_name(f"{path.name}.{os.getpid()}")
-    with os.fdopen(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as file:
-        file.write(text)
-    draft.replace(path)

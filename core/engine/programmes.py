@@ -10,6 +10,7 @@ import orjson
 
 from core.client import Agenda, Reconciler
 from core.engine.clock import WallClock
+from core.engine.files import normalize_text
 from core.engine.status import Status
 from core.etcd import Group, group_status
 from core.faults import NothingToDo, UnknownTarget, act
@@ -41,6 +42,7 @@ Now = Callable[[Cluster], float]
 
 def start(cluster: Cluster, text: str, *, by: str = "") -> str:
     """Begin a programme; what was done, in a sentence. Raises BadProgramme, NothingToDo."""
+    text = normalize_text(text)
     plan = parse(text)
     if running := Programme.running(cluster.pk):
         raise NothingToDo(ONE_AT_A_TIME.format(title=running.title))

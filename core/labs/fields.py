@@ -1,6 +1,8 @@
 """The fields of a lab's YAML, taken out one by one. What is missing, of another type or unknown is said with its place."""
 
+import os
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, TypeVar
@@ -9,14 +11,12 @@ import yaml
 
 from core.apimachinery import plainyaml
 from core.dashboard.kubectl.manifest.documents import misread
+from core.engine.files import BadText, read_text
 from core.kube.nesting import DEPTH_MAX
 from core.labs.expressions import BadExpression, Expression
 
 T = TypeVar("T")
 BYTES_MAX = 256 * 1024  # of a file
-
-NO_TEXT = "this file is no text in UTF-8"
-TOO_LONG = f"this file has more than {BYTES_MAX // 1024} KiB"
 
 
 class BadLab(ValueError):
@@ -94,18 +94,27 @@ WORDS: dict[type, str] = {
 }
 
 
+def find_file(folder: Path, name: str) -> Path:
+    """Return the path of a lab's file, whose name may be in any case. The file need not exist."""
+    exact = folder / name
+    if os.access(exact, os.F_OK):
+        return exact
+    with suppress(OSError):
+        return folder / min((found for found in os.listdir(folder) if found.lower() == name), default=name)
+    return exact
+
+
 def text_of(path: Path) -> str:
     """A file of a lab, which may be anybody's. Raises BadLab."""
+    path = find_file(path.parent, path.name)
     if not path.is_file():
         raise BadLab(path.name, 1, "this file is missing")
-    with path.open("rb") as file:
-        found = file.read(BYTES_MAX + 1)
-    if len(found) > BYTES_MAX:
-        raise BadLab(path.name, 1, TOO_LONG)
     try:
-        return found.decode().replace("\r\n", "\n")
-    except UnicodeDecodeError:
-        raise BadLab(path.name, 1, NO_TEXT) from None
+        return read_text(path, BYTES_MAX)
+    except BadText as error:
+        raise BadLab(path.name, error.line, str(error)) from None
+    except OSError as error:
+        raise BadLab(path.name, 1, f"this file cannot be read: {error.strerror}") from None
 
 
 def read_fields(path: Path, text: str, line: int = 1) -> Fields:
@@ -120,7 +129,11 @@ def read_fields(path: Path, text: str, line: int = 1) -> Fields:
         raise BadLab(path.name, fault.line, f"this is no YAML that a lab can have: {fault.message}") from None
     if doubts:
         raise BadLab(path.name, line, doubts[0].partition(": ")[2])
-    node, value = yaml.compose(text, yaml.SafeLoader), yaml.safe_load(text)
+    try:
+        node, value = yaml.compose(text, plainyaml.LOADER), yaml.load(text, plainyaml.LOADER)
+    except (yaml.YAMLError, ValueError) as error:  # a second document, or a date such as 2026-13-01
+        why = " ".join(str(error).split())
+        raise BadLab(path.name, line, f"this is no YAML that a lab can have: {why}") from None
     if not isinstance(node, yaml.MappingNode) or not isinstance(value, dict):
         raise BadLab(path.name, line, "fields are wanted here, each as `name: value`")
     lines = {key.value: line + key.start_mark.line for key, _ in node.value}

@@ -1,5 +1,7 @@
 """The page of a teacher's own labs: a zip more, or one less; and what is wrong with one, file by file."""
 
+from http import HTTPStatus
+
 from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -11,6 +13,7 @@ from core.labs.shelf import brought, shelf
 from core.language import phrase
 
 NO_FILE = phrase("choose a zip first")
+NOT_WRITTEN = phrase("the server cannot write to its data folder: {why}")
 
 
 @ensure_csrf_cookie
@@ -18,6 +21,7 @@ NO_FILE = phrase("choose a zip first")
 def labs(request: HttpRequest) -> HttpResponse:
     """What came in zips. `remove` names one that is to go."""
     problems: tuple[str, ...] = ()
+    status = HTTPStatus.OK
     if request.method == "POST":
         file = request.FILES.get("labs")
         try:
@@ -29,7 +33,9 @@ def labs(request: HttpRequest) -> HttpResponse:
                 install(file.file, file.name or "")
             return redirect("own-labs")
         except BadPack as error:
-            problems = error.problems
+            problems, status = error.problems, HTTPStatus.BAD_REQUEST
+        except OSError as error:
+            problems, status = (NOT_WRITTEN.format(why=error.strerror),), HTTPStatus.SERVICE_UNAVAILABLE
     packs = [(pack.name, sorted(lab.name for lab in pack.iterdir())) for pack in sorted(brought().glob("[!.]*"))]
     context = {"packs": packs, "problems": problems, "broken": shelf().problems}
-    return render(request, "labs/own.html", context, status=400 if problems else 200)
+    return render(request, "labs/own.html", context, status=status)

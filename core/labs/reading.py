@@ -7,9 +7,11 @@ the step is lost, and says so.
 
 import re
 from dataclasses import replace
+from functools import lru_cache
 from hashlib import sha256
-from itertools import pairwise
 from pathlib import Path
+
+from django.utils.text import slugify
 
 from core.dashboard.kubectl.manifest.checking import check
 from core.dashboard.kubectl.manifest.documents import read
@@ -18,27 +20,33 @@ from core.kube.objects import Obj
 from core.labs import fog
 from core.labs.fields import BadLab, Fields, read_fields, text_of
 from core.labs.lab import Beginning, Lab, Misconception
+from core.labs.sections import split_card, split_lesson
 from core.labs.steps import KINDS, Broken, Diagnose, Step
 from core.labs.text import misfits
 from core.labs.translations import read_translations
 from core.labs.wording import texts_of
 
 CARD, LESSON = "lab.yaml", "lesson.md"
-MARK = "---"
 STEPS_MAX = 60
 PLACE = re.compile(r"^\d+-")
 
 TOO_MANY = f"a lab has at most {STEPS_MAX} steps"
 
 
+@lru_cache(512)
+def folder_slug(name: str) -> str:
+    """Return a folder's name as a lab uses it in URLs: `01-my-lab` for `01 My Lab`."""
+    return slugify(name.casefold().replace("_", "-").replace(".", "-"))
+
+
 def read_lab(folder: Path, *, is_strict: bool = True) -> Lab:
     """Raises BadLab, but not for a translation: what is wrong with one is among `translations.problems`."""
     card_text, lesson = text_of(folder / CARD), text_of(folder / LESSON)
     steps = read_steps(lesson, is_strict=is_strict)
-    head, _, objects = card_text.partition(f"\n{MARK}\n")
+    head, objects, objects_line = split_card(card_text)
     card = read_fields(folder / CARD, head)
     lab = Lab(
-        name=PLACE.sub("", folder.name),
+        name=PLACE.sub("", folder_slug(folder.name)),
         title=card.take("title", str),
         about=card.take("about", str),
         minutes=card.take("minutes", int),
@@ -46,7 +54,7 @@ def read_lab(folder: Path, *, is_strict: bool = True) -> Lab:
         misconceptions=tuple(_misconception(fields, steps) for fields in card.inner("misconceptions")),
         sentences=card.texts("sentences", []),
         fog=card.texts("fog", []),
-        beginning=_beginning(card, read_objects(CARD, objects, head.count("\n") + 3)),
+        beginning=_beginning(card, read_objects(CARD, objects, objects_line)),
         steps=steps,
         edition=sha256(f"{card_text}{lesson}".encode()).hexdigest()[:12],
     )
@@ -58,21 +66,14 @@ def read_lab(folder: Path, *, is_strict: bool = True) -> Lab:
 def read_steps(text: str, *, is_strict: bool = True) -> tuple[Step, ...]:
     """Raises BadLab."""
     lines = text.splitlines()
-    marks = [number for number, line in enumerate(lines) if line.rstrip() == MARK]
-    if not marks or marks[0] != 0 or len(marks) % 2:
-        raise BadLab(LESSON, 1, f"each step begins with fields between two lines {MARK}, the first one at the very top")
     steps: list[Step] = []
-    for place, (opened, closed) in enumerate(pairwise(marks)):
-        if place % 2 == 0:
-            until = marks[place + 2] if place + 2 < len(marks) else len(lines)
-            try:
-                steps.append(
-                    _step("\n".join(lines[opened + 1 : closed]), opened + 2, lines[closed + 1 : until], closed + 2)
-                )
-            except BadLab as error:
-                if is_strict:
-                    raise
-                steps.append(Broken.instead(len(steps) + 1, str(error)))
+    for opened, closed, end in split_lesson(LESSON, lines, KINDS):
+        try:
+            steps.append(_step("\n".join(lines[opened + 1 : closed]), opened + 2, lines[closed + 1 : end], closed + 2))
+        except BadLab as error:
+            if is_strict:
+                raise
+            steps.append(Broken.instead(len(steps) + 1, str(error)))
     titles = [step.title for step in steps]
     if twice := [title for title in titles if titles.count(title) > 1]:
         raise BadLab(LESSON, 1, f"two steps are called {twice[0]!r}")

@@ -13,9 +13,9 @@ from typing import NamedTuple
 from django.conf import settings
 from django.http import Http404
 
-from core.labs.fields import BadLab
+from core.labs.fields import BadLab, find_file
 from core.labs.lab import Lab
-from core.labs.reading import CARD, LESSON, read_lab
+from core.labs.reading import CARD, LESSON, folder_slug, read_lab
 from core.labs.steps import Broken
 from core.labs.translations import FILES
 from core.language import phrase, tr
@@ -69,15 +69,15 @@ def lab_named(name: str) -> Lab:
         if isinstance(lab, Lab) and lab.name == name:
             return lab
     labs, problems = shelf()
-    why = next((f": {why}" for folder, why in problems.items() if folder.endswith(name)), "")
+    why = next((f": {why}" for folder, why in problems.items() if folder_slug(folder).endswith(name)), "")
     raise UnknownLab(tr("there is no lab {name!r}{why}; there are: {names}", name=name, why=why, names=", ".join(labs)))
 
 
 def folders(ending: str = "") -> Iterator[Path]:
     """Every folder with a lab in it, whose name has this `ending`."""
     for home in _homes():
-        found = (path for path in Path(home).glob("[!.]*") if path.name.endswith(ending))
-        yield from sorted(path for path in found if (path / CARD).exists())
+        found = (path for path in Path(home).glob("[!.]*") if folder_slug(path.name).endswith(ending))
+        yield from sorted(path for path in found if find_file(path, CARD).exists())
 
 
 def _homes() -> Iterator[Path]:
@@ -87,14 +87,14 @@ def _homes() -> Iterator[Path]:
 
 def _written(folder: Path) -> tuple[int, ...]:
     """When its files were. 0 for one that is not there."""
-    paths = (f"{folder}/{name}" for name in PARTS)
+    paths = (find_file(folder, name) for name in PARTS)
     return tuple(os.stat(path).st_mtime_ns if os.access(path, os.F_OK) else 0 for path in paths)
 
 
 @lru_cache(256)
 def _read(folder: Path, written: tuple[int, ...]) -> Lab | str:
     """The lab that was `written` then, or what is wrong with it."""
-    if not NAME.fullmatch(folder.name):
+    if not NAME.fullmatch(folder_slug(folder.name)):
         return BAD_NAME.format(name=folder.name)
     try:
         return read_lab(folder, is_strict=False)

@@ -13,7 +13,7 @@ from typing import NamedTuple, Protocol
 import polib
 from django import template
 
-from core.labs.fields import BadLab, text_of
+from core.labs.fields import BadLab, find_file, text_of
 from core.labs.text import misfits, paragraphs
 from core.language import LANGUAGES, Phrase, language
 
@@ -94,7 +94,7 @@ def read_translations(folder: Path, texts: Sequence[Text]) -> Translations:
     """Those that lie in a folder, as far as they can be used."""
     found = Translations()
     for code, name in FILES.items():
-        if not (folder / name).exists():
+        if not find_file(folder, name).exists():
             continue
         wanted, known = {_line(message) for text in texts for message in text.messages()}, {}
         try:
@@ -115,7 +115,7 @@ def read_translations(folder: Path, texts: Sequence[Text]) -> Translations:
 def updated(folder: Path, code: str, texts: Iterable[Text]) -> polib.POFile:
     """The file of a language with the messages that there are now, in the order in which they are read. The translation of
     a text that was changed stays at its end, as obsolete. Raises BadLab."""
-    path = folder / FILES[code]
+    path = find_file(folder, FILES[code])
     old, new = _catalogue(path) if path.exists() else polib.POFile(), polib.POFile(wrapwidth=0)
     new.header = old.header
     new.metadata = old.metadata | {"Language": code, "Content-Type": "text/plain; charset=UTF-8"}

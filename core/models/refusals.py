@@ -5,6 +5,7 @@ by itself once writes are taken again: whoever failed tries anew, from what the 
 Sources: sqlite.org/rescode.html, PostgreSQL's appendix of error codes.
 """
 
+import errno
 import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -17,6 +18,7 @@ logger = logging.getLogger(__name__)
 
 READ_ONLY = noted("the database can only be read, so nothing can be changed until it can be written again")
 FULL = noted("the disk of the database is full, so nothing can be changed until there is room again")
+DISK_FULL = noted("the server's disk is full, so the server cannot write a file until you free some space")
 AGAIN = "the database takes writes again"
 SQLITE = {"SQLITE_READONLY": READ_ONLY, "SQLITE_FULL": FULL, "SQLITE_IOERR_WRITE": FULL, "SQLITE_IOERR_FSYNC": FULL}
 POSTGRES = {"25006": READ_ONLY, "53100": FULL}  # read_only_sql_transaction, disk_full
@@ -30,6 +32,8 @@ def refusal(error: BaseException) -> str:
     """Why no write is taken, in one sentence; empty when `error` says something else."""
     if isinstance(error, NotWritable):
         return str(error)
+    if isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT):
+        return DISK_FULL
     cause = error.__cause__ or error
     name = str(getattr(cause, "sqlite_errorname", ""))
     return next((why for code, why in SQLITE.items() if name.startswith(code)), "") or POSTGRES.get(

@@ -69,13 +69,12 @@ HOSTILE: dict[str, tuple[io.BytesIO, str]] = {
     "a way up": (packed({**SOUND, "../../evil/lab.yaml": "x"}), "leads elsewhere"),
     "a way from the root": (packed({**SOUND, "/etc/lab.yaml": "x"}), "leads elsewhere"),
     "a way of another system": (packed({**SOUND, "a\\..\\..\\lab.yaml/lab.yaml": "x"}), "leads elsewhere"),
-    "a hidden file": (packed({**SOUND, "01-mine/.ssh": "x"}), "leads elsewhere"),
     "a link": (packed({"01-mine/lab.yaml": "/etc/passwd", "01-mine/lesson.md": LESSON}, linked), "is a link"),
     "a program": (packed({**SOUND, "01-mine/steps.py": "import os"}), "belongs to no lab"),
-    "a bomb": (packed({**SOUND, "01-mine/wrong-1.txt": b"\0" * 50_000_000}), "has at most 1024 KiB"),
+    "a bomb": (packed({**SOUND, "01-mine/wrong-1.txt": b"\0" * 50_000_000}), "has at most 256 KiB"),
     "many small bombs": (
         packed({**SOUND, **{f"01-mine/wrong-{n}.txt": b"\0" * 250_000 for n in range(20)}}),
-        "has at most 1024 KiB",
+        "at most 4096 KiB when unpacked",
     ),
     "a large zip": (io.BytesIO(b"PK" * 600_000), "has at most 1024 KiB"),
     "many files": (packed({**SOUND, **{f"01-mine/{n}.txt": "" for n in range(300)}}), "at most 200 files"),
@@ -87,12 +86,18 @@ HOSTILE: dict[str, tuple[io.BytesIO, str]] = {
     "a link that runs": (packed(with_lesson(f"{LESSON}\n[x](javascript:alert(1))\n")), "01-mine/lesson.md:7: a link"),
     "a picture from elsewhere": (packed(with_lesson(f"{LESSON}\n![x](https://x.test/y.png)\n")), "no pictures"),
     "a lab that ships": (packed({f"why-three/{path[8:]}": text for path, text in SOUND.items()}), "called 'why-three'"),
-    "a name that is no address": (packed({f"01_Mine/{path[8:]}": text for path, text in SOUND.items()}), "lower-case"),
+    "a name that is no address": (
+        packed({f"{'a' * 41}/{path[8:]}": text for path, text in SOUND.items()}),
+        "lower-case",
+    ),
     "an expression that compares everything with everything": (
         packed(with_lesson(LESSON.replace("explain", "act").replace("---\nText", f"{COSTLY}---\nText"))),
         "01-mine/lesson.md:4: this expression takes too long",
     ),
-    "no UTF-8": (packed({**SOUND, "01-mine/lesson.md": b"\xff\xfe"}), "01-mine/lesson.md:1: this file is no text"),
+    "no UTF-8": (
+        packed({**SOUND, "01-mine/lesson.md": "Grüße".encode("cp1252")}),
+        "01-mine/lesson.md:1: this file is no text",
+    ),
     "an object of no kind": (packed(with_card("---\nkind: Pot\napiVersion: v1\n")), "01-mine/lab.yaml:10: no matches"),
     "an object that is refused": (
         packed(with_card("---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: Not_A_Name}\n")),
@@ -119,12 +124,13 @@ def test_nothing_of_a_hostile_zip_is_kept(file: io.BytesIO, says: str) -> None:
 
 @pytest.mark.django_db(transaction=True)
 def test_sound_labs_are_on_the_shelf_until_they_are_removed(client: Client) -> None:
-    inside = {f"all of them/{path}": text for path, text in SOUND.items()}
     for files in (SOUND, {f"labs-2026/{path}": text for path, text in SOUND.items()}):  # again: it replaces the first
         file = SimpleUploadedFile("Mine.zip", packed({**files, "__MACOSX/._x": ""}).read())
         assert client.post("/own-labs/", {"labs": file}).status_code == 302
         assert shelf().labs["mine"].title == "Mine"
-    refused = client.post("/own-labs/", {"labs": SimpleUploadedFile("mine.zip", packed(inside).read())})
+    refused = client.post(
+        "/own-labs/", {"labs": SimpleUploadedFile("mine.zip", packed(with_lesson("No step.")).read())}
+    )
     assert refused.status_code == 400
     assert "mine" in shelf().labs, "what was there before stays when the next is refused"
     assert client.post("/labs/mine/").headers["Location"] == "/clusters/mine/lab/"

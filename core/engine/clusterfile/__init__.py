@@ -10,6 +10,7 @@ opened. Secrets are objects as all others, and go along.
 
     layout    which parts and fields there are
     writing   a checkpoint → a file
+    container gzip, or what a browser or an archiver made of it → the lines
     reading   a file → a checkpoint, of the right types and within bounds; nothing else is believed
     sense     whether its rows make a cluster: for files that come from strangers
 

@@ -5,9 +5,8 @@ A file is never unpacked as a whole: a bomb is noticed when it has grown too lar
 """
 
 import math
-import zlib
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any, Protocol
+from typing import Any
 
 import orjson
 from django.db import connection
@@ -16,6 +15,7 @@ from django.db.models import NOT_PROVIDED, BooleanField, Field, FloatField, Inte
 from django.utils import timezone
 
 from core.engine.checkpoint import Checkpoint, Table
+from core.engine.clusterfile.container import CUT_OFF, NO_FILE, PLAIN_MAX, TOO_LARGE, BadFile, Source, plain_chunks
 from core.engine.clusterfile.layout import (
     FORMAT,
     OBJECT,
@@ -26,38 +26,21 @@ from core.engine.clusterfile.layout import (
     fields_of,
     fields_of_the_cluster,
 )
-from core.engine.clusterfile.writing import GZIP
-from core.engine.clusters import BadCluster
 from core.language import noted
 from core.models import Cluster
+from core.models.fields import escape
 
-PLAIN_MAX = 256 * 1024 * 1024  # bytes unpacked; as many as etcd takes of objects
+__all__ = ["PLAIN_MAX", "BadFile", "Source", "read", "taker", "unpacked"]
+
 LINE_MAX = 4 * 1024 * 1024  # bytes; an object has 1.5 MiB at most
 ROWS_MAX = 2_000_000
 TEXT_MAX = 500  # characters of a name or a reason
-CHUNK = 256 * 1024
 
 RANGES = BaseDatabaseOperations.integer_field_ranges
 """Of each type of whole numbers, as the strictest database has them."""
 
-NO_FILE = noted("this is no file of cluster-viz")
-DAMAGED = noted("the file is damaged: it cannot be unpacked")
-CUT_OFF = noted("the file is cut off: it ends in the middle")
-MORE = noted("the file is damaged: something follows after its end")
-TOO_LARGE = noted("the file is too large: unpacked it has more than {most} MiB")
 TOO_LONG = noted("line {number} is too long: more than {most} MiB")
 NEWER = noted("the file was made by a newer cluster-viz: its format is {found}, and this one reads up to {known}")
-
-
-class Source(Protocol):
-    """What is read: an open file, or a request."""
-
-    def read(self, size: int, /) -> bytes:
-        """The next bytes, so many at most; none at the end."""
-
-
-class BadFile(BadCluster):
-    """The file cannot be opened; the message says why."""
 
 
 class _Wrong(Exception):
@@ -122,7 +105,7 @@ def read(file: Source) -> tuple[Header, Checkpoint]:
 def unpacked(file: Source) -> Iterator[bytes]:
     """The lines of a packed file. Raises BadFile."""
     size, number, rest = 0, 1, b""
-    for plain in _chunks(file):
+    for plain in plain_chunks(file):
         size += len(plain)
         if size > PLAIN_MAX:
             raise BadFile(TOO_LARGE.format(most=PLAIN_MAX >> 20))
@@ -133,23 +116,6 @@ def unpacked(file: Source) -> Iterator[bytes]:
             raise BadFile(TOO_LONG.format(number=number, most=LINE_MAX >> 20))
     if rest:
         raise BadFile(CUT_OFF)
-
-
-def _chunks(file: Source) -> Iterator[bytes]:
-    """What was packed, never more than CHUNK at once."""
-    unpacking = zlib.decompressobj(wbits=GZIP)
-    is_first = True
-    while packed := file.read(CHUNK):
-        while packed and not unpacking.eof:
-            try:
-                yield unpacking.decompress(packed, CHUNK)
-            except zlib.error:
-                raise BadFile(NO_FILE if is_first else DAMAGED) from None
-            packed, is_first = unpacking.unconsumed_tail, False
-        if packed or unpacking.unused_data:
-            raise BadFile(MORE)
-    if not unpacking.eof:
-        raise BadFile(NO_FILE if is_first else CUT_OFF)
 
 
 # -- What the lines say -------------------------------------------------------------------------------------------------
@@ -251,7 +217,7 @@ def taker(column: str, field: "Field[Any, Any]") -> Taken:
     if column == OBJECT:
         take: Taken = _object
     elif isinstance(field, JSONField):
-        take = _json
+        take = _stored_json
     elif isinstance(field, BooleanField):
         take = _boolean
     elif isinstance(field, FloatField):
@@ -267,6 +233,10 @@ def _object(value: Any) -> str:
     if not isinstance(value, dict):
         raise _Wrong(noted("{field} is no object"))
     return _json(value)
+
+
+def _stored_json(value: Any) -> str:
+    return escape(_json(value))
 
 
 def _json(value: Any) -> str:

@@ -121,8 +121,10 @@ def _missing(plan: Plan) -> str:
 
 
 def _read(plan: Plan, number: int, line: str, words: list[str]) -> Plan:
-    if len(line) > LINE_MAX or not line.replace("\t", " ").isprintable():
+    if len(line) > LINE_MAX:
         raise _Wrong(noted("a line is text of at most {most} characters", most=LINE_MAX))
+    if invisible := next((char for char in "".join(line.split()) if not char.isprintable()), ""):
+        raise _Wrong(noted("remove the invisible character U+{code}", code=f"{ord(invisible):04X}"))
     word, rest = words[0], words[1:]
     if word not in LINES:
         raise _Wrong(noted("{word!r} begins no line; these do: {names}", word=word, names=", ".join(LINES)))

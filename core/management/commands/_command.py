@@ -1,11 +1,13 @@
 """What our commands have in common: `--data`, the cluster a command names, and one sentence where something is missing."""
 
+from pathlib import Path
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError, connection
 
 from core.engine import sleeping
+from core.engine.files import write_file
 from core.models import Cluster
 
 DATA_HELP = "data folder of the instance that is meant (default: the one that runs)"
@@ -41,3 +43,11 @@ def named(name: str) -> Cluster:
         raise CommandError(Cluster.unknown(name)) from None
     sleeping.touch(cluster)
     return cluster
+
+
+def save(path: Path, content: bytes, *, mode: int | None = None) -> None:
+    """Write a command's output file, or raise CommandError and leave an existing file as it is."""
+    try:
+        write_file(path, content, mode=mode)
+    except OSError as error:
+        raise CommandError(f"cannot write {path}: {error.strerror}") from None

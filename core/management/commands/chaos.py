@@ -7,6 +7,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.engine import programmes
+from core.engine.files import BadText, read_text
 from core.faults import NothingToDo
 from core.faults.programmes import SHIPPED, shipped, text_of
 from core.faults.programmes.parsing import BadProgramme
@@ -15,6 +16,7 @@ from core.models import Cluster
 from core.processes.wakeups import line
 
 WHO = "command line"
+FILE_MAX = 128 * 1024  # bytes: room for the longest programme in any encoding
 
 
 class Command(ClusterCommand):
@@ -44,8 +46,10 @@ class Command(ClusterCommand):
         if programme in SHIPPED:
             return text_of(programme)
         try:
-            return Path(programme or "").read_text()
-        except (OSError, UnicodeDecodeError):
+            return read_text(Path(programme or ""), FILE_MAX)
+        except BadText as error:
+            raise CommandError(f"{programme}:{error.line}: {error}") from None
+        except OSError:
             known = ", ".join(SHIPPED)
             raise CommandError(f"{programme!r} is no file that can be read, and no programme: {known}") from None
 

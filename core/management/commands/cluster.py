@@ -12,7 +12,7 @@ from core.engine import clusters, control, copies, sleeping
 from core.engine.addresses import web_url
 from core.engine.clock import WallClock
 from core.engine.kubeconfigs import export_line
-from core.management.commands._command import ClusterCommand, named
+from core.management.commands._command import ClusterCommand, named, save
 from core.models import Cluster
 from core.processes.wakeups import line
 
@@ -112,8 +112,9 @@ class Command(ClusterCommand):
         return f"cluster {options['name']} is back where it began"
 
     def export(self, options: dict[str, Any]) -> str:
-        size = options["file"].write_bytes(copies.pack(named(options["name"])))
-        return f"cluster {options['name']} is in {options['file']}: {size:,} bytes"
+        content = copies.pack(named(options["name"]))
+        save(options["file"], content)
+        return f"cluster {options['name']} is in {options['file']}: {len(content):,} bytes"
 
     def open(self, options: dict[str, Any]) -> str:
         with options["file"].open("rb") as file:

@@ -1,6 +1,5 @@
 """`manage.py kubeconfig NAME [--path | --user admin] [--output FILE]`: let a client into a cluster."""
 
-import os
 import shlex
 from argparse import ArgumentParser
 from pathlib import Path
@@ -14,7 +13,7 @@ from core.apiserver.http.certificates import authority_pem
 from core.engine import kubeconfigs
 from core.engine.addresses import api_url, public_api_url
 from core.engine.clock import WallClock
-from core.management.commands._command import ClusterCommand, named
+from core.management.commands._command import ClusterCommand, named, save
 from core.models import Cluster
 
 
@@ -39,12 +38,7 @@ class Command(ClusterCommand):
             self.stdout.write(text, ending="")
             return
         path = Path(options["output"])
-        try:
-            with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as file:
-                file.write(text)
-            path.chmod(0o600)
-        except OSError as error:
-            raise CommandError(f"cannot write {path}: {error.strerror}") from None
+        save(path, text.encode(), mode=0o600)
         self.stdout.write(f"wrote {path}; try: kubectl --kubeconfig {shlex.quote(str(path))} get pods")
 
 

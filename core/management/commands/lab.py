@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.engine.clusterfile import BadFile
-from core.labs.fields import BadLab
+from core.labs.fields import BadLab, find_file
 from core.labs.grading import Grade, grade
 from core.labs.reading import read_lab
 from core.labs.report import overview, side_by_side, spreadsheet
@@ -15,7 +15,7 @@ from core.labs.scripts.shelf import SHIPPED, captions_of, stage_scripts
 from core.labs.shelf import CATALOGUE
 from core.labs.translations import FILES, updated
 from core.labs.wording import texts_of
-from core.management.commands._command import ClusterCommand
+from core.management.commands._command import ClusterCommand, save
 
 SCRIPTS = "scripts"
 
@@ -70,7 +70,7 @@ class Command(ClusterCommand):
             catalogue = updated(folder, code, texts)
         except BadLab as error:
             raise CommandError(f"{folder.name}/{error}") from None
-        catalogue.save(str(folder / FILES[code]))
+        save(find_file(folder, FILES[code]), str(catalogue).encode())
         left = sum(not entry.translated() for entry in catalogue if not entry.obsolete)
         self.stdout.write(f"{folder / FILES[code]}: {left} left to translate")
 

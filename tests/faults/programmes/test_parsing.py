@@ -43,7 +43,7 @@ def test_a_programme_says_what_when_how_long_and_how_likely():
         ("seed", "something is missing"),
         ("blind please", "nothing comes after"),
         ("import os", "'import' begins no line"),
-        ("title \x1b[2J", "a line is text"),
+        ("title \x1b[2J", "invisible character U+001B"),
         ("about " + "x" * 400, "at most 300 characters"),
     ],
 )

@@ -1,0 +1,122 @@
+"""Finds the labs in a zip archive: any folder with a `lab.yaml` or a `lesson.md`, at any depth, or the archive itself.
+
+No path in the archive is used for writing. Sizes are counted during unpacking, because an archive can misreport them.
+"""
+
+import io
+import re
+import stat
+import zipfile
+from pathlib import PurePosixPath
+from typing import IO
+
+from core.engine.archives import METHODS, ZIP_ERRORS, user_files
+from core.labs.fields import BYTES_MAX
+from core.labs.reading import CARD, LESSON, folder_slug
+from core.labs.shelf import BAD_NAME, NAME, PARTS
+from core.language import phrase
+
+PACKED_MAX = 1024 * 1024
+UNPACKED_MAX = 4 * 1024 * 1024
+FILES_MAX, LABS_MAX = 200, 20
+ENCRYPTED_FLAG = 0x1
+OUTSIDE = re.compile(r"^/|^[A-Za-z]:|(^|/)\.\.(/|$)")
+BYPRODUCT = re.compile(r"(readme|licen[cs]e|copying)(\..*)?|.*(\.mo|\.pot|\.bak|\.orig|~)|~\$.*")
+"""Files that often lie in a lab's folder and are no part of the lab."""
+SHOWN_MAX = 80  # characters of a path in a message
+FILE_NAME_MAX = 200  # bytes
+
+NO_ZIP = phrase("this is no zip, or it is damaged")
+PACKED_TOO_LARGE = phrase("a zip of labs has at most {most} KiB", most=PACKED_MAX // 1024)
+UNPACKED_TOO_LARGE = phrase("the labs in a zip have at most {most} KiB when unpacked", most=UNPACKED_MAX // 1024)
+FILE_TOO_LARGE = phrase("{name!r} is too large: a file of a lab has at most {most} KiB")
+TOO_MANY_FILES = phrase("a zip of labs has at most {most} files", most=FILES_MAX)
+TOO_MANY_LABS = phrase("a zip has at most {most} labs", most=LABS_MAX)
+NAME_TOO_LONG = phrase("the name of {name!r} is too long: at most {most} bytes")
+BAD_PATH = phrase("{name!r} leads elsewhere: a path must stay inside the zip")
+NO_FILE = phrase("{name!r} is a link, a device or locked: only plain files are taken")
+BAD_METHOD = phrase("{name!r} uses an unsupported compression method: make the zip with Deflate")
+NO_PART = phrase("{name!r} belongs to no lab: a lab is a folder with {parts} and scripts (.txt)")
+BOTH = phrase("{name!r} is in it twice")
+NOTHING = phrase("there is no lab in it: a lab is a folder with {card} and {lesson}", card=CARD, lesson=LESSON)
+
+Members = list[tuple[PurePosixPath, zipfile.ZipInfo]]
+
+
+class BadPack(ValueError):
+    """The zip is not taken; `problems` say why, each with its file."""
+
+    def __init__(self, *problems: str) -> None:
+        super().__init__("; ".join(problems))
+        self.problems = problems
+
+
+def lab_files(file: IO[bytes], default_name: str) -> dict[PurePosixPath, bytes]:
+    """Return the content of each lab's files by `LAB/FILE`. Raises BadPack.
+
+    A lab at the top of the archive, or in a folder whose name has no Latin letter or digit, is called `default_name`.
+    """
+    data = file.read(PACKED_MAX + 1)
+    if len(data) > PACKED_MAX:
+        raise BadPack(PACKED_TOO_LARGE)
+    try:
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            return _extract(archive, _select(_members(archive), default_name))
+    except BadPack:
+        raise
+    except ZIP_ERRORS:
+        raise BadPack(NO_ZIP) from None
+
+
+def _members(archive: zipfile.ZipFile) -> Members:
+    members = list(user_files(archive))
+    for path, _ in members:
+        if OUTSIDE.search(path):
+            raise BadPack(BAD_PATH.format(name=path[:SHOWN_MAX]))
+    return [(PurePosixPath(path), info) for path, info in members]
+
+
+def _select(members: Members, default_name: str) -> dict[PurePosixPath, zipfile.ZipInfo]:
+    """Map `LAB/FILE` to the member that holds it. Files outside every lab are skipped."""
+    folders = {path.parent for path, _ in members if path.name.lower() in (CARD, LESSON)}
+    if not folders or len(folders) > LABS_MAX:
+        raise BadPack(TOO_MANY_LABS if folders else NOTHING)
+    selected = {}
+    for path, info in members:
+        name, shown = path.name.lower(), str(path)[:SHOWN_MAX]
+        if path.parent not in folders or BYPRODUCT.fullmatch(name):
+            continue
+        _check(shown, name, info)
+        lab = folder_slug(path.parent.name) or default_name
+        if not NAME.fullmatch(lab) or len(lab) > FILE_NAME_MAX:
+            raise BadPack(BAD_NAME.format(name=lab[:SHOWN_MAX]))
+        if (place := PurePosixPath(lab, name)) in selected:
+            raise BadPack(BOTH.format(name=shown))
+        selected[place] = info
+    if len(selected) > FILES_MAX:
+        raise BadPack(TOO_MANY_FILES)
+    return selected
+
+
+def _check(shown: str, name: str, info: zipfile.ZipInfo) -> None:
+    mode = info.external_attr >> 16
+    if info.flag_bits & ENCRYPTED_FLAG or (stat.S_IFMT(mode) and not stat.S_ISREG(mode)):
+        raise BadPack(NO_FILE.format(name=shown))
+    if info.compress_type not in METHODS:
+        raise BadPack(BAD_METHOD.format(name=shown))
+    if name not in PARTS and not name.endswith(".txt"):
+        raise BadPack(NO_PART.format(name=shown, parts=", ".join(PARTS)))
+    if len(name.encode()) > FILE_NAME_MAX:
+        raise BadPack(NAME_TOO_LONG.format(name=shown, most=FILE_NAME_MAX))
+
+
+def _extract(archive: zipfile.ZipFile, selected: dict[PurePosixPath, zipfile.ZipInfo]) -> dict[PurePosixPath, bytes]:
+    files, left = {}, UNPACKED_MAX
+    for place, info in selected.items():
+        with archive.open(info) as member:
+            content = files[place] = member.read(BYTES_MAX + 1)
+        if len(content) > BYTES_MAX:
+            raise BadPack(FILE_TOO_LARGE.format(name=str(place), most=BYTES_MAX // 1024))
+        if (left := left - len(content)) < 0:
+            raise BadPack(UNPACKED_TOO_LARGE)
+    return files
