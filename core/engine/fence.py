@@ -5,10 +5,10 @@ role's epoch up, and every critical section of a driver begins by comparing: wha
 once somebody else has driven.
 """
 
-from django.db import connection
+from django.db import IntegrityError, connection
 from django.db.models import F
 
-from core.models import RoleState
+from core.models import Cluster, RoleState
 
 
 class Fenced(Exception):
@@ -38,7 +38,10 @@ class Fence:
         missing = [role for role in self.roles if role not in owners]
         if missing:
             rows = [RoleState(cluster_id=self.cluster_id, role=role) for role in missing]
-            RoleState.objects.bulk_create(rows, ignore_conflicts=True)
+            try:
+                RoleState.objects.bulk_create(rows, ignore_conflicts=True)
+            except IntegrityError:  # conflicts are ignored, so the foreign key failed
+                raise Cluster.DoesNotExist(f"cluster {self.cluster_id} was deleted") from None
         if missing or any(one != owner for one in owners.values()):
             states.exclude(owner=owner).update(owner=owner, epoch=F("epoch") + 1, claimed_at=wall)
         return dict(states.filter(owner=owner).values_list("role", "epoch"))

@@ -2,10 +2,11 @@
 
 import pytest
 
+from core.engine import clusters
 from core.engine.fence import Fence, Fenced
 from core.engine.host import Host
 from core.engine.roles import CONTROL_PLANE, NODES, ROLES
-from core.models import RoleState
+from core.models import Cluster, RoleState
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -39,3 +40,10 @@ def test_a_driver_that_was_shut_out_writes_nothing(world):
         world.run(60)  # the leases are due
     world.cluster.refresh_from_db()
     assert world.cluster.revision == before
+
+
+def test_claiming_a_cluster_that_was_just_deleted_is_no_database_error():
+    cluster_id = World(workers=0).cluster.pk
+    clusters.delete(Cluster.objects.get(pk=cluster_id))
+    with pytest.raises(Cluster.DoesNotExist):
+        Fence(cluster_id, ("nodes",), "worker", 0.0)
