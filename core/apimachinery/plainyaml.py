@@ -7,6 +7,7 @@ refused, scalars resolve as the real server's YAML 1.1 reader resolves them, key
 only the first document counts.
 """
 
+import math
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -30,10 +31,10 @@ BOOLEANS: dict[str, bool] = {
     for word in words.split()
     for text in (word, word.capitalize(), word.upper())
 }
-INTEGER: Final = re.compile(r"[-+]?(0b[01_]+|0o?[0-7_]+|0x[0-9a-fA-F_]+|[1-9][0-9_]*|0)$")
+INTEGER: Final = re.compile(r"[-+]?(0[bB][01]+|0[oO]?[0-7]+|0[xX][0-9a-fA-F]+|[1-9][0-9]*|0)$")
 FLOAT: Final = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$")
 NOT_FINITE: Final = re.compile(r"[-+]?\.(inf|Inf|INF)$|\.(nan|NaN|NAN)$")
-DIGITS_MAX = 40  # more than any number a field can hold; Python refuses to read thousands of digits
+DIGITS_MAX = 70  # more than a 64-bit integer has in binary; Python refuses to read thousands of digits
 
 LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
@@ -140,29 +141,24 @@ def resolve(text: str) -> Any:
         return BOOLEANS[text]
     if text[0] not in "0123456789+-.":
         return text
-    if INTEGER.match(text):
-        return _integer(text)
-    if FLOAT.match(text):
-        number = float(text) if len(text) <= DIGITS_MAX else float("inf")
-        if number in (float("inf"), float("-inf")):
-            raise YamlError(f"yaml: {NUMBER}")
-        return number
     if NOT_FINITE.match(text):
         raise YamlError(f"yaml: {NUMBER}")
-    return text
+    plain = text if text[0] == "." else text.replace("_", "")
+    if (integer := _integer(plain)) is not None:
+        return integer
+    if FLOAT.match(plain) and math.isfinite(number := float(plain)):
+        return number
+    return text  # as in go-yaml, what overflows a float is a string: a commit hash such as 1234e567
 
 
-def _integer(text: str) -> int:
-    if len(text) > DIGITS_MAX:
-        raise YamlError(f"yaml: {NUMBER}")
-    plain = text.replace("_", "")
+def _integer(plain: str) -> int | None:
+    """Return the integer if it fits into 64 bits, signed or unsigned."""
+    if len(plain) > DIGITS_MAX or not INTEGER.match(plain):
+        return None
     body = plain.lstrip("+-")
-    if len(body) > 1 and body[0] == "0" and body[1].isdigit():  # YAML 1.1: a leading zero means octal
-        plain = plain.replace("0", "0o", 1)
-    try:
-        return int(plain, 0)
-    except ValueError:
-        raise YamlError(f"yaml: {NUMBER}") from None
+    is_octal = len(body) > 1 and body[0] == "0" and body[1].isdigit()  # YAML 1.1: a leading zero means octal
+    number = int(plain, 8 if is_octal else 0)
+    return number if -(2**63) <= number < 2**64 else None
 
 
 def _key(value: Any) -> str:

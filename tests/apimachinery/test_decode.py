@@ -48,8 +48,6 @@ HOSTILE_YAML = {
     "control character": b"a: \x07\n",
     "NUL escape": b'a: "\\0"\n',
     "lone surrogate escape": b'a: "\\ud800"\n',
-    "integer of 5000 digits": b"a: " + b"1" * 5000,
-    "float of 5000 digits": b"a: 1." + b"1" * 5000,
     "infinity": b"a: .inf\n",
     "not a number": b"a: .nan\n",
     "integer beyond 64 bits": b"a: 9223372036854775808\n",
@@ -63,7 +61,15 @@ HOSTILE_YAML = {
 }
 
 
-READ_AS_YAML = ("empty", "not a number", "infinity", "byte order mark", "two documents")
+READ_AS_YAML = (
+    "empty",
+    "not a number",
+    "infinity",
+    "byte order mark",
+    "two documents",
+    "infinite exponent",
+    "integer of 5000 digits",
+)
 
 
 @pytest.mark.parametrize(
@@ -223,3 +229,19 @@ kind: Second
         "data": {"a": "1", "script": "line\nother\n", "folded": "one two"},
         "list": ["a", {"b": [1, 2]}],
     }
+
+
+@pytest.mark.parametrize(
+    "text", ["1234e567", "-1e999", ".1e999", "1" * 5000, "0x" + "f" * 17, "0x_"], ids=lambda t: t[:9]
+)
+def test_a_yaml_number_that_overflows_is_a_string(text: str) -> None:
+    assert decode_body(f"title: {text}".encode(), YAML).value == {"title": text}
+
+
+@pytest.mark.parametrize(
+    ("text", "number"),
+    [("1." + "1" * 5000, 1.1111111111111112), ("1_000.5", 1000.5), ("0X1f", 31), ("-0_17", -15)],
+    ids=lambda t: str(t)[:9],
+)
+def test_yaml_numbers_are_read_as_go_reads_them(text: str, number: float) -> None:
+    assert decode_body(f"a: {text}".encode(), YAML).value == {"a": number}

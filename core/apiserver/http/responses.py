@@ -8,6 +8,7 @@ from typing import Any
 import orjson
 import yaml
 
+from core.apimachinery import plainyaml
 from core.apimachinery.patches.json import REJECTED
 from core.apiserver.http.negotiation import JSON, YAML, Form
 from core.kube.errors import ApiError, NotAuthorized
@@ -55,6 +56,18 @@ class Dumper(yaml.CSafeDumper):
     def ignore_aliases(self, data: Any) -> bool:
         """What stands twice is written twice: kubectl's YAML has no anchors."""
         return True
+
+    def represent_text(self, text: str) -> yaml.ScalarNode:
+        """Quote a string that Go reads as a boolean or a number although PyYAML does not, such as `y` or `1234e56`."""
+        is_misread = text in ("y", "Y", "n", "N") or (
+            text[:1] in "0123456789+-."
+            and self.resolve(yaml.ScalarNode, text, (True, False)) == plainyaml.TEXT_TAG  # type: ignore[no-untyped-call]
+            and not isinstance(plainyaml.resolve(text), str)
+        )
+        return self.represent_scalar(plainyaml.TEXT_TAG, text, '"' if is_misread else None)
+
+
+Dumper.add_representer(str, Dumper.represent_text)
 
 
 def encode(obj: Any, form: Form, pretty: bool = False) -> bytes:

@@ -1,10 +1,13 @@
 """Manifests as texts: what is wrong is said on its line."""
 
+import json
+
 import pytest
 
 from core.dashboard.kubectl.manifest.checking import check
-from core.dashboard.kubectl.manifest.documents import NOT_AN_OBJECT, NOTHING, Unreadable, read
+from core.dashboard.kubectl.manifest.documents import NOT_AN_OBJECT, NOTHING, TEXT_MAX, Unreadable, read
 from core.dashboard.kubectl.manifest.spots import spots
+from core.dashboard.kubectl.manifest.written import as_yaml
 
 POD = """\
 apiVersion: v1
@@ -102,3 +105,41 @@ MISFITS = {
 @pytest.mark.parametrize(("text", "faults"), MISFITS.values(), ids=MISFITS)
 def test_schema_is_enough_to_find_it(text: str, faults: list[tuple[int, str]]) -> None:
     assert check(text) == faults
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"\ufeff# comment\n---\n{POD}",
+        f"\ufeff---\n\ufeff\n{POD}",
+        f"# comment\n---\n{POD}".replace("\n", "\r"),
+        f"# comment\n---\n{POD}".replace("\n", "\r\n"),
+    ],
+    ids=["byte order mark", "concatenated files", "CR", "CRLF"],
+)
+def test_a_manifest_is_read_however_it_was_saved(text):
+    (document,) = read(text)
+    assert (document.obj, document.line) == (read(POD)[0].obj, 3)
+
+
+@pytest.mark.parametrize("key", ["😀", "k" * 2000, "\x7f"], ids=["emoji", "long key", "control character"])
+def test_json_that_is_no_yaml_is_read(key):
+    item = {"apiVersion": "v1", "kind": "ConfigMap", "data": {key: "😀"}}
+    for is_ascii in (True, False):
+        text = json.dumps({"kind": "List", "items": [item, item]}, indent=1, ensure_ascii=is_ascii)
+        assert [document.obj for document in read(text)] == [item, item]
+
+
+def test_a_fault_after_an_escaped_emoji_is_on_its_line():
+    text = json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "data": {"a": "😀"}, "dtaa": {}}, indent=1)
+    assert [fault.line for fault in check(text)] == [7]
+
+
+@pytest.mark.parametrize("value", ["1234e567", "1234e56", "y", "N", "0o17", "1_0e5", "089"])
+def test_a_string_that_looks_like_a_number_survives_the_editor(value):
+    obj = {"apiVersion": "v1", "kind": "ConfigMap", "data": {"title": value}}
+    assert read(as_yaml(obj))[0].obj == obj
+
+
+def test_the_size_limit_is_named():
+    assert check("#" * (TEXT_MAX + 1)) == [(1, "a manifest may have 1536 KiB")]

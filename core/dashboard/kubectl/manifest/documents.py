@@ -3,21 +3,25 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import chain, repeat
 from typing import NamedTuple
 
 from core.apimachinery.decode import decode_body
 from core.dashboard.kubectl.manifest.spots import Spot, spots
+from core.engine.files import normalize_text
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.resources import Resource, find_by_kind
 from core.language import marked, tr
 
 DOCUMENTS_MAX = 200
+TEXT_MAX = 1536 * 1024  # bytes: the largest object that etcd stores
 
 NOT_AN_OBJECT = marked("this is no object: it has no apiVersion and kind")
 UNKNOWN_KIND = 'no matches for kind "{kind}" in version "{version}"'
 NOTHING = marked("there is nothing to apply yet: write an object, or begin with an example")
 TOO_MANY = marked("a manifest may have {most} documents")
+TOO_LARGE = marked("a manifest may have {most} KiB")
 
 SEPARATOR = re.compile(r"---\s*(#.*)?$")
 LINE = re.compile(r"\byaml: line (\d+): ")
@@ -55,9 +59,11 @@ class Document:
 
 def read(text: str) -> list[Document]:
     """The objects of a manifest. Raises Unreadable with all that keeps it from being read."""
+    if too_large := size_error(text):
+        raise Unreadable([Fault(1, too_large)])
     found: list[Document] = []
     faults: list[Fault] = []
-    for before, piece in pieces(text.replace("\r\n", "\n")):
+    for before, piece in pieces(normalize_text(text)):
         try:
             found += document(before, piece)
         except Unreadable as error:
@@ -69,6 +75,11 @@ def read(text: str) -> list[Document]:
     if faults:
         raise Unreadable(faults)
     return found
+
+
+def size_error(text: str) -> str:
+    """Return the error for a manifest that exceeds the size limit, or an empty string."""
+    return tr(TOO_LARGE, most=TEXT_MAX // 1024) if len(text.encode("utf-8", "replace")) > TEXT_MAX else ""
 
 
 def pieces(text: str) -> Iterator[tuple[int, str]]:
@@ -92,7 +103,8 @@ def document(before: int, piece: str) -> Iterator[Document]:
     is_list = (
         isinstance(value, dict) and str(value.get("kind")).endswith("List") and isinstance(value.get("items"), list)
     )
-    for obj, place in zip(value["items"], spot.fields["items"].items, strict=True) if is_list else [(value, spot)]:
+    places = chain(spot.fields.get("items", spot).items, repeat(Spot(spot.line)))
+    for obj, place in zip(value["items"], places, strict=False) if is_list else [(value, spot)]:
         yield Document(obj, row_of(obj, place), place)
 
 

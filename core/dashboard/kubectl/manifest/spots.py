@@ -2,6 +2,8 @@
 line."""
 
 import re
+from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 import yaml
@@ -10,6 +12,7 @@ from core.apimachinery.plainyaml import LOADER
 
 STEP = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
 KEYS = re.compile(r'([\w.-]+)=("[^"]*"|[^,"]+)')
+SURROGATE_ESCAPE = re.compile(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
 
 
 @dataclass(slots=True)
@@ -50,11 +53,11 @@ class Spot:
 
 
 def spots(text: str, before: int = 0) -> Spot:
-    """Of a text that was read already, so it is YAML without aliases. `before`: lines that come before it."""
+    """Of a text that was read already, so it is JSON, or YAML without aliases. `before`: lines that come before it."""
     top = Spot(before + 1)
     opened: list[tuple[Spot, bool]] = []  # collections that did not end yet, and whether each is a mapping
     waiting: list[Spot | None] = []  # of each, the field whose value comes next
-    for event in yaml.parse(text, Loader=LOADER):
+    for event in _events(text):
         if isinstance(event, yaml.CollectionEndEvent):
             opened.pop()
             waiting.pop()
@@ -78,3 +81,15 @@ def spots(text: str, before: int = 0) -> Spot:
             opened.append((spot, isinstance(event, yaml.MappingStartEvent)))
             waiting.append(None)
     return top
+
+
+def _events(text: str) -> Iterator[yaml.Event]:
+    """Yield the events of the first document, as far as the text is YAML.
+
+    Not all JSON is: YAML has no escapes for surrogates, and limits a key to one line of 1024 characters.
+    """
+    with suppress(yaml.YAMLError, UnicodeError):
+        for event in yaml.parse(SURROGATE_ESCAPE.sub(r"\\uFFFD", text), Loader=LOADER):
+            if isinstance(event, yaml.DocumentEndEvent):
+                return
+            yield event
