@@ -5,11 +5,16 @@ import re
 import shlex
 from typing import NamedTuple
 
+from core.engine.files import normalize_text
 from core.language import marked, tr
 
 HEREDOC = re.compile(r"\s*<<-?\s*(['\"]?)(\w+)\1\s*$")
+PROMPT = re.compile(r"\s*(?:#.*\n\s*)*(?:\$[^\S\n]+)?")  # with the blank lines and comments before it
+TOKEN = re.compile(r"""'[^']*'|"(?:\\.|[^"\\])*"|\\[ \t]*\n|\\.|.""", re.DOTALL)
+CONTINUATION = re.compile(r"\\[ \t]*\n")
 SIGNS = frozenset("();<>|&")
 WORDS_MAX = 200
+COMMAND_MAX = 65_536  # characters, without the text after <<EOF
 
 NO_SHELL = marked(
     "there is no shell here, so no pipes, redirections and lists of commands: -l, -o and --field-selector choose what is"
@@ -18,6 +23,7 @@ NO_SHELL = marked(
 NO_END = marked("the text after <<{word} ends with a line that says {word}")
 OPEN_QUOTE = marked("a quotation mark is not closed")
 TOO_MANY = marked("a command may have {most} words")
+TOO_LONG = marked("a command may have {most} characters")
 
 
 class Refused(ValueError):
@@ -33,16 +39,42 @@ class Typed(NamedTuple):
 
 def read(typed: str) -> Typed:
     """Raises Refused."""
-    first, _, rest = typed.partition("\n")
+    first, rest = split_command(normalize_text(typed))
     text = None
     if begins := HEREDOC.search(first):
         first, (text, end, after) = first[: begins.start()], f"\n{rest}\n".partition(f"\n{begins[2]}\n")
-        if not end or after.strip():
+        if not end or has_command(after):
             raise Refused(tr(NO_END, word=begins[2]) if not end else tr(NO_SHELL))
         text = text.removeprefix("\n") + "\n"
-    elif rest.strip():
+    elif has_command(rest):
         raise Refused(tr(NO_SHELL))
     return Typed(words_of(first), text)
+
+
+def split_command(typed: str) -> tuple[str, str]:
+    """Return the first command as one line, and the lines after it. Raises Refused.
+
+    Commands are often copied from a tutorial, so this drops a leading `$ ` and comments, and joins continued lines.
+    """
+    prompt = PROMPT.match(typed)
+    start = prompt.end() if prompt else 0
+    kept: list[str] = []
+    end = len(typed)
+    for match in TOKEN.finditer(typed, start):
+        token = match[0]
+        if match.end() - start > COMMAND_MAX:
+            raise Refused(tr(TOO_LONG, most=COMMAND_MAX))
+        if token == "\n" or (token == "#" and (not kept or kept[-1].isspace())):
+            end = match.start()
+            break
+        if not CONTINUATION.fullmatch(token):
+            kept.append(token.replace("\\\n", "") if token.startswith('"') else token)
+    return "".join(kept), typed[end:].partition("\n")[2]
+
+
+def has_command(text: str) -> bool:
+    """Report whether a text has more than blank lines and comments."""
+    return any(line.strip() and not line.lstrip().startswith("#") for line in text.split("\n"))
 
 
 def words_of(line: str) -> tuple[str, ...]:

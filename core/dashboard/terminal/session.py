@@ -8,18 +8,22 @@ from contextlib import aclosing
 from functools import partial
 
 from django.conf import settings
+from django.db import DatabaseError
 
 from core.dashboard.feed.broadcast import in_thread
 from core.dashboard.kubectl.client import Client, user_of
+from core.dashboard.kubectl.manifest.documents import size_error
 from core.dashboard.terminal import real
 from core.dashboard.terminal.asked import Asked, Failed, Pieces, told
 from core.dashboard.terminal.grammar import VERBS, Command, understand
-from core.dashboard.terminal.line import Refused, read
+from core.dashboard.terminal.line import Refused, has_command, read
 from core.dashboard.terminal.verbs.table import perform, verbs
+from core.engine.files import normalize_text
 from core.journal.tail import POLL
 from core.kube.errors import ApiError
-from core.language import language, marked, speaking, tr
+from core.language import language, marked, retold, speaking, tr
 from core.models import Cluster
+from core.models.refusals import refusal
 
 KUBECTL, BUILTIN, EDIT = ("kubectl", "k"), "builtin", "edit"
 THREADS = 40  # at most: commands that are built in wait for the store here, those of a whole class at once
@@ -67,6 +71,8 @@ class Session:
         """What the line brings about; `draft` is what stands in the page's editor. It is bounded in time and length,
         and says so when it is cut."""
         left = OUTPUT_MAX
+        if not has_command(typed.strip().removeprefix("$")):
+            return
         try:
             command, is_built_in = self.understood(typed, draft)
             if command is None:
@@ -87,7 +93,8 @@ class Session:
 
     def understood(self, typed: str, draft: str) -> tuple[Command | None, bool]:
         """The command, None for a bare `kubectl`; and whether it is for what is built in. Raises Refused."""
-        (first, *words), text = read(typed)
+        typed_words, text = read(typed)
+        first, *words = typed_words or ("",)
         is_built_in = not settings.KUBECTL
         if first == BUILTIN and words:
             first, *words = words
@@ -101,7 +108,9 @@ class Session:
             return Command(EDIT, command.names, command.flags), True
         command = understand(words, text)
         if text is None and "filename" in command.flags:
-            command = understand(words, draft)
+            command = understand(words, normalize_text(draft))
+        if too_large := size_error(command.text or ""):
+            raise Refused(too_large)
         return command, is_built_in
 
     async def built_in(self, command: Command) -> AsyncGenerator[str, None]:
@@ -124,7 +133,12 @@ class Session:
     async def real(self, command: Command) -> AsyncGenerator[str, None]:
         """By the program that the server has."""
         if self.cell is None:
-            self.cell = await in_thread(partial(real.Cell, self.cluster, self.user), _threads)
+            try:
+                self.cell = await in_thread(partial(real.Cell, self.cluster, self.user), _threads)
+            except (OSError, DatabaseError) as error:
+                if why := refusal(error):  # a full disk
+                    raise Refused(retold(why)) from None
+                raise
         async with aclosing(real.run(self.cell, command)) as pieces:
             async for piece in pieces:
                 yield piece

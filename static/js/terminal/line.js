@@ -4,15 +4,25 @@
 export const EMPTY = { text: '', at: 0, back: 0, own: '' };
 const HEREDOC = /<<-?\s*(['"]?)(\w+)\1\s*$/;
 
-/** Whether a text that was begun by <<EOF waits for its last line. */
+// Quoted and escaped text (group 1), a line continuation, or a comment. The server reads a command the same way (terminal/line.py).
+const TOKEN = /('[^']*'|"(?:\\[\s\S]|[^"\\])*"|\\(?![ \t]*\n).)|\\[ \t]*\n|(?<!\S)#.*/g;
+const STDIN = /\s(?:-[A-Za-z]*f|--filename)[=\s'"]*-(?![^\s'"])/;
+
+/** The text without comments, with continued lines joined. It ends with a line feed unless its last line is continued. */
+const joined = (text) => `${text}\n`.replace(TOKEN, '$1');
+const firstCommand = (text) => joined(text).trimStart().split('\n')[0];
+
+/** Whether Enter continues the command: after a backslash, and after <<EOF until the line EOF. */
 export function isOpen(text) {
-  const [first, ...rest] = text.split('\n');
-  const begun = HEREDOC.exec(first);
-  return Boolean(begun) && !rest.includes(begun[2]);
+  const heredoc = HEREDOC.exec(firstCommand(text));
+  return heredoc ? !text.split('\n').slice(1).includes(heredoc[2]) : !joined(text).endsWith('\n');
 }
 
+/** Whether the command reads the editor's text: it has `-f -` and no <<EOF. */
+export const readsEditor = (text) => STDIN.test(joined(text)) && !HEREDOC.test(firstCommand(text));
+
 /** The commands of a text that has one a line, but for what belongs to a <<EOF. */
-export const commands = (text) => text.split(/\n(?=kubectl )/);
+export const commands = (text) => text.split(/(?<!\\)\n(?=(?:\$ )?kubectl )/);
 
 const put = (state, text, at) => ({ ...state, text, at, done: undefined });
 const insert = (state, text) => put(state, state.text.slice(0, state.at) + text + state.text.slice(state.at), state.at + text.length);

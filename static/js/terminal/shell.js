@@ -3,7 +3,7 @@ import { FitAddon, Terminal } from '../../vendor/xterm.js';
 import { Draft } from '../editor/drafts.js';
 import { tr } from '../language.js';
 import { keep, kept } from '../memory.js';
-import { commands, completed, EMPTY, press, spread } from './line.js';
+import { commands, completed, EMPTY, press, readsEditor, spread } from './line.js';
 import { theme } from './look.js';
 import { names } from './names.js';
 
@@ -47,10 +47,11 @@ export class Shell {
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
     this.socket = new WebSocket(`${scheme}://${location.host}${this.room.dataset.socket}`);
     this.socket.onmessage = (event) => this.hear(JSON.parse(event.data));
-    this.socket.onclose = () => {
+    this.socket.onclose = ({ reason }) => {
       this.socket = null;
-      if (this.isBusy) this.write(`\n[${tr('the server hung up')}]\n`);
-      this.isBusy = false;
+      if (!this.isBusy) return;
+      this.write(`\n[${reason || tr('the server hung up')}]\n`);
+      this.ask();
     };
   }
 
@@ -143,8 +144,9 @@ export class Shell {
   }
 
   run(line) {
+    const draft = readsEditor(line) ? new Draft(location.pathname, 'apply/').read()?.text ?? '' : '';
     this.isBusy = true;
-    this.send({ t: 'run', line, draft: new Draft(location.pathname, 'apply/').read()?.text ?? '' });
+    this.send({ t: 'run', line, draft });
   }
 
   complete({ line, start, words }) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { commands, completed, EMPTY, isOpen, press, spread } from '../../../static/js/terminal/line.js';
+import { commands, completed, EMPTY, isOpen, press, readsEditor, spread } from '../../../static/js/terminal/line.js';
 
 const typed = (keys, past) => keys.reduce((state, key) => press(state, key, past), EMPTY);
 const [LEFT, UP, DOWN] = ['\x1b[D', '\x1b[A', '\x1b[B'];
@@ -60,4 +60,15 @@ test('a long line wraps, and the cursor is found in it', () => {
 test('a text has a command a line, but for what one of them reads', () => {
   const apply = 'kubectl apply -f - <<EOF\nkind: Pod\nEOF';
   assert.deepEqual(commands(`kubectl get pods\n${apply}`), ['kubectl get pods', apply]);
+});
+
+test('enter continues a line that ends with a backslash', () => {
+  for (const text of ['kubectl get \\', 'kubectl get \\ ', 'kubectl apply \\\n -f - <<EOF # a pod\n# it\'s']) assert.ok(isOpen(text), text);
+  for (const text of ['kubectl get \\\n pods', 'kubectl get \\\\', 'kubectl get # \\', 'kubectl get # <<EOF']) assert.ok(!isOpen(text), text);
+  assert.deepEqual(commands('$ kubectl exec a -- \\\nkubectl get\n$ kubectl get'), ['$ kubectl exec a -- \\\nkubectl get', '$ kubectl get']);
+});
+
+test('only -f - without <<EOF reads the editor', () => {
+  for (const flag of ['-f -', '-f-', '-f=-', '-Rf -', '--filename -', '--filename="-"', '-f \\\n - --dry-run']) assert.ok(readsEditor(`kubectl apply ${flag}`), flag);
+  for (const rest of ['get nodes', 'logs -f -l a=b', 'get # -f -', 'apply -f - <<EOF\nEOF']) assert.ok(!readsEditor(`kubectl ${rest}`), rest);
 });
