@@ -95,7 +95,7 @@ class Student:
         self.kubectl.trust_env, self.kubectl.verify = False, str(authority)
         self.kubectl.headers["Authorization"] = f"Bearer {user['token']}"
         self.server = server["server"]
-        picture = self.browser.look(f"/clusters/{self.cluster}/snapshot.json").json()
+        picture = self.browser.look(f"/clusters/{self.cluster}/snapshot.json?compact").json()
         since, door = ".".join(map(str, picture["at"])), self.browser.url.removeprefix("http://")
         cookies = "; ".join(f"{name}={value}" for name, value in self.browser.cookies.items())
         self.socket = connect(

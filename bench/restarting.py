@@ -50,7 +50,7 @@ def write_until_answered(cluster: ClusterClient) -> None:
 def see_a_write(machine: Machine, cluster: ClusterClient) -> None:
     """Open the picture as a browser does, write, and wait until the socket tells of it."""
     page = f"127.0.0.1:{machine.port}/clusters/{cluster.name}/"
-    picture = requests.get(f"http://{page}snapshot.json", timeout=10).json()
+    picture = requests.get(f"http://{page}snapshot.json?compact", timeout=10).json()
     since = ".".join(map(str, picture["at"]))
     door = f"127.0.0.1:{machine.port}"
     with connect(f"ws://{door}/ws/clusters/{cluster.name}/?since={since}", origin=Origin(f"http://{door}")) as socket:

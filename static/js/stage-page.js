@@ -50,7 +50,7 @@ const past = new Past({ snapshot, replay }, {
 });
 const room = new TimeRoom(page, { past, play, inspector, isLive, say }, timeline);
 
-const feed = new Feed(snapshot, socket, {
+const feed = new Feed(`${snapshot}?compact`, socket, {
   snapshot(json) {
     page.dataset.link = 'live';
     page.dataset.drawn = 'true';

@@ -12,6 +12,7 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET
 
 from core.dashboard import gallery
+from core.dashboard.feed.details import with_details
 from core.dashboard.feed.replay import STEPS
 from core.dashboard.feed.replay import replay as replay_of
 from core.dashboard.feed.scribe import mark_watched
@@ -63,10 +64,14 @@ def suggestions(slug: str, name: str) -> list[gallery.Try]:
 
 @require_GET
 def snapshot(request: HttpRequest, name: str) -> HttpResponse:
-    """The whole picture as it is now, or with `?at=` as it was."""
+    """The whole picture as it is now, or with `?at=` as it was. `?compact` leaves out what the page does not draw."""
     cluster = cluster_named(name)
     time, server = time_asked(request, cluster), server_of(cluster.pk)
-    return told(lambda: picture_of(server) if time is None else snapshot_then(server, time), cluster)
+    if time is not None:
+        return told(lambda: snapshot_then(server, time), cluster)
+    if "compact" in request.GET:
+        return told(lambda: picture_of(server), cluster)
+    return told(lambda: with_details(picture_of(server), server), cluster)
 
 
 @require_GET
