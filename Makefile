@@ -8,7 +8,7 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup test test-fast scenarios soak lint format types bench bench-ui bench-class bench-lecture profile assets messages docs check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-fast scenarios soak lint format types bench bench-ui bench-class bench-lecture profile assets messages docs check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-14s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -21,6 +21,12 @@ setup-run: ## create the virtual environment with Python 3.11 to 3.14 (PYTHON) a
 
 setup: ## the same, and install the tools for tests and checks too
 	@bin/setup $(VENV)
+
+wheel: setup ## build the wheel into dist/
+	@$(PY) -m hatchling build --target wheel
+
+check-wheels: setup ## check that every run-time dependency has a wheel for each supported platform (asks the package index)
+	@bin/check-wheels $(VENV)
 
 test: setup ## run every test, installing what they need (Debian: chromium, iptables, postgresql)
 	@tests/prepare

@@ -28,14 +28,17 @@ def use_own_environment() -> None:
 
 
 def has_what_is_pinned() -> bool:
-    """Whether this Python has the product's part of requirements.txt, in those versions."""
+    """Whether this Python has the run-time part of requirements.txt, in those versions.
+
+    A requirement with an environment marker may not apply here, so its version is not compared.
+    """
     if sys.version_info < (3, 11):  # noqa: UP036  any Python can come by
         return False
     from importlib.metadata import PackageNotFoundError, version
 
     with open(os.path.join(HERE, "requirements.txt")) as lines:
         product = lines.read().split("\n\n")[0]
-    pins = [line.partition("==") for line in product.splitlines() if "==" in line]
+    pins = [line.partition("==") for line in product.splitlines() if "==" in line and ";" not in line]
     try:
         return all(version(name.partition("[")[0]) == wanted.split()[0] for name, _, wanted in pins)
     except PackageNotFoundError:
@@ -43,17 +46,17 @@ def has_what_is_pinned() -> bool:
 
 
 def main() -> None:
-    """Into the right Python, to the right instance, then Django as usual."""
-    use_own_environment()
+    """Switch to a Python that has the dependencies, then run the command line."""
+    if sys.platform != "win32":  # there the command line only points to WSL 2
+        use_own_environment()
     try:
-        from cluster_viz import instances
-    except ModuleNotFoundError:
-        sys.exit(UNPREPARED)
-    instances.join(sys.argv)
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_viz.settings")
-    from django.core.management import execute_from_command_line
+        from cluster_viz import cli
 
-    execute_from_command_line(sys.argv)
+        cli.main()
+    except ModuleNotFoundError as error:
+        if error.name not in ("cluster_viz", "dj_database_url", "django"):
+            raise
+        sys.exit(UNPREPARED)
 
 
 if __name__ == "__main__":

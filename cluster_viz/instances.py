@@ -1,6 +1,6 @@
 """Which instance a command means: the one that is named, else the one that runs.
 
-`manage.py up` leaves a note of its settings in its data folder, and in the project's folder a pointer to that folder. So a
+`manage.py up` leaves a note of its settings in its data folder, and a pointer to that folder in the registry. So a
 command in another shell finds database, Redis and ports wherever they are, with nothing exported there. What the environment
 or `--data` says goes first. Whether an instance runs, its lock says, which the kernel frees when the last of its processes
 ends: a pointer that was left behind is recognised, and taken away by whoever comes across it.
@@ -18,9 +18,8 @@ from pathlib import Path
 from typing import NoReturn
 
 from cluster_viz.environment import DATABASE, refuse
+from cluster_viz.paths import DEFAULT_DATA, INSTANCES, ROOT, START
 
-HERE = Path(__file__).resolve().parent.parent
-DEFAULT_DATA = HERE / ".data"
 LOCK, NOTE = "up.lock", "instance.json"
 LOOK_SECONDS = 0.5  # somebody who only looks holds the lock for a moment
 
@@ -30,13 +29,14 @@ ADDRESS = ("CLUSTER_VIZ_HOST", "CLUSTER_VIZ_PORT", "CLUSTER_VIZ_API_PORT")
 ELSEWHERE = ("DATABASE_URL", "REDIS_URL")
 NOTED = (DATA, *ADDRESS, *ELSEWHERE)
 
-OWN = frozenset(path.stem for path in (HERE / "core/management/commands").glob("[a-z]*.py")) - {"up"}
+OWN = frozenset(path.stem for path in (ROOT / "core/management/commands").glob("[a-z]*.py")) - {"up"}
 # Those that make a login may come first: a machine that others can reach does not start without one.
 BEFORE_ALL = frozenset(["instructor", "member", "lab check", "lab messages"])
 # Of Django's commands, those that are about the data. They make a database where there is none, if that is their way.
 OF_DJANGO = frozenset(
     [
         "changepassword",
+        "clearsessions",
         "createsuperuser",
         "dbshell",
         "dumpdata",
@@ -44,6 +44,7 @@ OF_DJANGO = frozenset(
         "inspectdb",
         "loaddata",
         "migrate",
+        "remove_stale_contenttypes",
         "runserver",
         "shell",
         "showmigrations",
@@ -100,13 +101,13 @@ def leave_note(note: Note) -> None:
     folder = Path(note[DATA])
     _write(folder / NOTE, json.dumps(note, indent=2))
     with suppress(OSError):  # a project that others own: its commands want --data then
-        registry().mkdir(exist_ok=True, mode=0o700)
+        registry().mkdir(parents=True, exist_ok=True, mode=0o700)
         _write(registry() / f"{hashlib.sha256(os.fsencode(folder)).hexdigest()[:16]}.path", str(folder))
 
 
 def registry() -> Path:
-    """The folder with a pointer for each instance of this checkout."""
-    return Path(os.environ.get(REGISTRY) or HERE / ".instances")
+    """The folder with a pointer for each instance of this checkout or, in an installation, of this user."""
+    return Path(os.environ.get(REGISTRY) or INSTANCES)
 
 
 def running() -> list[Note]:
@@ -137,12 +138,12 @@ def join(arguments: list[str], environment: MutableMapping[str, str] = os.enviro
     Ends the process with one sentence when several instances run and none is named, or one of our own commands finds no
     database.
     """
+    if named := take_data(arguments):
+        environment[DATA] = named
     command = arguments[1] if len(arguments) > 1 else ""
     is_own = command in OWN
-    if not (is_own or command in OF_DJANGO) or {"-h", "--help"} & set(arguments):
+    if command == "up" or not (is_own or named or command in OF_DJANGO) or {"-h", "--help"} & set(arguments):
         return
-    if is_own and (named := take_data(arguments)):
-        environment[DATA] = named
     if any(environment.get(name) for name in ELSEWHERE):
         return
     note = choose(environment)
@@ -154,15 +155,18 @@ def join(arguments: list[str], environment: MutableMapping[str, str] = os.enviro
 
 
 def take_data(arguments: list[str]) -> str:
-    """The value of `--data`, which is taken out; empty if there is none."""
-    for at, argument in enumerate(arguments):
-        name, equals, value = argument.partition("=")
-        if name == "--data":
-            if not equals:
-                value = "".join(arguments[at + 1 : at + 2])
-            del arguments[at : at + (1 if equals else 2)]
-            return value or stop("--data wants the folder of an instance")
-    return ""
+    """Remove every `--data` before `--` from `arguments`. Return the last value, or an empty string."""
+    folder, at = "", 1
+    while at < len(arguments) and arguments[at] != "--":
+        name, equals, value = arguments[at].partition("=")
+        if name != "--data":
+            at += 1
+            continue
+        if not equals:
+            value = "".join(word for word in arguments[at + 1 : at + 2] if not word.startswith("--"))
+        del arguments[at : at + (1 if equals else 2)]
+        folder = value or stop("--data wants the folder of an instance")
+    return folder
 
 
 def choose(environment: MutableMapping[str, str]) -> Note:
@@ -190,7 +194,7 @@ def described(note: Note) -> str:
 def no_database(folder: Path) -> NoReturn:
     """Refuse, and say how to get one."""
     if folder == DEFAULT_DATA:
-        stop("there are no clusters yet and nothing runs; start it with `make run`, in a terminal of its own")
+        stop(f"there are no clusters yet and nothing runs; start it with `{START}`, in a terminal of its own")
     stop(f"there is no database in {folder}; name the data folder of an instance with --data, or start one there")
 
 

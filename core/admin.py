@@ -22,6 +22,7 @@ from django.http import HttpRequest
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 
+from cluster_viz.paths import COMMAND
 from core.kube.times import timestamp
 from core.models import (
     ApiToken,
@@ -234,7 +235,7 @@ class LookOnly(admin.ModelAdmin):  # type: ignore[type-arg]
 
 @admin.register(Cluster)
 class Clusters(LookOnly):
-    door = "the home page, `manage.py cluster`, /api/clusters"
+    door = f"the home page, `{COMMAND} cluster`, /api/clusters"
     list_select_related = ("owner",)
     list_display = ("name", "owner", "profile", "revision", "speed", "paused", "created_at")
     list_filter = ("profile", "paused")
@@ -267,7 +268,7 @@ class EtcdMembers(LookOnly):
 
 @admin.register(Component)
 class Components(LookOnly):
-    door = "faults: a click, `manage.py fault`, /api/"
+    door = f"faults: a click, `{COMMAND} fault`, /api/"
     list_display = ("target", "cluster", "kind", "node", "state", "starts", moment("since", "since"))
     list_filter = ("cluster", "state", ByComponent)
     search_fields = ("target",)
@@ -275,7 +276,7 @@ class Components(LookOnly):
 
 @admin.register(Fault)
 class Faults(LookOnly):
-    door = "faults: a click, `manage.py fault`, /api/"
+    door = f"faults: a click, `{COMMAND} fault`, /api/"
     list_display = ("kind", "cluster", "target", "peer", moment("since", "since"), moment("healed", "healed"))
     list_filter = ("cluster",)
     search_fields = ("kind", "target", "peer")
@@ -306,7 +307,7 @@ class RoleStates(LookOnly):
 
 @admin.register(ApiToken)
 class ApiTokens(LookOnly):
-    door = "`manage.py kubeconfig`; only its hash is kept"
+    door = f"`{COMMAND} kubeconfig`; only its hash is kept"
     list_display = ("username", "cluster", moment("expires", "expires"))
     list_filter = ("cluster",)
     search_fields = ("username",)

@@ -41,6 +41,10 @@ def eventually(check: Callable[[], Any], seconds: float = 60.0, every: float = 0
 class Machine:
     """`manage.py up` in a folder of its own. Use as a context manager."""
 
+    command = (sys.executable, "manage.py")
+    cwd = ROOT
+    start_seconds = 60
+
     def __init__(self, *options: str, environment: dict[str, str] | None = None) -> None:
         self.folder = tempfile.TemporaryDirectory(prefix="cluster viz %20-")  # any name will do
         self.data = Path(self.folder.name) / "data"
@@ -78,14 +82,14 @@ class Machine:
         self.started = time.monotonic()
         with self.log_path.open("ab") as log:
             self.process = subprocess.Popen(
-                [sys.executable, "manage.py", "up", *self.options],
-                cwd=ROOT,
+                [*self.command, "up", *self.options],
+                cwd=self.cwd,
                 env=self.environment,
                 stdout=log,
                 stderr=log,
                 stdin=subprocess.DEVNULL,
             )
-        eventually(self.answers, 60)
+        eventually(self.answers, self.start_seconds)
 
     def stop(self) -> None:
         if self.process is not None and self.process.poll() is None:
@@ -106,8 +110,8 @@ class Machine:
     def manage(self, *arguments: str, check: bool = True) -> str:
         """Run a management command; its output."""
         done = subprocess.run(
-            [sys.executable, "manage.py", *arguments],
-            cwd=ROOT,
+            [*self.command, *arguments],
+            cwd=self.cwd,
             env=self.environment,
             capture_output=True,
             text=True,

@@ -1,6 +1,7 @@
 """Which instance a command joins, by what runs, what is noted and what is said."""
 
 import os
+import re
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -156,8 +157,35 @@ def test_djangos_own_commands_join_too_and_may_make_a_database(start: Start, tmp
     assert joined("shell")[instances.DATA] == str(folder)
 
 
+@pytest.mark.parametrize(
+    "line",
+    [
+        "shell --data two",
+        "migrate --data=two",
+        "dumpdata auth --data two --database default",
+        "diffsettings --data two",
+        "--data two status demo",
+        "status --data one demo --data two",
+    ],
+)
+def test_every_command_takes_the_data_option(start: Start, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, line: str):
+    start("one", 8100)
+    start("two", 8200)
+    monkeypatch.chdir(tmp_path)
+    arguments, environment = ["manage.py", *line.split()], {}
+    instances.join(arguments, environment)
+    assert (environment[instances.DATA], environment["CLUSTER_VIZ_PORT"]) == ("two", "8200")
+    assert " ".join(arguments[1:]) == re.sub(r" ?--data[ =]\w+", "", line).strip()
+
+
+def test_up_takes_the_data_option_but_not_the_ports_of_the_last_start(start: Start):
+    folder = start("one", 8100, runs=False)
+    assert joined("up", "--data", str(folder)) == {instances.DATA: str(folder)}
+
+
 def test_data_without_a_folder_is_one_sentence(start: Start):
     assert "--data wants" in refused("status", "demo", "--data")
+    assert "--data wants" in refused("up", "--data", "--no-demo")
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", '"x"', '{"CLUSTER_VIZ_PORT": 1}', "\x00"])

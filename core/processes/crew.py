@@ -1,33 +1,33 @@
 """Who does the work: the processes behind the clusters, as far as they can be known from this one.
 
 Three sources, nothing assumed. `RoleState` rows say which process drives a role of a cluster, since when, and when it is due
-next. Redis says how long the queues are and who it is itself. `/proc` says whether a process of this machine still is what
+next. Redis says how long the queues are and who it is itself. `listing` says whether a process of this machine still is what
 the row says: a number alone may be another process's by now, and what is shown here is meant to be killed.
 """
 
 import os
+import re
 import socket
 from collections.abc import Iterable
 from dataclasses import dataclass
-from pathlib import Path
 
 import redis
 from django.conf import settings
 
 from core.engine.roles import ROLES
 from core.models import Cluster, RoleState
+from core.processes.listing import children_of, command_of
 from core.processes.wakeups import ALIVE, SWEPT, home, mark
 
 SUPERVISOR = "core.processes.supervisor"
 MARKS = {
-    # process → what its command line has
+    # process → a pattern in its command line
     "web": "--role web",
     "control-plane": "--role control-plane",
     "nodes": "--role nodes",
     "beat": "--role beat",
-    "redis": "redis-server",
+    "redis": "(redis|valkey)-server",
 }
-PROC = Path("/proc")
 POSTS_MAX = 40
 ASK_SECONDS = 1.0  # a page is not held up longer by a Redis that does not answer; no second try
 
@@ -128,24 +128,14 @@ def crew() -> dict[str, int]:
     parent = os.getppid()
     if SUPERVISOR not in command_of(parent):
         return {}
-    try:
-        children = (PROC / str(parent) / "task" / str(parent) / "children").read_text().split()
-    except OSError:
-        return {}
-    commands = {int(pid): command_of(int(pid)) for pid in children}
-    return {name: pid for name, words in MARKS.items() for pid, command in commands.items() if words in command}
+    commands = children_of(parent)
+    return {
+        name: pid for name, words in MARKS.items() for pid, command in commands.items() if re.search(words, command)
+    }
 
 
 def is_running(host: str, pid: int, role: str) -> bool | None:
     """Whether the process is still what it was said to be; None when it is on another machine."""
     if host != socket.gethostname():
         return None
-    return MARKS[role] in command_of(pid)
-
-
-def command_of(pid: int) -> str:
-    """The command line of a process of this machine; empty when there is none."""
-    try:
-        return (PROC / str(pid) / "cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace")
-    except OSError:
-        return ""
+    return bool(re.search(MARKS[role], command_of(pid)))

@@ -4,6 +4,8 @@ To import Django, Celery and our own code costs a process a second and a half. F
 each other's way for six. So `manage.py up` imports once, while a fork of its own prepares the database, and forks each role,
 which then share the pages of all that code. Whatever dies later is started from nothing by its command, as on a machine that
 runs one role only: `supervisor` does that, which this process becomes in the end. (exec keeps a process's children.)
+
+Only Linux starts this way. On macOS, system libraries crash in a fork that does not exec.
 """
 
 import atexit
@@ -18,7 +20,8 @@ from django.core.management import CommandError
 from django.db import connections
 
 from cluster_viz.titles import set_title
-from core.processes.supervisor import COMMANDS, die_with_parent
+from core.processes.lifetime import die_with_parent
+from core.processes.supervisor import COMMANDS
 
 EVERYBODY = (
     "core.processes.tasks",

@@ -16,6 +16,8 @@ from collections.abc import Iterator
 from multiprocessing.connection import Connection
 from typing import Any
 
+from core.processes.limits import limit_self
+
 IDLE = 900.0  # seconds without a question after which the process ends
 NICE = 5
 MEMORY_MAX = 4 << 30  # bytes of address space of one child
@@ -59,8 +61,7 @@ def prepare() -> None:
 
 def answer(asker: Connection) -> None:
     """In a child: receive one question, send each estimate and then None, and exit."""
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY_MAX, MEMORY_MAX))
-    resource.setrlimit(resource.RLIMIT_CPU, (CPU_MAX, CPU_MAX))
+    limit_self({resource.RLIMIT_AS: MEMORY_MAX, resource.RLIMIT_CPU: CPU_MAX})
     code = 1
     try:
         question = asker.recv()

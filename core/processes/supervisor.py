@@ -1,12 +1,11 @@
 """The parent of the embedded processes: starts them, restarts what dies, forwards what they say, ends them all.
 
 `manage.py up` becomes it by exec, so that it stays small: it imports no Django. The roles that `nursery` started are its
-children from the beginning. All are killed when the parent dies, however it dies (PR_SET_PDEATHSIG): they may be abandoned
+children from the beginning. All are killed when the parent dies, however it dies (`lifetime`): they may be abandoned
 at any instruction, and a worker that waits for a Redis that is gone too would not heed SIGTERM.
 """
 
 import argparse
-import ctypes
 import os
 import signal
 import subprocess
@@ -15,17 +14,20 @@ import threading
 import time
 from dataclasses import dataclass
 
+from cluster_viz.paths import PYTHON_ARGUMENTS
+from core.processes.lifetime import HAS_DEATH_SIGNAL, die_with_parent, watched
+
 GRACE = 5.0  # seconds from SIGTERM to SIGKILL
 RESTART_PAUSE = (0.2, 5.0)  # seconds before a restart: first, at most
 STEADY = 20.0  # a child that lived this long starts over with the first pause
 
 COMMANDS = {
     # role → what Python runs
-    **{role: ["manage.py", "up", "--role", role] for role in ("web", "control-plane", "nodes", "beat")},
-    "demo": ["manage.py", "demo"],
+    **{role: [*PYTHON_ARGUMENTS, "up", "--role", role] for role in ("web", "control-plane", "nodes", "beat")},
+    "demo": [*PYTHON_ARGUMENTS, "demo"],
 }
-
-PR_SET_PDEATHSIG, PR_GET_PDEATHSIG = 1, 2
+# Redis exits at once if the locale in its environment is not installed.
+REDIS_ENVIRONMENT = {"LC_ALL": "C"}
 
 
 class Adopted:
@@ -33,6 +35,7 @@ class Adopted:
 
     def __init__(self, pid: int, output: int) -> None:
         self.pid = pid
+        self.stdin = None
         self.stdout = os.fdopen(output, errors="replace")
         self.returncode: int | None = None
 
@@ -102,14 +105,15 @@ class Supervisor:
     def start(self, child: Child) -> None:
         """Fork it, out of reach of the terminal's signals, but not of its parent's death."""
         process = subprocess.Popen(
-            child.command,
+            child.command if HAS_DEATH_SIGNAL else watched(child.command),
+            env=os.environ | REDIS_ENVIRONMENT if child.name == "redis" else None,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
-            stdin=subprocess.DEVNULL,
+            stdin=subprocess.DEVNULL if HAS_DEATH_SIGNAL else subprocess.PIPE,
             text=True,
             errors="replace",
             start_new_session=True,  # Ctrl-C reaches the parent only, which ends them in order
-            preexec_fn=die_with_parent,
+            preexec_fn=die_with_parent if HAS_DEATH_SIGNAL else None,
         )
         self.follow(child, process)
 
@@ -128,6 +132,8 @@ class Supervisor:
             return
         if process.poll() is None:
             return
+        if process.stdin is not None:
+            process.stdin.close()  # ends its watcher
         child.process = None
         child.done = child.once and process.returncode == 0
         if child.done:
@@ -155,24 +161,6 @@ def end(children: list[Child]) -> None:
         except subprocess.TimeoutExpired:
             os.killpg(process.pid, signal.SIGKILL)
             process.wait()
-
-
-def die_with_parent() -> None:
-    """In the child, between fork and exec."""
-    set_death_signal(signal.SIGKILL)
-
-
-def set_death_signal(number: int) -> None:
-    """The signal this thread's process gets when its parent dies; 0: none. Each thread has its own, and exec keeps the
-    caller's: whoever execs from a thread other than the first must set it there again, or outlives its parent."""
-    ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, number)
-
-
-def death_signal() -> int:
-    """What this process gets when its parent dies; 0 for nothing."""
-    found = ctypes.c_int()
-    ctypes.CDLL(None).prctl(PR_GET_PDEATHSIG, ctypes.byref(found))
-    return found.value
 
 
 def forward(name: str, process: Process) -> None:

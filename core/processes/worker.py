@@ -16,7 +16,8 @@ from django.utils.module_loading import import_string
 
 from cluster_viz.celery import app
 from core.engine import memory
-from core.processes.supervisor import COMMANDS, death_signal, set_death_signal
+from core.processes.lifetime import death_signal, set_death_signal
+from core.processes.supervisor import COMMANDS
 
 GC_THRESHOLDS = 20_000, 20, 20
 M_TRIM_THRESHOLD, M_ARENA_MAX = -1, -8  # <malloc.h>
@@ -30,9 +31,9 @@ def spare_memory() -> None:
     mostly while holding some cluster's lock. glibc gives each thread an arena of its own and keeps what was freed in it: a
     tenth of the web process for nothing.
     """
-    libc = ctypes.CDLL(None)
-    libc.mallopt(M_ARENA_MAX, ARENAS)
-    libc.mallopt(M_TRIM_THRESHOLD, TRIM_BYTES)
+    if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):  # only glibc has it
+        mallopt(M_ARENA_MAX, ARENAS)
+        mallopt(M_TRIM_THRESHOLD, TRIM_BYTES)
     gc.collect()
     gc.freeze()
     gc.set_threshold(*GC_THRESHOLDS)

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from core.models import Cluster, RoleState
-from core.processes import crew
+from core.processes import crew, listing
 from core.processes.crew import Post, is_running, owner_of, post_of, posts
 from core.processes.tasks import owner
 from tests.world import World
@@ -56,7 +56,7 @@ COMMAND = b"/venv/bin/python\0manage.py\0up\0--role\0nodes\0"
 
 @pytest.fixture
 def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.setattr(crew, "PROC", tmp_path)
+    monkeypatch.setattr(listing, "PROC", tmp_path)
     for pid, command in {7: COMMAND, 8: b"/bin/sleep\01000\0"}.items():
         (tmp_path / str(pid)).mkdir()
         (tmp_path / str(pid) / "cmdline").write_bytes(command)
@@ -89,6 +89,8 @@ def test_the_supervisors_children_are_the_crew(proc: Path) -> None:
     (parent / "cmdline").write_bytes(b"python\0-m\0core.processes.supervisor\0")
     (parent / "task" / parent.name / "children").write_text("7 8 9 ")
     assert crew.crew() == {"nodes": 7}
+    (proc / "8" / "cmdline").write_bytes(b"/venv/valkey-server unixsocket:/data/redis.sock\0")
+    assert crew.crew() == {"nodes": 7, "redis": 8}
 
 
 @pytest.mark.django_db(transaction=True)

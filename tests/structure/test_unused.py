@@ -25,6 +25,7 @@ ENTRIES = {
     "core/dashboard/urls.py",
     "core/classroom/urls.py",
     "core/labs/urls.py",
+    "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
     "cluster_viz/urls.py",
     "docs/__main__.py",

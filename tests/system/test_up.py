@@ -52,7 +52,7 @@ def test_taken_port_gets_one_clear_sentence(tmp_path: Path):
 @pytest.mark.parametrize(
     ("options", "environment", "sentence"),
     [
-        pytest.param(["--host", "0.0.0.0"], {}, "make a login first: manage.py instructor NAME", id="no accounts"),
+        pytest.param(["--host", "0.0.0.0"], {}, "make a login first: ./manage.py instructor NAME", id="no accounts"),
         pytest.param(["--port", "99999"], {}, "invalid port value: '99999'", id="port"),
         pytest.param([], {"CLUSTER_VIZ_API_PORT": "x"}, "CLUSTER_VIZ_API_PORT: a port is", id="port in environment"),
         pytest.param(["--port", "7", "--api-port", "7"], {}, "must differ", id="one port for two"),

@@ -9,6 +9,7 @@ The moving miniature on a card is no drawing: it is a recording of a run of that
 `starts/guestbook.yaml`.
 """
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
@@ -17,6 +18,7 @@ from typing import Any, Protocol
 
 import yaml
 
+from cluster_viz.paths import COMMAND
 from core.engine import clusters
 from core.engine.servers import server_of
 from core.kube.errors import ApiError
@@ -28,6 +30,7 @@ from core.models import Cluster
 
 STARTS = ("guestbook", "election", "quorum", "node", "rollout", "storage")
 BLANK = "blank"
+MANAGE = re.compile(r"^(python |\./)manage\.py")  # replaced by the command that the user has
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +70,8 @@ def start_named(slug: str) -> Start:
         )
     text = (files("core.dashboard.gallery") / "starts" / f"{slug}.yaml").read_text()
     card, *objects = yaml.safe_load_all(text)
+    for entry in card["tries"]:
+        entry["command"] = MANAGE.sub(COMMAND, entry.get("command", ""))
     tries = tuple(Try(**entry) for entry in card.pop("tries"))
     return Start(slug, **card, tries=tries, objects=tuple(objects))
 

@@ -27,6 +27,7 @@ from core.engine.clock import WallClock
 from core.kube.requests import User
 from core.language import marked, tr
 from core.models import Cluster
+from core.processes.limits import limit_process, limited_command
 
 RUNNING_MAX = 48  # at once, of all terminals of a process: each of a class may have a `get -w` open
 CHUNK = 16_384  # bytes
@@ -72,8 +73,7 @@ async def run(cell: Cell, command: Command) -> AsyncGenerator[str, None]:
     if len(_running) >= RUNNING_MAX:
         raise Refused(tr(TOO_MANY, most=RUNNING_MAX))
     process = await asyncio.create_subprocess_exec(
-        settings.KUBECTL,
-        *command.words,
+        *limited_command([settings.KUBECTL, *command.words], LIMITS),
         stdin=asyncio.subprocess.PIPE,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,
@@ -85,9 +85,7 @@ async def run(cell: Cell, command: Command) -> AsyncGenerator[str, None]:
     assert process.stdin is not None
     assert process.stdout is not None
     try:
-        with suppress(ProcessLookupError):
-            for kind, most in LIMITS.items():
-                resource.prlimit(process.pid, kind, (most, most))
+        limit_process(process.pid, LIMITS)
         with suppress(ConnectionError):
             process.stdin.write((command.text or "").encode())
             await process.stdin.drain()
@@ -97,6 +95,6 @@ async def run(cell: Cell, command: Command) -> AsyncGenerator[str, None]:
             yield decoder.decode(chunk)
     finally:
         _running.discard(process.pid)
-        with suppress(ProcessLookupError):
+        with suppress(ProcessLookupError, PermissionError):  # macOS reports the second for a group of zombies
             os.killpg(process.pid, signal.SIGKILL)
         await process.wait()

@@ -1,12 +1,12 @@
 """`manage.py demo`: the cluster `demo` with a Deployment and a Service, when there is no cluster; then where to begin."""
 
-import shlex
 import socket
 import time
 from typing import Any
 
 from django.conf import settings
 
+from cluster_viz.paths import full_command
 from core.engine.addresses import web_url
 from core.engine.demo import make_demo
 from core.engine.kubeconfigs import export_line
@@ -28,10 +28,9 @@ class Command(ClusterCommand):
         first = Cluster.objects.order_by("pk").values_list("name", flat=True).first()
         wait_for_the_door()
         if first:
-            manage = shlex.quote(str(settings.BASE_DIR / "manage.py"))
             self.stdout.write(f"open:    {web_url()}/clusters/{first}/")
             self.stdout.write(f"kubectl: {export_line(first)}")
-            self.stdout.write(f"break:   {manage} fault {first} kill etcd-0")
+            self.stdout.write(f"break:   {full_command()} fault {first} kill etcd-0")
         self.stdout.flush()
 
 

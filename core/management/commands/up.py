@@ -15,16 +15,19 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 from django.db.migrations.loader import MigrationLoader
 
-from cluster_viz import instances, public
+from cluster_viz import instances, paths, public
 from cluster_viz.environment import port, unusable
 from core.classroom.retention import forget_the_old
 from core.engine.addresses import web_url
 from core.engine.kubeconfigs import keep_all
 from core.engine.sleeping import go_on_after_a_rest
+from core.processes.lifetime import HAS_DEATH_SIGNAL
+from core.processes.limits import allow_open_files
 
 ROLES = ("web", "control-plane", "nodes", "beat")
-MAKE_VARIABLES = {"--port": "PORT", "--api-port": "API_PORT"}
-OR_ANOTHER = "end it first, or choose another --data, --port and --api-port (make run DATA=… PORT=… API_PORT=…)"
+MAKE_VARIABLES = {"--data": "DATA", "--port": "PORT", "--api-port": "API_PORT"}
+DATA_IN_HELP = ".data" if paths.IS_CHECKOUT else str(paths.DEFAULT_DATA).replace("%", "%%")
+OR_ANOTHER = "end it first, or choose another --data, --port and --api-port"
 
 
 class Command(BaseCommand):
@@ -40,13 +43,15 @@ class Command(BaseCommand):
             metavar="URL",
             help="URL at which others open the dashboard; kept for later starts, `none` clears it (docs/deployment.md)",
         )
-        parser.add_argument("--data", help="folder of the database and all other state (default .data)")
+        parser.add_argument("--data", help=f"folder of the database and all other state (default {DATA_IN_HELP})")
         parser.add_argument("--labs", help="a folder with labs of your own (docs/labs.md)")
         parser.add_argument("--role", choices=ROLES, help="run one part only, for several machines")
         parser.add_argument("--no-demo", action="store_true", help="do not make the cluster `demo` when there is none")
 
     def handle(self, *args: Any, **options: Any) -> None:
         self.adopt(options)
+        allow_open_files()
+        paths.prepare_for_children()
         if options["role"]:
             from core.processes.worker import ROLES as RUN
 
@@ -58,7 +63,6 @@ class Command(BaseCommand):
             require_accounts(str(settings.PUBLIC.origin or ", ".join(settings.NAMES) or settings.HOST))
             self.say(sharing_notice())
         data = settings.DATA_DIR
-        os.chdir(settings.BASE_DIR)
         try:
             instances.hold(data)
             check_ports(settings.HOST)
@@ -66,30 +70,50 @@ class Command(BaseCommand):
             instances.leave_note(settle())
             record_public_settings()
         except instances.AlreadyRunning:
-            raise CommandError(f"cluster-viz is already running on {running_there(data)}; {OR_ANOTHER}") from None
+            hint = make_hint(*MAKE_VARIABLES)
+            raise CommandError(f"cluster-viz is already running on {running_there(data)}; {OR_ANOTHER}{hint}") from None
         except OSError as error:
             raise unusable(data, error) from None
         self.become_supervisor(redis, demo=not options["no_demo"])
 
     def become_supervisor(self, redis: list[str], *, demo: bool) -> NoReturn:
-        """Start Redis and the roles from here, then exec the process that looks after them."""
-        from core.processes import nursery
-
+        """Prepare the database, then exec the supervisor, which starts each process that was not forked here."""
         self.say(f"Python {platform.python_version()}; preparing the database")
         command = [sys.executable, "-m", "core.processes.supervisor"]
         if redis:
-            command += ["--redis", *redis, nursery.hatch("redis", lambda: os.execv(redis[0], redis))]
+            command += ["--redis", *redis]
+        if demo:
+            command.append("--demo")
+        if HAS_DEATH_SIGNAL:
+            command += self.fork_roles(redis, demo=demo)
+        else:
+            prepare_database()
+            connection.close()
+            self.announce_start(demo=demo)
+        os.execv(command[0], command)
+
+    def fork_roles(self, redis: list[str], *, demo: bool) -> list[str]:
+        """Fork Redis and the roles, which starts them faster. Return the options that hand them to the supervisor."""
+        from core.processes import nursery
+        from core.processes.supervisor import REDIS_ENVIRONMENT
+
+        options = []
+        if redis:
+            options.append(nursery.hatch("redis", lambda: os.execve(redis[0], redis, os.environ | REDIS_ENVIRONMENT)))
         is_prepared = nursery.aside(prepare_database)
         nursery.import_everything()
         is_prepared()
-        home = "" if demo else f"; open {web_url()}/"
-        self.say(f"starting{home} — Ctrl-C ends everything")
+        self.announce_start(demo=demo)
         from core.processes.worker import ROLES as RUN
 
-        command += [nursery.hatch(role, RUN[role]) for role in ("web", "control-plane", "nodes")]
+        options += [nursery.hatch(role, RUN[role]) for role in ("web", "control-plane", "nodes")]
         if demo:
-            command += ["--demo", nursery.hatch("demo", demonstrate)]
-        os.execv(command[0], command)
+            options.append(nursery.hatch("demo", demonstrate))
+        return options
+
+    def announce_start(self, *, demo: bool) -> None:
+        home = "" if demo else f"; open {web_url()}/"
+        self.say(f"starting{home} — Ctrl-C ends everything")
 
     def adopt(self, options: dict[str, Any]) -> None:
         """Settings are read from the environment at import: when options differ, start over with them in it."""
@@ -107,7 +131,7 @@ class Command(BaseCommand):
             wanted["CLUSTER_VIZ_LABS"] = (folder, settings.LABS[0] if settings.LABS else "")
         changed = {name: str(value) for name, (value, current) in wanted.items() if value and value != current}
         if changed:
-            os.execve(sys.executable, [sys.executable, *sys.argv], os.environ | changed)
+            os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], os.environ | changed)
 
     def say(self, text: str) -> None:
         self.stdout.write(f"{'up':>13} | {text}")
@@ -149,6 +173,12 @@ def sharing_notice() -> str:
     return notice
 
 
+def make_hint(*options: str) -> str:
+    """Return how `make run` takes these options, to end a sentence with. An installation has no Makefile."""
+    variables = " ".join(f"{MAKE_VARIABLES[option]}=…" for option in options)
+    return f" (make run {variables})" if paths.IS_CHECKOUT else ""
+
+
 def running_there(data: Path) -> str:
     """The instance that holds `data`, in words."""
     return instances.described(instances.note_of(data))
@@ -170,8 +200,7 @@ def check_port(host: str, port: int, option: str) -> None:
             probe.bind((host, port))
         except OSError as error:
             raise CommandError(
-                f"cannot listen on {host}:{port} ({error.strerror}); choose another with {option}"
-                f" (make run {MAKE_VARIABLES[option]}=…)"
+                f"cannot listen on {host}:{port} ({error.strerror}); choose another with {option}{make_hint(option)}"
             ) from None
 
 
@@ -227,4 +256,4 @@ def require_accounts(host: str) -> None:
         pass
     finally:
         connection.close()  # what is forked from here opens its own
-    raise CommandError(f"{host} can be reached by others; make a login first: manage.py instructor NAME")
+    raise CommandError(f"{host} can be reached by others; make a login first: {paths.COMMAND} instructor NAME")

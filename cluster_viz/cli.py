@@ -1,0 +1,35 @@
+"""The command line: `cluster-viz` in an installation, `./manage.py` in a checkout, and `python -m cluster_viz`."""
+
+import os
+import sys
+
+WINDOWS = "cluster-viz does not run on Windows itself; install and run it inside WSL 2 (wsl --install)."
+PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS")
+INTERRUPTED = 130  # the exit code that a shell reports after Ctrl-C
+
+
+def main() -> None:
+    """Run the Django command in `sys.argv` with the settings of the instance that it refers to."""
+    if sys.platform == "win32":
+        sys.exit(WINDOWS)
+    try:
+        _execute(list(sys.argv))
+    except KeyboardInterrupt:
+        sys.exit(INTERRUPTED)
+
+
+def _execute(arguments: list[str]) -> None:
+    from cluster_viz import instances, paths  # they need POSIX
+
+    if os.path.basename(arguments[0]) == paths.SCRIPT:
+        os.environ[paths.SCRIPT_PATH] = os.path.abspath(arguments[0])
+    elif os.path.basename(arguments[0]) == "__main__.py":
+        arguments[0] = paths.COMMAND  # for usage messages
+    instances.join(arguments)
+    for name in PATH_VARIABLES:  # in a checkout, `up` changes the working directory
+        if os.environ.get(name):
+            os.environ[name] = os.path.abspath(os.path.expanduser(os.environ[name]))
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_viz.settings")
+    from django.core.management import execute_from_command_line
+
+    execute_from_command_line(arguments)
