@@ -8,6 +8,7 @@ import pytest
 from django.core.management import get_commands, load_command_class
 
 from bench.figures import BUDGETS
+from cluster_viz.paths import SCRIPT_PATH
 from docs.packages import manual_of
 from tests.world import World
 
@@ -17,7 +18,8 @@ DOCUMENTS = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted((ROOT / "docs").
 
 
 def test_the_map_starts_each_package_where_its_manual_does():
-    rows = re.findall(r"^\| [^|]+ \| `(core/[^`]+)`[^|]* \| `([^|]+)` \|$", README, re.MULTILINE)
+    extending = (ROOT / "docs" / "extending.md").read_text()
+    rows = re.findall(r"^\| [^|]+ \| `(core/[^`]+)`[^|]* \| `([^|]+)` \|$", extending, re.MULTILINE)
     assert len(rows) >= 12
     assert dict(rows) == {package: manual_of(ROOT / package).start for package, _ in rows}
 
@@ -27,6 +29,20 @@ def test_links_lead_somewhere(path):
     for target in re.findall(r"\]\(([^)#]+)\)", path.read_text()):
         if not target.startswith("http"):
             assert (path.parent / target).exists(), f"{path.name} links to {target}"
+
+
+def test_readme_lists_every_page_of_the_manual():
+    records = {"plan.md", "review.md", "trial-2026-11.md"}
+    listed = set(re.findall(r"^\| \[[^]]+\]\(docs/([\w-]+\.md)\)", README, re.MULTILINE))
+    assert listed == {path.name for path in (ROOT / "docs").glob("*.md")} - records
+
+
+def test_every_subcommand_and_variable_is_documented():
+    page, hosting = ((ROOT / "docs" / name).read_text() for name in ("cli.md", "deployment.md"))
+    assert {name for name, app in get_commands().items() if app == "core" and f"`{name}`" not in page} == set()
+    source = "".join(path.read_text() for path in (ROOT / "cluster_viz").glob("*.py"))
+    variables = set(re.findall(r"CLUSTER_VIZ_[A-Z_]+", source)) - {SCRIPT_PATH}
+    assert {name for name in variables if f"| `{name}` |" not in page + hosting} == set()
 
 
 def test_every_make_target_is_explained_by_help():
@@ -54,7 +70,7 @@ def test_commands_in_documents_are_there(path):
     for words in commands(path):
         if words[:1] == ["make"]:
             assert {word for word in words[1:] if "=" not in word} <= targets, words
-        if len(words) > 1 and words[0].endswith("manage.py"):
+        if len(words) > 1 and words[0].endswith(("manage.py", "cluster-viz")):
             command = load_command_class(get_commands()[words[1]], words[1])
             if len(words) > 2:
                 command.create_parser("manage.py", words[1]).parse_args(words[2:])

@@ -17,8 +17,15 @@ from tests.scaleout import ROLES
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(400)]
 
-README = (ROOT / "README.md").read_text()
-BLOCKS = re.findall(r"^## (.+?)$|^```\n(.*?)^```$", README, re.MULTILINE | re.DOTALL)
+
+def blocks_of(*pages: str) -> list[tuple[str, str]]:
+    """Headings and the blocks that name no language. The `sh` block, which installs the wheel, is test_wheel.py's."""
+    text = "".join((ROOT / page).read_text() for page in pages)
+    found = re.findall(r"^## (.+?)$|^```(\w*)\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
+    return [(heading, block) for heading, language, block in found if not language]
+
+
+BLOCKS = blocks_of("README.md", "docs/cli.md")
 
 # Commands that are not typed into the second terminal, and where they run instead.
 FIRST_TERMINAL = "make run"
@@ -26,10 +33,10 @@ RUNS_THIS = "make test"
 WATCHES = re.compile(r"^kubectl .* -w$")
 
 
-def commands(*sections: str) -> list[str]:
+def commands(*sections: str, blocks: list[tuple[str, str]] = BLOCKS) -> list[str]:
     """The commands of the blocks of these sections, without their remarks, in order."""
     found, section = [], ""
-    for heading, block in BLOCKS:
+    for heading, block in blocks:
         section = heading or section
         if section in sections:
             found += [re.sub(r"\s+#.*$", "", line) for line in block.splitlines()]
@@ -102,16 +109,17 @@ def printed(greeting: str, label: str) -> str:
 
 
 def test_sections_are_those_that_are_run():
-    assert commands("Two commands") == [FIRST_TERMINAL, RUNS_THIS]
+    assert commands("Install and run") == [FIRST_TERMINAL, RUNS_THIS]
     assert {heading for heading, _ in BLOCKS if commands(heading)} == {
-        "Two commands",
+        "Install and run",
         "First steps with kubectl",
-        "Several machines",
+        "Examples",
     }
 
 
 def test_roles_of_several_machines_are_those_of_the_test_over_postgresql():
-    said = re.findall(r"^\./manage\.py up --role ([a-z-]+)$", "\n".join(commands("Several machines")), re.MULTILINE)
+    lines = commands("Run on several machines", blocks=blocks_of("docs/deployment.md"))
+    said = re.findall(r"^\./manage\.py up --role ([a-z-]+)$", "\n".join(lines), re.MULTILINE)
     assert set(said) == set(ROLES.values())
 
 
@@ -121,7 +129,7 @@ def test_first_minute_works_as_written(clone: Path, tmp_path: Path, is_default: 
     # Something of somebody else's may have the default ports: then there is nothing to show about them.
     variables = [] if is_default and take(8000) and take(6443) else others
     with first_terminal(clone, variables) as greeting:
-        said = second_terminal(clone, commands("First steps with kubectl"))
+        said = second_terminal(clone, commands("First steps with kubectl", "Examples"))
         assert len(re.findall(r"^worker-\d +Ready", said, re.MULTILINE)) == 3
         assert 'deployment "frontend" successfully rolled out' in said
         assert re.search(r"^worker-2 +stopped", said, re.MULTILINE)
