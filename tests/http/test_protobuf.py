@@ -170,6 +170,20 @@ def test_year_one_is_no_time() -> None:
     assert found["spec"] == {}
 
 
+@pytest.mark.parametrize(
+    ("seconds", "nanos", "expected"),
+    [
+        (-1, 500_000_000, "1969-12-31T23:59:59.500000Z"),
+        (-62135596799, 1_000, "0001-01-01T00:00:01.000001Z"),
+        (253402300799, 999_999_999, "9999-12-31T23:59:59.999999Z"),
+    ],
+)
+def test_every_time_that_json_can_hold_is_read(seconds: int, nanos: int, expected: str) -> None:
+    renewed = field(4, field(1, seconds) + field(2, nanos))
+    found = decode(message("coordination.k8s.io/v1", "Lease", field(1, META) + field(2, renewed)))
+    assert found["spec"] == {"renewTime": expected}
+
+
 def test_field_whose_proto_name_differs_is_read() -> None:
     webhooks = field(1, META) + field(2, field(1, "a.example.com"))
     found = decode(message("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", webhooks))

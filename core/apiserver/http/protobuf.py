@@ -11,7 +11,7 @@ skipped, as by the real server. Reference: apimachinery `pkg/runtime/serializer/
 
 import base64
 from collections.abc import Callable, Iterator
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
 from core.apimachinery import gotypes
@@ -20,7 +20,7 @@ from core.kube import nesting
 from core.kube.definitions import REFERENCE, Definition, definitions, type_of
 from core.kube.errors import BadRequest
 from core.kube.nesting import TOO_DEEP
-from core.kube.times import micro_timestamp, timestamp
+from core.kube.times import FIRST, LAST, timestamp
 
 MEDIA_TYPE = "application/vnd.kubernetes.protobuf"
 MAGIC = b"k8s\0"
@@ -197,19 +197,15 @@ SCALARS: dict[str, Callable[[int | bytes], Any]] = {
 }
 
 
-def _time(format: Callable[[float], str]) -> Callable[[bytes], str | None]:
-    def decoded(raw: bytes) -> str | None:
-        fields = dict(_fields(raw))
-        if not fields:
-            return None
-        seconds = _integer(fields.get(1, 0))
-        if seconds == YEAR_ONE:
-            return None
-        if not 0 <= seconds < 2**34:
-            raise Malformed("a time is out of range")
-        return format(seconds + _integer(fields.get(2, 0)) / 1e9)
-
-    return decoded
+def _time(raw: bytes, *, micro: bool = False) -> str | None:
+    """Return a Time or MicroTime as text, and None for Go's zero time. The seconds are negative before 1970."""
+    fields = dict(_fields(raw))
+    seconds, nanos = _integer(fields.get(1, 0)), _integer(fields.get(2, 0))
+    if not fields or seconds == YEAR_ONE:
+        return None
+    if not (FIRST <= seconds <= LAST and 0 <= nanos < 10**9):
+        raise Malformed("a time is out of range")
+    return f"{timestamp(seconds).removesuffix('Z')}.{nanos // 1000:06d}Z" if micro else timestamp(seconds)
 
 
 def _quantity(raw: bytes) -> str:
@@ -233,8 +229,8 @@ def _items(raw: bytes) -> list[str]:
 SPECIAL: dict[str, Callable[[bytes], Any]] = {
     "api.resource.Quantity": _quantity,
     "apis.meta.v1.FieldsV1": _json,
-    "apis.meta.v1.MicroTime": _time(micro_timestamp),
-    "apis.meta.v1.Time": _time(timestamp),
+    "apis.meta.v1.MicroTime": partial(_time, micro=True),
+    "apis.meta.v1.Time": _time,
     TEXTS: _items,
     "runtime.RawExtension": _json,
     "util.intstr.IntOrString": _int_or_string,
