@@ -23,8 +23,8 @@ NOT_NAMED = "a container name must be specified for pod {pod}, choose one of: [{
 NOT_VALID = "container {name} is not valid for pod {pod}"
 
 
-def log_options(pod: str, options: dict[str, Any], now: float) -> LogOptions:
-    """The options of a request, checked. Raises Invalid, BadRequest."""
+def log_options(pod: str, options: dict[str, Any], now: float, clock_offset: int = 0) -> LogOptions:
+    """Return the checked options. `now` is in cluster time, `sinceTime` in client time. Raises Invalid, BadRequest."""
     causes: list[Cause] = []
     for name, (least, why) in AT_LEAST.items():
         if name in options and options[name] < least:
@@ -36,7 +36,7 @@ def log_options(pod: str, options: dict[str, Any], now: float) -> LogOptions:
     since = now - options["sinceSeconds"] if "sinceSeconds" in options else 0.0
     if "sinceTime" in options:
         try:
-            since = parse_timestamp(options["sinceTime"])
+            since = parse_timestamp(options["sinceTime"]) - clock_offset
         except (ValueError, IndexError) as error:
             raise BadRequest(str(error)) from None
     return LogOptions(
@@ -45,6 +45,7 @@ def log_options(pod: str, options: dict[str, Any], now: float) -> LogOptions:
         options.get("tailLines"),
         options.get("limitBytes"),
         since,
+        clock_offset,
     )
 
 

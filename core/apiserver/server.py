@@ -14,6 +14,7 @@ from django.db.models import QuerySet
 
 from core.apiserver.access.authentication import authenticate, by_certificate
 from core.apiserver.access.authorization import Authorizer
+from core.apiserver.clientclock import ClientClock, ClockReading
 from core.apiserver.section import pipeline
 from core.apiserver.section.asides import Asides
 from core.apiserver.section.batch import Batch
@@ -52,6 +53,7 @@ class ApiServer:
     """The API server of one cluster in this process.
 
     now         virtual time of the cluster
+    offset      whole seconds that the clocks of clients are ahead of it
     stopwatch   nanoseconds, for traces
     watched     whether somebody looks at the cluster, so that requests are journaled
     watches     those that clients have open at this process's door
@@ -67,6 +69,7 @@ class ApiServer:
         cluster_id: int,
         now: Callable[[Cluster], float],
         *,
+        offset: Callable[[Cluster], int] = lambda cluster: 0,
         stopwatch: Stopwatch = standing,
         watched: Callable[[Cluster], bool] = unwatched,
         kubelets: Kubelets | None = None,
@@ -85,6 +88,9 @@ class ApiServer:
         self.watches: set[Watch] = set()
         self.authorizer = Authorizer(self.cache)
         self.now = now
+        self.offset = offset
+        self.client_clock = ClientClock(self.cache)
+        self.followed_cluster: Cluster | None = None  # the row as of the last `look`, for streams, which cannot query
         self.kubelets = kubelets
         self.followed = followed
         self.tail = Tail(self)
@@ -97,8 +103,26 @@ class ApiServer:
     def look(self) -> bool:
         """Take in what other processes committed. Whether the API server is there to be asked."""
         self.followed()
-        self.cache.catch_up()
+        try:
+            self.followed_cluster = cluster = Cluster.read(self.cluster_id)
+        except Cluster.DoesNotExist:
+            return False
+        self.cache.catch_up(cluster.revision)
         return self.is_served()
+
+    def read_clock(self, cluster: Cluster) -> ClockReading:
+        """Return the cluster's time and the offset of its clients' clocks, according to a recently read row."""
+        return ClockReading(self.now(cluster), self.offset(cluster))
+
+    def follow_clock(self, cluster: Cluster) -> Callable[[], ClockReading]:
+        """Return `read_clock` for a stream that starts with this row and follows `tail`, which keeps the row current."""
+        outdated = self.followed_cluster
+
+        def read() -> ClockReading:
+            latest = self.followed_cluster
+            return self.read_clock(cluster if latest is None or latest is outdated else latest)
+
+        return read
 
     def is_served(self) -> bool:
         """Whether the cluster is still there and its API server runs."""

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from core.dashboard.inspect.differing import Difference, differences
 from core.kube.objects import Obj
 from core.kube.resources import CHATTER
+from core.kube.timerecord import without_record
 
 HEARTBEATS = ("lastHeartbeatTime", "renewTime", "lastProbeTime")
 Objects = Mapping[str, Mapping[str, Obj]]
@@ -48,7 +49,7 @@ def odd_objects(one: Objects, other: Objects) -> Iterator[Odd]:
 def fields_of(one: Obj, other: Obj) -> Iterator[Difference]:
     """Those that tell a difference."""
     if one != other:
-        found = differences(in_order(one), in_order(other))
+        found = differences(in_order(without_record(one)), in_order(without_record(other)))
         yield from (each for each in found if not each.path.endswith(HEARTBEATS))
 
 

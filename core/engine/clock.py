@@ -1,7 +1,7 @@
 """Where time comes from: the wall clock for a running cluster, a hand-moved one for steps, tests and replays.
 
-Virtual time and wall time are two things, however close they may be: a cluster's begins `HEAD_START` before the wall
-clock's, and they drift apart with every speed but 1. What is compared with one must come from the same.
+A new cluster's virtual time starts at the wall clock. The two drift apart while the cluster is paused, sleeps or runs at
+a speed other than 1, so never compare a time from one with a time from the other.
 """
 
 import time
@@ -9,12 +9,6 @@ from collections.abc import Callable
 from typing import Protocol
 
 from core.models import Cluster
-
-HEAD_START = 30 * 86_400.0
-"""Seconds that a new cluster's time begins before the wall clock's. Clients reckon ages with their own clock, and print
-`<invalid>` for what was made later than now: at 60× a cluster runs 59 s a second away from them, and has this far to go for
-twelve hours, longer than a day's class; at 10× for three days."""
-
 
 SPEEDS = (0.05, 100.0)
 """The least and the most virtual seconds a second."""
@@ -40,6 +34,11 @@ class WallClock:
     def wall(self) -> float:
         """Of this machine."""
         return time.time()
+
+    def offset(self, cluster: Cluster) -> int:
+        """Return the whole seconds that the wall clock is ahead of the cluster's time (`core.apiserver.clientclock`)."""
+        wall = time.time()
+        return round(wall - cluster.virtual_time(wall))
 
 
 class ManualClock:

@@ -10,7 +10,7 @@ from core.apiserver.access.bootstrap import bootstrap_objects
 from core.apiserver.server import ApiServer
 from core.engine import kubeconfigs
 from core.engine.checkpoint import empty
-from core.engine.clock import HEAD_START, Clock, WallClock
+from core.engine.clock import Clock, WallClock
 from core.etcd.lock import locked
 from core.etcd.members import MEMBERS_MAX, founders
 from core.journal import announce_end
@@ -51,11 +51,11 @@ def create(
 ) -> Cluster:
     """A new cluster with its etcd members, components and first objects. Raises BadCluster.
 
-    start   virtual time it begins at (seconds since the Unix epoch); default: `HEAD_START` before the wall clock
+    start   virtual time it begins at (seconds since the Unix epoch); default: the wall clock
     """
     check(name, members, workers, profile, seed)
     wall = time.time()
-    begins = wall - HEAD_START if start is None else start
+    begins = wall if start is None else start
     with transaction.atomic():
         try:
             cluster = Cluster.objects.create(

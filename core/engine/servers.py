@@ -24,13 +24,14 @@ def server_of(cluster_id: int) -> ApiServer:
         server = _servers.get(cluster_id)
         if server is None:
             _forget_deleted()
-            now = WallClock().now
+            clock = WallClock()
             server = _servers[cluster_id] = ApiServer(
                 cluster_id,
-                now,
+                clock.now,
+                offset=clock.offset,
                 stopwatch=time.perf_counter_ns,
                 watched=is_watched,
-                kubelets=Kubelets(cluster_id, now),
+                kubelets=Kubelets(cluster_id, clock.now),
                 followed=lambda: sleeping.keep_awake(cluster_id),
             )
         return server

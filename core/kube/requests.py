@@ -111,6 +111,10 @@ class Request:
     waiting     how long it may wait for an answer, when it may
     duplicates  what was wrong with the body's text though it could be read: `duplicate field "spec.replicas"`
 
+    Set when a client's request is converted to cluster time (`core.apiserver.clientclock`):
+    clock_offset   seconds that the client's clock is ahead of the cluster's
+    client_times   path → the converted and the original value of each timestamp that the client wrote
+
     What the server says besides its answer is set while it decides, anew each time it does:
     code        HTTP status of a success: 201 when something is there now that was not
     warnings    as in Warning headers
@@ -132,6 +136,8 @@ class Request:
     duplicates: tuple[str, ...] = ()
     code: int = OK
     warnings: list[str] = field(default_factory=list)
+    clock_offset: int = 0
+    client_times: Mapping[str, tuple[str, str]] | None = None
 
     @property
     def is_read(self) -> bool:

@@ -21,6 +21,16 @@ def taints_of(node: Obj) -> list[Obj]:
     return (node.get("spec") or {}).get("taints") or []
 
 
+def no_execute_taints(node: Obj) -> list[Obj]:
+    """Return the taints that evict pods. The others only keep new pods away."""
+    return [taint for taint in taints_of(node) if taint.get("effect") == NO_EXECUTE]
+
+
+def taint_name(taint: Obj) -> str:
+    """Return `key=value`, which identifies a taint among those with the same effect."""
+    return f"{taint.get('key')}={taint.get('value', '')}"
+
+
 def is_tainted(node: Obj, key: str) -> bool:
     """Whether the node has a taint of this key, whatever its effect."""
     return any(taint["key"] == key for taint in taints_of(node))

@@ -25,6 +25,7 @@ _SHAPE: Final = re.compile(
     r"([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2}):([0-9]{2})(?:[.,]([0-9]+))?(?:Z|([+-])([0-9]{2}):([0-9]{2}))",
     re.ASCII,
 )
+_FRACTION: Final = re.compile(r"[.,][0-9]+", re.ASCII)
 _DURATION: Final = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)", re.ASCII)
 UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "μs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
 BAD_DURATION = 'time: invalid duration "{text}"'
@@ -57,6 +58,15 @@ def parse_timestamp(text: str) -> float:
             raise ValueError(f"{text[:40]!r} has no time zone")
         seconds -= (int(hours) * 3600 + int(minutes) * 60) * (1 if sign == "+" else -1)
     return seconds + (float(f"0.{fraction}") if fraction else 0.0)
+
+
+def shift_timestamp(text: str, seconds: int) -> str:
+    """Return the timestamp `seconds` later, with the same fraction. Raises ValueError if `text` is not RFC 3339."""
+    if not seconds:
+        return text
+    fraction = "".join(_FRACTION.findall(text))
+    whole = parse_timestamp(text.replace(fraction, ""))
+    return f"{_second(int(clamped(whole + seconds, FIRST, LAST)))}{fraction}Z"
 
 
 @remembered(4096)

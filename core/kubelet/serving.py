@@ -56,7 +56,15 @@ def container_id(pod: Obj, name: str, *, previous: bool = False) -> str:
 def read_log(disk: Disk, container: str, options: LogOptions, now: float) -> LogPiece:
     """What the container printed by `now`. One that is gone is told of in the text itself, as the real one does."""
     try:
-        text = logs(disk, container, now, tail=options.tail, timestamps=options.timestamps, since=options.since)
+        text = logs(
+            disk,
+            container,
+            now,
+            tail=options.tail,
+            timestamps=options.timestamps,
+            since=options.since,
+            clock_offset=options.clock_offset,
+        )
     except NoSuchContainer as gone:
         return LogPiece(str(gone), now, ended=True)
     if options.limit_bytes is not None:

@@ -21,13 +21,23 @@ class NoSuchContainer(LookupError):
 
 
 def logs(
-    disk: Disk, container_id: str, now: float, *, tail: int | None = None, timestamps: bool = False, since: float = 0.0
+    disk: Disk,
+    container_id: str,
+    now: float,
+    *,
+    tail: int | None = None,
+    timestamps: bool = False,
+    since: float = 0.0,
+    clock_offset: int = 0,
 ) -> str:
-    """The text; `tail` its last lines only, `since` a virtual time. Raises NoSuchContainer."""
+    """The text; `tail` its last lines only, `since` a virtual time. Raises NoSuchContainer.
+
+    `clock_offset` is added to the timestamps.
+    """
     container = disk.containers.get(container_id)
     if container is None:
         raise NoSuchContainer(NOT_FOUND.format(container_id))
-    lines = [(moment, line) for moment, line in output(container, now) if moment >= since]
+    lines = [(moment + clock_offset, line) for moment, line in output(container, now) if moment >= since]
     if tail is not None:
         lines = lines[-tail:] if tail > 0 else []
     return "".join(f"{micro_timestamp(moment)} {line}\n" if timestamps else f"{line}\n" for moment, line in lines)

@@ -163,12 +163,9 @@ def test_a_step_is_told_in_detail_whatever_the_cluster_s_time_is(ahead):
     assert {"request", "reconcile"} <= kinds
 
 
-@pytest.mark.parametrize(("speed", "hours"), [(1, 10_000), (10, 79), (60, 12), (100, 7)])
-def test_a_new_cluster_stays_behind_its_clients_for_long(speed, hours):
+def test_a_new_cluster_keeps_the_time_of_its_clients():
     cluster = clusters.create("new", members=1, workers=0, profile="instant")
-    control.set_speed(cluster, speed)
-    later = WallClock().wall() + hours * 3600
-    assert cluster.virtual_time(later) < later
+    assert WallClock().offset(cluster) == 0
 
 
 def test_a_step_takes_the_roles_back_from_a_worker_that_just_finishes():

@@ -27,8 +27,11 @@ class _Failed(Exception):
     """An operation cannot be done on this object."""
 
 
-def apply(current: Obj, patch: Any) -> Obj:
-    """A new object with every operation done. Raises BadRequest, TooLarge, Invalid."""
+def apply(current: Obj, patch: Any, prepare: Callable[[Any, Obj], Obj] | None = None) -> Obj:
+    """A new object with every operation done. Raises BadRequest, TooLarge, Invalid.
+
+    `prepare` gets the document so far and the next operation, and returns the operation to perform in its place.
+    """
     if not isinstance(patch, list):
         raise BadRequest(NOT_A_LIST)
     if len(patch) > OPERATIONS_MAX:
@@ -42,10 +45,10 @@ def apply(current: Obj, patch: Any) -> Obj:
             if do is None:
                 raise _Failed
             if name == "copy":
-                copied += len(orjson.dumps(_get(document, _pointer(operation, "from"))))
+                copied += len(orjson.dumps(_get(document, pointer(operation, "from"))))
                 if copied > COPIED_MAX:
                     raise TooLarge(TOO_MUCH.format(most=COPIED_MAX))
-            document = do(document, operation)
+            document = do(document, prepare(document, operation) if prepare else operation)
     except _Failed:
         raise Invalid(REJECTED) from None
     if not isinstance(document, dict):
@@ -53,7 +56,8 @@ def apply(current: Obj, patch: Any) -> Obj:
     return document
 
 
-def _pointer(operation: dict[str, Any], name: str = "path") -> list[str]:
+def pointer(operation: dict[str, Any], name: str = "path") -> list[str]:
+    """Return the parts of an operation's JSON Pointer. A malformed one makes `apply` fail."""
     text = operation.get(name)
     if not isinstance(text, str) or (text and not text.startswith("/")):
         raise _Failed
@@ -66,7 +70,8 @@ def _value(operation: dict[str, Any]) -> Any:
     return operation["value"]
 
 
-def _position(items: list[Any], part: str, *, adding: bool) -> int:
+def position(items: list[Any], part: str, *, adding: bool) -> int:
+    """Return the index that a part of a JSON Pointer names. One outside the list makes `apply` fail."""
     if part == "-" and adding:
         return len(items)
     if not (part.isascii() and part.isdigit()) or (part != "0" and part.startswith("0")) or len(part) > 9:
@@ -81,7 +86,7 @@ def _get(document: Any, parts: list[str]) -> Any:
         if isinstance(document, dict) and part in document:
             document = document[part]
         elif isinstance(document, list):
-            document = document[_position(document, part, adding=False)]
+            document = document[position(document, part, adding=False)]
         else:
             raise _Failed
     return document
@@ -98,23 +103,23 @@ def _put(document: Any, parts: list[str], value: Any, *, replace: bool) -> Any:
             raise _Failed
         parent[last] = value
     elif isinstance(parent, list):
-        position = _position(parent, last, adding=not replace)
-        parent[position : position + replace] = [value]
+        index = position(parent, last, adding=not replace)
+        parent[index : index + replace] = [value]
     else:
         raise _Failed
     return document
 
 
 def _add(document: Any, operation: dict[str, Any]) -> Any:
-    return _put(document, _pointer(operation), _copy(_value(operation)), replace=False)
+    return _put(document, pointer(operation), _copy(_value(operation)), replace=False)
 
 
 def _replace(document: Any, operation: dict[str, Any]) -> Any:
-    return _put(document, _pointer(operation), _copy(_value(operation)), replace=True)
+    return _put(document, pointer(operation), _copy(_value(operation)), replace=True)
 
 
 def _remove(document: Any, operation: dict[str, Any]) -> Any:
-    return _take(document, _pointer(operation))[0]
+    return _take(document, pointer(operation))[0]
 
 
 def _take(document: Any, parts: list[str]) -> tuple[Any, Any]:
@@ -124,12 +129,12 @@ def _take(document: Any, parts: list[str]) -> tuple[Any, Any]:
     if isinstance(parent, dict) and last in parent:
         return document, parent.pop(last)
     if isinstance(parent, list):
-        return document, parent.pop(_position(parent, last, adding=False))
+        return document, parent.pop(position(parent, last, adding=False))
     raise _Failed
 
 
 def _move(document: Any, operation: dict[str, Any]) -> Any:
-    source, target = _pointer(operation, "from"), _pointer(operation)
+    source, target = pointer(operation, "from"), pointer(operation)
     if target[: len(source)] == source and len(target) > len(source):
         raise _Failed  # nothing can move into itself
     document, value = _take(document, source)
@@ -137,12 +142,12 @@ def _move(document: Any, operation: dict[str, Any]) -> Any:
 
 
 def _duplicate(document: Any, operation: dict[str, Any]) -> Any:
-    value = _copy(_get(document, _pointer(operation, "from")))
-    return _put(document, _pointer(operation), value, replace=False)
+    value = _copy(_get(document, pointer(operation, "from")))
+    return _put(document, pointer(operation), value, replace=False)
 
 
 def _test(document: Any, operation: dict[str, Any]) -> Any:
-    if not _same(_get(document, _pointer(operation)), _value(operation)):
+    if not _same(_get(document, pointer(operation)), _value(operation)):
         raise _Failed
     return document
 

@@ -1,6 +1,7 @@
 """Service account tokens: JWTs signed by the cluster's own RSA key, bound to an audience and, if asked, to an object.
 
-Times in a token are the cluster's virtual time. Reference: pkg/serviceaccount/{claims,jwt}.go, KEP-1205.
+A token expires in cluster time. Its claims are in client time, and a private claim holds the difference between the two.
+Reference: pkg/serviceaccount/{claims,jwt}.go, KEP-1205.
 """
 
 import base64
@@ -21,6 +22,7 @@ from core.models import Cluster
 ISSUER = "https://kubernetes.default.svc.cluster.local"
 ALGORITHM = "RS256"
 KEY_BITS = 2048
+CLOCK_OFFSET = "cluster-viz.dev/clock-offset"
 
 
 class BadToken(Exception):
@@ -48,22 +50,26 @@ def issue(
     now: float,
     draw: random.Random,
     bound: dict[str, Any] | None = None,
+    clock_offset: int = 0,
 ) -> str:
     """A token of the service account `account`. `bound`: {"pod": {"name", "uid"}} and the like."""
     meta = account["metadata"]
     pem = signing_key(cluster)
     private: dict[str, Any] = {"namespace": meta["namespace"]} | (bound or {})
     private["serviceaccount"] = {"name": meta["name"], "uid": meta["uid"]}
+    issued = int(now) + clock_offset
     claims = {
         "aud": list(audiences),
-        "exp": int(now) + seconds,
-        "iat": int(now),
+        "exp": issued + seconds,
+        "iat": issued,
         "iss": ISSUER,
         "jti": str(uuid.UUID(int=draw.getrandbits(128), version=4)),
         "kubernetes.io": private,
-        "nbf": int(now),
+        "nbf": issued,
         "sub": service_account(meta["namespace"], meta["name"]).name,
     }
+    if clock_offset:
+        claims[CLOCK_OFFSET] = clock_offset
     return jwt.encode(claims, pem, algorithm=ALGORITHM, headers={"kid": key_id(pem), "typ": ""})  # no `typ`, as there
 
 
@@ -83,7 +89,7 @@ def verify(cluster: Cluster, token: str, audiences: Sequence[str], now: float) -
         )
     except (jwt.PyJWTError, ValueError, RecursionError) as error:
         raise BadToken(str(error)) from None
-    if not isinstance(claims["exp"], int) or now >= claims["exp"]:
+    if not isinstance(claims["exp"], int) or now + claims.get(CLOCK_OFFSET, 0) >= claims["exp"]:
         raise BadToken("service account token has expired")
     return claims
 

@@ -44,6 +44,8 @@ class Log:
         options = self.options
         if since is not None:
             options = replace(options, since=math.nextafter(since, math.inf), tail=None)
+            if options.timestamps:
+                options = replace(options, clock_offset=self.server.offset(Cluster.read(self.server.cluster_id)))
         return kubelets.container_logs(self.pod, self.container, options)
 
 
@@ -53,7 +55,7 @@ def answer(server: ApiServer, cluster: Cluster, request: Request, readers: Execu
     pod = server.cache.get("pods", request.namespace, request.name)
     if pod is None:
         raise not_found("pods", request.name)
-    options = log_options(request.name, request.options, server.now(cluster))
+    options = log_options(request.name, request.options, *server.read_clock(cluster))
     container = container_meant(pod, request.options.get("container") or "")
     if not pod["spec"].get("nodeName"):
         return Response(204, b"", TEXT)  # nobody to ask yet, and nothing printed
@@ -81,7 +83,7 @@ async def following(log: Log, piece: LogPiece, readers: Executor) -> AsyncIterat
             await tail.catch_up(readers)
             try:
                 piece = await loop.run_in_executor(readers, log.read, piece.until)
-            except ApiError:
+            except (ApiError, Cluster.DoesNotExist):
                 return  # the line broke: what came so far is all there is
     finally:
         tail.leave(follower)

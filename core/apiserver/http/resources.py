@@ -103,21 +103,24 @@ def answer(asked: Asked, user: User, readers: Executor) -> Answer:
         check_scope(row, path, verb, user, asked)
     request = request_of(asked.incoming, path, verb)
     request.user, request.options = user, asked.options
+    server, cluster = asked.entry.server, asked.entry.cluster
     if is_summary:
-        return passed_on(asked, request, lambda server: of_object(nodestats.answer(server, request), Form()))
+        return passed_on(asked, request, lambda server: of_object(nodestats.answer(server, cluster, request), Form()))
     if verb == "watch":
         return watch(asked, request, readers)
     if (row.name, path.subresource, verb) == ("pods", "log", "get"):
-        return passed_on(asked, request, lambda server: podlogs.answer(server, asked.entry.cluster, request, readers))
+        return passed_on(asked, request, lambda server: podlogs.answer(server, cluster, request, readers))
     try:
         told = bodies.decode_into(request, row, asked.incoming)
     except ApiError as error:
-        asked.entry.server.tell(request, error, Stage.DECODE)
+        server.tell(request, error, Stage.DECODE)
         raise
+    server.client_clock.convert_request(request, server.offset(cluster))
     found = perform(asked, request)
-    now = virtual_now(asked.entry) if asked.form.view == "Table" else 0.0
+    now = server.read_clock(cluster)
+    found = server.client_clock.convert_response(request, found, now)
     include = str(asked.options.get("includeObject") or "Metadata")
-    content = shown(found, asked.form, row.name, now, include, many=verb in OF_MANY)
+    content = shown(found, asked.form, row.name, now.client_time, include, many=verb in OF_MANY)
     response = of_object(content, asked.form, code=request.code, pretty=asked.pretty)
     told = (*told, *request.warnings, *([DEPRECATED[row.name]] if row.name in DEPRECATED else []))
     response.headers += warnings(told)
@@ -220,14 +223,8 @@ def watch(asked: Asked, request: Request, readers: Executor) -> Answer:
     server = asked.entry.server
     check_room(server, asked.entry.cluster)
     opened = server.watch(request)
-    now = virtual_now(asked.entry) if asked.form.view == "Table" else 0.0
-    stream = WatchStream(server, opened, readers, asked.form, asked.options, now)
+    stream = WatchStream(server, opened, readers, asked.form, asked.options, server.follow_clock(asked.entry.cluster))
     response = stream.response
     if request.resource in DEPRECATED:
         response.headers += warnings([DEPRECATED[request.resource]])
     return response
-
-
-def virtual_now(entry: Entry) -> float:
-    """The cluster's clock, by which ages are told."""
-    return entry.server.now(entry.cluster)

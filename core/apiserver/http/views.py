@@ -44,5 +44,7 @@ def shown(
 
 def _without_types(collection: Obj, items: list[Obj]) -> Obj:
     """A list says once what its items are, not in each of them."""
-    bare = [{name: value for name, value in item.items() if name not in ("kind", "apiVersion")} for item in items]
+    bare = [item.copy() for item in items]
+    for item in bare:
+        del item["kind"], item["apiVersion"]
     return {**collection, "items": bare}

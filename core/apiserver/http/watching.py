@@ -7,12 +7,13 @@ time.
 
 import asyncio
 import secrets
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import Executor
 from typing import Any
 
 import orjson
 
+from core.apiserver.clientclock import ClockReading
 from core.apiserver.http.negotiation import Form
 from core.apiserver.http.responses import Stream
 from core.apiserver.http.views import shown
@@ -37,7 +38,7 @@ def check_room(server: ApiServer, cluster: Cluster) -> None:
 
 
 class WatchStream:
-    """`now` is the cluster's virtual time at the start, for ages in tables; later it is the time of the latest change."""
+    """`read_clock` is called for each event, because the offset of client time can change while a watch is open."""
 
     def __init__(
         self,
@@ -46,7 +47,7 @@ class WatchStream:
         readers: Executor,
         form: Form,
         options: dict[str, Any],
-        now: float,
+        read_clock: Callable[[], ClockReading],
     ) -> None:
         self.server = server
         self.watch = watch
@@ -56,7 +57,8 @@ class WatchStream:
         self.seconds = options.get("timeoutSeconds") or 0
         if self.seconds <= 0:
             self.seconds = TIMEOUT_MIN + secrets.randbelow(TIMEOUT_MIN)
-        self.now = now
+        self.read_clock = read_clock
+        self.now = read_clock().cluster_time  # for ages in tables: the start, then the time of the latest change
         self.headers_due = True
 
     @property
@@ -113,8 +115,9 @@ class WatchStream:
 
     def line(self, event: dict[str, Any]) -> bytes:
         """One event as a line, its object in the form that was asked for; an error is always a Status."""
-        obj, kind = event["object"], event["type"]
+        kind, clock = event["type"], self.read_clock().not_before(event.get("time", 0.0))
         self.now = max(self.now, event.get("time", self.now))
+        obj = self.server.client_clock.convert_response(self.watch.request, event["object"], clock)
         if self.form.view and kind != "ERROR":
             # A bookmark is a table without rows: there is no object in it, only how far the watch has come.
             empty = self.form.view == "Table" and kind == "BOOKMARK"
@@ -122,7 +125,7 @@ class WatchStream:
                 {**obj, "items": []} if empty else obj,
                 self.form,
                 self.watch.row.name,
-                self.now,
+                self.now + clock.offset,
                 self.include,
                 many=empty,
                 headers=self.headers_due,

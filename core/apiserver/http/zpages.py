@@ -39,11 +39,11 @@ FLAGS = {
 
 
 def statusz(entry: Entry, accept: str, version: dict[str, str]) -> Response:
-    """Since when the server runs, in the cluster's time, and as which version. Raises NotAcceptable."""
+    """Since when the server runs, in client time, and as which version. Raises NotAcceptable."""
     row = Component.objects.filter(cluster_id=entry.cluster.pk, target="apiserver").first()
-    now = entry.server.now(entry.cluster)
-    since = row.since if row is not None else now
-    up = max(0, int(now - since))
+    now = entry.server.read_clock(entry.cluster)
+    since = row.since + now.offset if row is not None else now.client_time
+    up = max(0, int(now.client_time - since))
     binary = version["gitVersion"].removeprefix("v")
     emulated = f"{version['emulationMajor']}.{version['emulationMinor']}"
     if api_version := _wanted("Statusz", accept):

@@ -112,6 +112,7 @@ def request_token(row: Resource, request: Request, batch: Batch) -> Obj:
         audiences=audiences,
         seconds=seconds,
         now=batch.now,
+        clock_offset=request.clock_offset,
         draw=batch.random,
         bound=_bound(reference, request.namespace, batch) if reference else None,
     )

@@ -24,11 +24,13 @@ from core.apiserver.strategies import strategy_of
 from core.apiserver.verbs import decoding, effectless, ownership
 from core.apiserver.verbs.deleting import finish_if_released
 from core.apiserver.verbs.reading import find
+from core.apiserver.verbs.timerecords import update_record
 from core.kube.errors import BadRequest, UnsupportedMediaType, already_exists, conflict
 from core.kube.names import generated
 from core.kube.objects import Obj, clone, take_over
 from core.kube.requests import CREATED, PatchType, Request
 from core.kube.resources import Resource
+from core.kube.timerecord import without_record
 from core.kube.times import timestamp
 from core.language import noted
 
@@ -47,7 +49,7 @@ SYSTEM_FIELDS = (
     "creationTimestamp",
     "deletionTimestamp",
     "deletionGracePeriodSeconds",
-    "selfLink",
+    "selfLink",  # holds the time record
     "generation",
 )
 
@@ -87,6 +89,7 @@ def _create(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
     meta["creationTimestamp"] = timestamp(batch.now)
     if strategy.has_generation:
         meta["generation"] = 1
+    update_record(row, request, None, obj, batch.now)
     request.code = CREATED
     stored = batch.put(row, obj, None, request)
     strategy.settle(stored, None, batch, request)
@@ -143,7 +146,7 @@ def decoded(row: Resource, request: Request, batch: Batch) -> Obj:
 def patched(row: Resource, request: Request, current: Obj, batch: Batch) -> Obj:
     """A new object: `current` with the request's patch applied."""
     batch.trace.at = Stage.DECODE
-    new = _patched(row, request, current, batch)
+    new = _patched(row, request, without_record(current), batch)
     batch.trace.note(Stage.DECODE, noted("patched: {patch_type}", patch_type=request.patch_type))
     return new
 
@@ -218,6 +221,7 @@ def replace(
         meta["generation"] = current.get("generation", 0) + 1
     meta["resourceVersion"] = current["resourceVersion"]
     ownership.record(row, request, old, new, batch)
+    update_record(row, request, old, new, batch.now)
     if new == old:
         return old
     _validate(row, draft, validate_update(row, draft, old, subresource, new), batch)

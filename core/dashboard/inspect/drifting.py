@@ -37,7 +37,7 @@ def drift_of(moment: Moment, target: str) -> Drift | None:
     event = lost[0].event
     namespace, _, name = event.key.rpartition("/")
     believed, true = version(moment, event.known), moment.objects.get(event.resource, namespace, name)
-    fields = differences(believed and veiled(believed), true and veiled(true))
+    fields = differences(believed and veiled(moment.served(believed)), true and veiled(moment.served(true)))
     return Drift(True, f"{event.resource} {event.key}", tuple(islice(fields, SHOWN)))
 
 

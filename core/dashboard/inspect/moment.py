@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
 from typing import Any, Generic, Protocol, TypeVar
 
+from core.apimachinery.clienttime import to_client_time
 from core.apiserver.server import ApiServer
 from core.apiserver.store.retained import RetainedObjects
 from core.apiserver.store.watch import Watch
@@ -150,6 +151,7 @@ class Moment:
     volumes: Callable[[Disk], Volumes] = volumes_of
     history: History = NO_HISTORY
     is_past: bool = False
+    clock_offset: int = 0
 
     @classmethod
     def at(cls, cluster: Cluster, time: float) -> "Moment":
@@ -171,6 +173,7 @@ class Moment:
             _no_disk,
             history=History.of(row, server, then.time),
             is_past=True,
+            clock_offset=WallClock().offset(cluster),
         )
 
     @classmethod
@@ -199,6 +202,7 @@ class Moment:
             partial(Trials.of, cluster, now),
             partial(volumes_beside, cluster.pk),
             History.of(cluster, server, now),
+            clock_offset=WallClock().offset(cluster),
         )
 
     @cached_property
@@ -244,6 +248,10 @@ class Moment:
                 )
             )
         return found
+
+    def served(self, obj: Obj) -> Obj:
+        """Return a stored object with the timestamps that the API serves for it now. Use it for display only."""
+        return to_client_time(obj, self.clock_offset)
 
     def age(self, stamp: str | None) -> float | None:
         """Seconds since a moment in the wire format; None when there is none."""

@@ -36,6 +36,6 @@ def autoscaler(moment: Moment, subject: str) -> Panel:
         commands=(f"kubectl -n {namespace} describe hpa {name}", f"kubectl -n {namespace} top pods"),
         facts=found,
         rows={"sums": [(metric.name, words.reckoned(metric, found.current)) for metric in found.metrics]},
-        yaml=highlighted(moment.find(AUTOSCALERS, namespace, name)),
+        yaml=highlighted(moment.served(moment.find(AUTOSCALERS, namespace, name))),
         hands=hands(moment.find(AUTOSCALERS, namespace, name)),
     )

@@ -39,7 +39,7 @@ def edit(moment: Moment, subject: str) -> Panel:
         tone="api",
         why=well(tr(SAVED_IF)),
         commands=(f"kubectl {option}edit {target.kind} {target.name}",),
-        rows={"text": text_of(target, obj), "target": target},
+        rows={"text": text_of(target, moment.served(obj)), "target": target},
     )
 
 

@@ -15,15 +15,15 @@ PLAIN = marked(
 
 def keys(moment: Moment, subject: str) -> Panel:
     """`subject`: PATH below /registry/, or PATH@REVISION of a key. Of Secrets only the keys are told."""
-    return panel(facts.read(moment, subject), is_open=False)
+    return panel(moment, facts.read(moment, subject), is_open=False)
 
 
 def values(moment: Moment, subject: str) -> Panel:
     """The same with the values of a Secret: somebody asked for them."""
-    return panel(facts.read(moment, subject), is_open=True)
+    return panel(moment, facts.read(moment, subject), is_open=True)
 
 
-def panel(found: facts.Folder | facts.Key, *, is_open: bool) -> Panel:
+def panel(moment: Moment, found: facts.Folder | facts.Key, *, is_open: bool) -> Panel:
     """Of a folder its entries; of a key its value and its versions."""
     if isinstance(found, facts.Folder):
         return Panel(
@@ -36,6 +36,7 @@ def panel(found: facts.Folder | facts.Key, *, is_open: bool) -> Panel:
             rows={"entries": found.entries[:ENTRIES_SHOWN], "more": max(0, len(found.entries) - ENTRIES_SHOWN)},
         )
     obj = found.shown.obj
+    obj = obj and moment.served(obj)
     hides = obj is not None and is_veiled(obj) and not is_open
     return Panel(
         kick=tr("key in etcd"),

@@ -41,6 +41,6 @@ def thing(moment: Moment, subject: str) -> Panel:
             "key": path_of(resource.name, found.namespace, found.name),
             "hides": is_veiled(found.obj),
         },
-        yaml=highlighted(veiled(found.obj)),
+        yaml=highlighted(veiled(moment.served(found.obj))),
         hands=hands(found.obj),
     )

@@ -37,6 +37,6 @@ def pod(moment: Moment, subject: str) -> Panel:
             ],
             "upcoming": words.upcoming(found.next),
         },
-        yaml=highlighted(moment.find("pods", namespace, name)),
+        yaml=highlighted(moment.served(moment.find("pods", namespace, name))),
         hands=hands(moment.find("pods", namespace, name)),
     )

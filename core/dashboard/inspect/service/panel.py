@@ -38,7 +38,7 @@ def service(moment: Moment, subject: str) -> Panel:
         ),
         facts=found,
         rows={"rules": facts.rules(moment, found)},
-        yaml=highlighted(moment.find("services", namespace, name)),
+        yaml=highlighted(moment.served(moment.find("services", namespace, name))),
         hands=hands(moment.find("services", namespace, name)),
     )
 

@@ -55,7 +55,7 @@ def read(moment: Moment, subject: str) -> Versions:
     except BadRequest as error:
         raise NothingThere(error.message) from None
     path = path_of(target.row.name, target.namespace, target.name)
-    known = tuple(own(moment.history.versions(path, VERSIONS)))
+    known = tuple((version, moment.served(obj)) for version, obj in own(moment.history.versions(path, VERSIONS)))
     if not known:
         raise NothingThere(tr("nothing is kept of {target}", target=target))
     newest, *others = known

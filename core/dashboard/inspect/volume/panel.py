@@ -46,7 +46,7 @@ def _storage(moment: Moment, found: facts.Storage, kick: str, title: str, comman
         commands=commands,
         facts=found,
         rows={"places": [(place, words.state(place)) for place in found.places]},
-        yaml=highlighted(obj),
+        yaml=highlighted(moment.served(obj)),
         hands=hands(obj),
     )
 
@@ -84,7 +84,7 @@ def storageclass(moment: Moment, subject: str) -> Panel:
         ),
         commands=(f"kubectl describe storageclass {subject}",),
         rows={"rows": list(map(_row, of_class))},
-        yaml=highlighted(found),
+        yaml=highlighted(moment.served(found)),
         hands=hands(found),
     )
 
@@ -103,7 +103,7 @@ def attachment(moment: Moment, subject: str) -> Panel:
         figures=((tr("node"), spec["nodeName"]), (tr("attacher"), spec["attacher"])),
         commands=("kubectl get volumeattachments",),
         rows={"rows": [_row(facts.of_volume(moment, name))] if moment.objects.get(VOLUMES, "", name) else []},
-        yaml=highlighted(found),
+        yaml=highlighted(moment.served(found)),
     )
 
 

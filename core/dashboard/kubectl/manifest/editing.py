@@ -5,7 +5,7 @@ them, and the next save is made from what there is now. If they only changed wha
 without a question.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 
 import orjson
@@ -21,6 +21,8 @@ from core.dashboard.kubectl.manifest.written import Line, as_yaml, compared, edi
 from core.dashboard.kubectl.target import Target
 from core.kube.errors import ApiError, Conflict
 from core.kube.objects import Obj, revision_of
+from core.kube.timerecord import without_record
+from core.kube.times import is_timestamp, parse_timestamp
 from core.language import marked, tr
 from core.models import Revision
 
@@ -74,7 +76,7 @@ def save(client: Client, target: Target, text: str, original: str) -> Saved:
         try:
             after = client.ask("update", *place(target), body=wanted, options=options)
         except Conflict:
-            theirs = editable(target.row, client.ask("get", *place(target)))
+            theirs = editable(target.row, with_offset_of(base, current, client).ask("get", *place(target)))
             changes = tuple(differences(unversioned(base), unversioned(theirs)))
             if changes:
                 return Saved(meanwhile=joined(client, target, base, document.obj, theirs, changes))
@@ -84,6 +86,14 @@ def save(client: Client, target: Target, text: str, original: str) -> Saved:
         else:
             return Saved(tuple(compared(target.row, current, after)))
     raise Conflict(tr("the object changes faster than it can be saved; try again"))
+
+
+def with_offset_of(base: Obj, current: Obj, client: Client) -> Client:
+    """Return a client that serves timestamps as they were served for `base`, so that a pause is no change of the object."""
+    then, now = (obj["metadata"].get("creationTimestamp") for obj in (base, current))
+    if base["metadata"].get("uid") != current["metadata"]["uid"] or not (isinstance(then, str) and is_timestamp(then)):
+        return client
+    return replace(client, offset=client.offset + round(parse_timestamp(then) - parse_timestamp(now)))
 
 
 def only(target: Target, text: str) -> Document:
@@ -123,7 +133,7 @@ def author_of(client: Client, target: Target, since: Obj, until: Obj) -> str:
         revision__range=(revision_of(since), revision_of(until)),
     )
     versions = [
-        (actor, unversioned(editable(target.row, orjson.loads(value or "{}"))))
+        (actor, unversioned(editable(target.row, without_record(orjson.loads(value or "{}")))))
         for actor, value in rows.order_by("revision").values_list("actor", "value")
         if value is not None  # it was deleted, and made anew
     ]

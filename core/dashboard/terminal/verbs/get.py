@@ -3,6 +3,7 @@
 import json
 from typing import Any
 
+from core.apimachinery.clienttime import all_to_client_time
 from core.apiserver import tables
 from core.apiserver.http.watching import ROOM
 from core.dashboard.kubectl.manifest.written import as_yaml
@@ -103,6 +104,9 @@ def changes(asked: Asked, printer: Printer, row: Resource, names: tuple[str, ...
         while not watch.closed:
             server.cache.catch_up()
             seen = [event["object"] for event in server.poll(watch, ROOM) if event["type"] != "ERROR"]
+            if seen:
+                asked = Asked(asked.client.with_current_clock(), asked.command)
+                seen = all_to_client_time(seen, asked.client.offset)
             yield shown(asked, printer, row, seen, more=True) if seen else None
     finally:
         server.watches.discard(watch)

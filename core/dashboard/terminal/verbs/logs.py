@@ -27,7 +27,7 @@ def logs(asked: Asked) -> Pieces:
     pod = pod_meant(asked, asked.command.names[0])
     name, namespace = pod["metadata"]["name"], pod["metadata"]["namespace"]
     client, server = asked.client, asked.client.entry.server
-    options = log_options(name, wanted(asked), client.now)
+    options = log_options(name, wanted(asked), *client.clock)
     request = client.signed(Request("get", "pods", namespace, name, "log"))
     authorize(server.authorizer, request.user, attributes_of(request))
     if not pod["spec"].get("nodeName"):
@@ -65,4 +65,6 @@ def wanted(asked: Asked) -> dict[str, Any]:
         found["tailLines"] = int(tail)
     if since := command.value("since"):
         found["sinceSeconds"] = max(1, int(parse_duration(since)))
+    if since_time := command.value("since-time"):
+        found["sinceTime"] = since_time
     return found

@@ -35,7 +35,7 @@ BUILT_IN: dict[str, Row] = {
     "describe": (describe.describe, f"{CHOOSES} show-events"),
     "events": (get.events, "namespace all-namespaces for no-headers"),
     "explain": (explain.explain, ""),
-    "logs": (logs.logs, "namespace follow previous container tail since timestamps"),
+    "logs": (logs.logs, "namespace follow previous container tail since since-time timestamps"),
     "top": (top.top, CHOOSES),
     "apply": (manifests.applied, "namespace filename server-side force-conflicts dry-run"),
     "create": (manifests.create, "namespace filename"),

@@ -1,0 +1,47 @@
+"""Keeps an object's time record (`core.kube.timerecord`) up to date when the object is written."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from core.apimachinery.timefields import time_fields, timestamps_in
+from core.kube.objects import Obj
+from core.kube.requests import Request
+from core.kube.resources import Resource
+from core.kube.taints import no_execute_taints, taint_name
+from core.kube.timerecord import record_of, set_record
+from core.kube.times import micro_timestamp, timestamp
+
+
+def update_record(row: Resource, request: Request, old: Obj | None, new: Obj, now: float) -> None:
+    """Update the record that `new` has taken over from `old`. A write that changes nothing leaves the record unchanged."""
+    if request.client_times:
+        _record_client_times(row, request.client_times, new)
+    if row.name == "nodes":
+        _record_taints(old, new, now)
+
+
+def _record_client_times(row: Resource, sent: Mapping[str, tuple[str, str]], new: Obj) -> None:
+    """Record only what is stored: the server ignores parts of a request, such as the status in an update of the spec."""
+    stored = {found.path: found.value for found in timestamps_in(new, time_fields(row.api_version, row.kind))}
+    written = {path: times for path, times in sent.items() if stored.get(path) == times[0]}
+    if written:
+        record = record_of(new)
+        kept = {path: times for path, times in record.client_times.items() if stored.get(path) == times[0]}
+        set_record(new, replace(record, client_times=kept | written))
+
+
+def _record_taints(old: Obj | None, new: Obj, now: float) -> None:
+    """Record when each NoExecute taint was added: `timeAdded` is optional, and a client can set it to any time."""
+    record = record_of(new)
+    before = {taint_name(taint): taint for taint in no_execute_taints(old or {})}
+    tainted: dict[str, str] = {}
+    for taint in no_execute_taints(new):
+        name, claimed = taint_name(taint), taint.get("timeAdded")
+        if name in before:
+            added = record.tainted.get(name) or before[name].get("timeAdded")
+        else:
+            added = claimed if claimed == timestamp(now) else micro_timestamp(now)
+        if added and added != claimed:
+            tainted[name] = added
+    if tainted != record.tainted:
+        set_record(new, replace(record, tainted=tainted))

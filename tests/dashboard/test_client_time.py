@@ -1,0 +1,120 @@
+"""Ages are right after every operation on a cluster's clock, and the page shows the timestamps that the API serves."""
+
+import time
+from io import BytesIO
+
+import pytest
+import yaml
+
+from core.dashboard.inspect.moment import Moment
+from core.dashboard.inspect.registry import PANELS
+from core.dashboard.kubectl.client import Client
+from core.dashboard.kubectl.deeds import place
+from core.dashboard.kubectl.manifest import editing
+from core.dashboard.kubectl.target import Target
+from core.dashboard.terminal.grammar import understand
+from core.dashboard.terminal.verbs.table import perform
+from core.engine import control, copies, keeping, sleeping
+from core.engine.clock import WallClock
+from core.kube.requests import PatchType
+from core.kube.times import parse_timestamp, timestamp
+from core.models import Cluster
+from tests.dashboard.demo import working_world
+from tests.world import START
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+ADDRESS = "deployments.apps/default/web"
+WEB = Target.at(ADDRESS)
+
+
+class Wall:
+    """A wall clock that only the test moves."""
+
+    def __init__(self) -> None:
+        self.now = float(int(time.time()))
+
+
+@pytest.fixture
+def wall(monkeypatch):
+    wall = Wall()
+    monkeypatch.setattr(time, "time", lambda: wall.now)
+    return wall
+
+
+@pytest.fixture
+def world(wall):
+    """Its Deployment is 60 s old."""
+    return working_world("lab", workers=1, members=1)
+
+
+def kubectl(world, line: str) -> str:
+    return "".join(filter(None, perform(Client.of(world.cluster), understand(line.split(), None))))
+
+
+def test_a_client_computes_the_age_that_the_cluster_has_counted(world, wall):
+    def age(cluster: Cluster) -> float:
+        return wall.now - parse_timestamp(Client.of(cluster).ask("get", *place(WEB))["metadata"]["creationTimestamp"])
+
+    cluster = world.cluster
+    assert age(cluster) == 60
+    checkpoint, file = keeping.present(cluster), copies.pack(cluster)
+    control.pause(cluster)
+    wall.now += 1000
+    assert age(cluster) == 60
+    control.step(cluster)
+    stepped = cluster.clock_base - START
+    assert age(cluster) == pytest.approx(stepped, abs=0.5)
+    control.resume(cluster)
+    control.set_speed(cluster, 60)
+    wall.now += 100
+    assert age(cluster) == pytest.approx(stepped + 6000, abs=0.5)
+    sleeping.put_to_sleep(cluster)
+    wall.now += 1000
+    assert age(cluster) == pytest.approx(stepped + 6000, abs=0.5)
+    assert age(copies.fork(Cluster.read(cluster.pk), "fork")) == pytest.approx(stepped + 6000, abs=0.5)
+    assert age(copies.unpack(BytesIO(file), "imported")) == 60
+    copies.reset(Cluster.read(cluster.pk), checkpoint)
+    assert age(cluster) == 60
+    wall.now += 5000
+    sleeping.go_on_from(wall.now - 4990)
+    assert WallClock().offset(Cluster.read(cluster.pk)) == wall.now - (START + 70)
+
+
+def test_panels_and_terminal_show_the_timestamps_of_the_api(world, wall):
+    pod = world.all("pods", "default")[0]["metadata"]["name"]
+    created = f"creationTimestamp: '{timestamp(wall.now - 60)}'"
+    assert created in kubectl(world, f"get pod {pod} -o yaml")
+    assert timestamp(wall.now - 60) in kubectl(world, "describe deploy web")
+    assert kubectl(world, "get deploy web").split()[-1] == "60s"
+    first = kubectl(world, f"logs {pod} --timestamps --since-time={timestamp(wall.now - 61)}").split()[0]
+    assert 50 < wall.now - parse_timestamp(first) <= 60
+    assert kubectl(world, f"logs {pod} --since-time={timestamp(wall.now - 1)}") == ""
+    moment = Moment.of(world.cluster)
+    for kind, subject in (("pod", f"default/{pod}"), ("service", "default/web"), ("object", ADDRESS)):
+        assert timestamp(wall.now - 60) in PANELS[kind](moment, subject).yaml
+    assert created in PANELS["edit"](moment, ADDRESS).rows["text"]
+    assert timestamp(wall.now - 60) in PANELS["keys"](moment, "deployments/default/web").rows["value"]
+    assert any(created in line.text for line in PANELS["versions"](moment, ADDRESS).facts.blamed)
+
+
+def test_a_watch_in_the_terminal_follows_the_clock(world, wall):
+    pieces = perform(Client.of(world.cluster), understand(["get", "service", "web", "-w"], None))
+    assert next(pieces).split()[-1] == "60s"
+    assert next(pieces) is None
+    control.pause(world.cluster)
+    wall.now += 100
+    world.patch("services", "default", "web", {"metadata": {"labels": {"a": "b"}}})
+    assert next(pieces).split()[-1] == "60s"
+    pieces.close()
+
+
+def test_a_pause_while_the_editor_is_open_is_no_change_of_the_object(world, wall):
+    original = PANELS["edit"](Moment.of(world.cluster), ADDRESS).rows["text"]
+    control.pause(world.cluster)
+    wall.now += 100
+    world.api("patch", *place(WEB), {"status": {"replicas": 9}}, subresource="status", patch_type=PatchType.MERGE)
+    edited = yaml.safe_load(original)
+    edited["spec"]["minReadySeconds"] = 5
+    saved = editing.save(Client.of(world.cluster), WEB, yaml.safe_dump(edited), original)
+    assert [line.text for line in saved.lines if line.sign != " "] == ["  minReadySeconds: 5"]
