@@ -245,12 +245,42 @@ TAINT = {"key": "k", "value": "v", "effect": "NoExecute", "timeAdded": timestamp
         ([{"key": "k", "value": "v", "tolerationSeconds": 30}], 20.0),
         ([{"key": "k", "value": "v", "tolerationSeconds": 5}], 0.0),
         ([{"key": "k", "value": "v", "tolerationSeconds": 30}, {"operator": "Exists"}], 20.0),
+        ([{"operator": "Exists"}, {"key": "k", "value": "v", "tolerationSeconds": 30}], None),
     ],
-    ids=["none", "exists", "everything", "other value", "other effect", "limited", "run out", "the shortest counts"],
+    ids=[
+        "none",
+        "exists",
+        "everything",
+        "other value",
+        "other effect",
+        "limited",
+        "run out",
+        "the first counts",
+        "the second does not",
+    ],
 )
 def test_a_pod_stays_as_long_as_it_tolerates(tolerations, stays):
     meta = {"name": "p", "namespace": "default", "creationTimestamp": timestamp(500), "labels": LABELS}
     assert stay_seconds({"metadata": meta, "spec": {"tolerations": tolerations}}, [TAINT], 1010) == stays
+
+
+@pytest.mark.parametrize("claimed", [None, -3600, 30 * 86_400], ids=["no timeAdded", "in the past", "in the future"])
+def test_toleration_seconds_count_from_when_the_taint_was_added(claimed):
+    world = World(workers=1, members=1)
+    toleration = {"key": "x", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 10}
+    spec = {"containers": [{"name": "c", "image": "nginx:1.27"}], "tolerations": [toleration]}
+    world.create("pods", {"metadata": {"name": "p", "namespace": "default"}, "spec": spec})
+    world.run(20.5)
+    taint = {"key": "x", "effect": "NoExecute"} | ({"timeAdded": timestamp(world.now + claimed)} if claimed else {})
+    world.patch("nodes", "", "worker-1", {"spec": {"taints": [taint]}})
+    world.run(5)
+    world.patch("nodes", "", "worker-1", {"spec": {"taints": [{"key": "y", "effect": "NoSchedule"}, taint]}})
+    world.driver = Driver(Host(world.cluster.pk, ROLES, world.clock, "another process"))
+    world.host = world.driver.host
+    world.run(4.9)
+    assert not is_deleting(world.get("pods", "default", "p"))
+    world.run(0.2)
+    assert all(map(is_deleting, world.all("pods", "default")))
 
 
 def _tolerant_template():

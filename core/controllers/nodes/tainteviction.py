@@ -1,12 +1,14 @@
 """The taint eviction controller: deletes pods that do not tolerate a NoExecute taint of their node. Owns no resource.
 
 Watches Nodes and pods. Desired: no pod stays on a tainted node longer than it tolerates: not at all without a matching
-toleration, for `tolerationSeconds` with one that has a limit, for ever with one that has none; actual: the taints, since
-`timeAdded`, and the pod's tolerations. Most pods tolerate `not-ready` and `unreachable` for 300 s, because admission adds
+toleration, for `tolerationSeconds` with one that has a limit, for ever with one that has none; actual: the taints, when
+they were added, and the tolerations. Most pods tolerate `not-ready` and `unreachable` for 300 s, because admission adds
 that to every pod: this is why the pods of a dead node move 300 s after it was tainted. The pod is only asked to go: while
 the kubelet of an unreachable node does not answer it stays Terminating, since nobody knows whether it still runs; its
-replacement is created at once. Behaves like the real one's `pkg/controller/tainteviction/taint_eviction.go`, whose timers
-restart with its process; here the time counts from the taint.
+replacement is created at once. Behaves like the real one's `pkg/controller/tainteviction/taint_eviction.go`.
+
+The real controller ignores `timeAdded` and starts a timer in memory when it sees a taint. This one counts from when the API
+server stored the taint (`core.kube.timerecord`), so the count survives a fork and also a restart of the controller manager.
 """
 
 from core.client import Reconciler, Result, again
@@ -18,7 +20,8 @@ from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, condition, is_deleting
 from core.kube.pods import is_finished, node_of
 from core.kube.requests import service_account
-from core.kube.taints import tolerates
+from core.kube.taints import no_execute_taints, taint_name, tolerates
+from core.kube.timerecord import record_of
 from core.kube.times import parse_timestamp, timestamp
 from core.language import noted
 
@@ -94,21 +97,25 @@ class TaintEvictionController(Reconciler):
 
 
 def no_execute(node: Obj) -> list[Obj]:
-    """The taints that evict; the others only keep new pods away."""
-    return [taint for taint in (node.get("spec") or {}).get("taints") or () if taint["effect"] == "NoExecute"]
+    """Return the node's NoExecute taints, with the time at which each was really added as its `timeAdded`."""
+    taints = no_execute_taints(node)
+    added = record_of(node).tainted if taints else {}
+    return [taint | {"timeAdded": added[name]} if (name := taint_name(taint)) in added else taint for taint in taints]
 
 
 def stay_seconds(pod: Obj, taints: list[Obj], now: float) -> float | None:
-    """Seconds the pod may stay on a node with these NoExecute taints; None: for ever."""
+    """Seconds the pod may stay on a node with these NoExecute taints; None: for ever.
+
+    As in Kubernetes, only the first toleration that matches a taint counts.
+    """
     tolerations = pod["spec"].get("tolerations") or ()
     ends: list[float] = []
     for taint in taints:
-        matching = [entry for entry in tolerations if tolerates(entry, taint)]
-        if not matching:
+        toleration = next((entry for entry in tolerations if tolerates(entry, taint)), None)
+        if toleration is None:
             return 0.0
-        limits = [float(entry["tolerationSeconds"]) for entry in matching if entry.get("tolerationSeconds") is not None]
-        if limits:
-            ends.append(_since(pod, taint) + max(0.0, min(limits)))
+        if (seconds := toleration.get("tolerationSeconds")) is not None:
+            ends.append(_since(pod, taint) + max(0, seconds))
     return max(0.0, min(ends) - now) if ends else None
 
 
@@ -116,4 +123,4 @@ def _since(pod: Obj, taint: Obj) -> float:
     """When the pod's time on the tainted node began: when the taint was put on, or when the pod came."""
     scheduled = condition(pod, "PodScheduled")
     came = (scheduled or {}).get("lastTransitionTime") or pod["metadata"]["creationTimestamp"]
-    return parse_timestamp(max(came, taint.get("timeAdded") or came))
+    return max(parse_timestamp(came), parse_timestamp(taint.get("timeAdded") or came))
