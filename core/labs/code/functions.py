@@ -1,14 +1,15 @@
-"""The functions that are there without being written, and the methods of texts, lists and dicts: two tables."""
+"""The functions that are there without being written, and the methods of texts, lists, sets and dicts: two tables."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cmp_to_key
 from typing import Any, Protocol
 
-from core.labs.code import values
+from core.labs.code import sets, values
 from core.labs.code.budget import ENDLESS, PYTHON_SAYS, Budget, Stopped
+from core.labs.code.formatting import formatted
 from core.labs.code.operators import add, number
-from core.labs.code.values import NUMBERS, word
+from core.labs.code.values import NUMBERS, Set, word
 from core.language import phrase
 
 ANY = 99  # arguments
@@ -20,6 +21,7 @@ NO_WHOLE = phrase("a whole number is wanted, not {what}")
 NO_NUMBER = phrase("{text!r} is no whole number")
 NO_TEXT = phrase("a text is wanted, not {what}")
 NOT_THERE = phrase("{value} is not in the list")
+NOT_IN_SET = phrase("{value} is not in the set")
 NO_FIELD = phrase("there is no {name} in the dict")
 NO_DICT = phrase("a dict is wanted, not {what}")
 NO_ENTRY = phrase("there is no entry {at}: the list has {size}")
@@ -39,12 +41,12 @@ class Caller(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Native:
-    """A function of ours. `run` gets the caller, then from `least` to `most` values, and by name those of `named`."""
+    """A built-in function. `run` gets the caller, `least` to `most` values, and the keywords in `named` (None: any)."""
 
     run: Callable[..., Any]
     least: int = 1
     most: int = 1
-    named: tuple[str, ...] = ()
+    named: tuple[str, ...] | None = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,10 +58,10 @@ class Tool:
 
 def entries(value: Any, budget: Budget) -> Any:
     """What one can go through; of a dict its keys, as they are now. Raises Stopped."""
-    if not isinstance(value, str | list | tuple | dict):
+    if not isinstance(value, str | list | tuple | dict | Set):
         raise Stopped(NO_ENTRIES.format(what=word(value)))
-    budget.spend_on(value if isinstance(value, dict) else ())
-    return list(value) if isinstance(value, dict) else value
+    budget.spend_on(value if isinstance(value, dict | Set) else ())
+    return list(value) if isinstance(value, dict | Set) else value
 
 
 def whole(value: Any) -> int:
@@ -84,7 +86,7 @@ def in_order(caller: Caller, found: Any, key: Any = None, reverse: Any = False) 
 
 
 def _length(caller: Caller, value: Any) -> int:
-    if not isinstance(value, str | list | tuple | dict):
+    if not isinstance(value, str | list | tuple | dict | Set):
         raise Stopped(NO_LENGTH.format(what=word(value)))
     return len(value)
 
@@ -104,6 +106,10 @@ def _list(caller: Caller, value: Any = ()) -> list[Any]:
     found = list(entries(value, caller.budget))
     caller.budget.spend_on(found)
     return found
+
+
+def _set(caller: Caller, value: Any = ()) -> Set:
+    return sets.set_of(entries(value, caller.budget), caller.budget)
 
 
 def _int(caller: Caller, value: Any) -> Any:
@@ -153,6 +159,7 @@ FUNCTIONS: dict[str, Native] = {
     "len": Native(_length),
     "range": Native(_range, 1, 3),
     "list": Native(_list, 0),
+    "set": Native(_set, 0),
     "enumerate": Native(lambda caller, found: list(enumerate(_list(caller, found)))),
     "zip": Native(_zip, 1, ANY),
     "reversed": Native(lambda caller, found: _list(caller, found)[::-1]),
@@ -242,6 +249,20 @@ def _update(caller: Caller, found: dict[Any, Any], more: Any) -> None:
     found.update(more)
 
 
+def _format(caller: Caller, template: str, /, *given: Any, **named: Any) -> str:
+    return formatted(template, given, named, caller.budget)
+
+
+def _of_set(operation: sets.Operation) -> Native:
+    return Native(lambda caller, found, other: operation(found, _set(caller, other), caller.budget))
+
+
+def _remove_from_set(caller: Caller, found: Set, value: Any) -> None:
+    if values.key(value) not in found.entries:
+        raise Stopped(NOT_IN_SET.format(value=values.in_words(value, caller.budget, 1)))
+    del found.entries[value]
+
+
 METHODS: dict[type, dict[str, Native]] = {
     str: {
         **{
@@ -250,6 +271,7 @@ METHODS: dict[type, dict[str, Native]] = {
         **{name: _of_text(name) for name in ("split", "rsplit", "strip")},
         **{name: _of_text(name, 0, 0) for name in ("lower", "upper", "isdigit")},
         "join": Native(_join),
+        "format": Native(_format, 0, ANY, None),
     },
     list: {
         "append": Native(lambda caller, found, value: found.append(value)),
@@ -260,6 +282,15 @@ METHODS: dict[type, dict[str, Native]] = {
         "sort": Native(_sort, 0, 0, ("key", "reverse")),
     },
     tuple: {},
+    Set: {
+        "add": Native(lambda caller, found, value: found.entries.setdefault(values.key(value))),
+        "discard": Native(lambda caller, found, value: found.entries.pop(values.key(value), None)),
+        "remove": Native(_remove_from_set),
+        "update": Native(lambda caller, found, more: found.entries.update(_set(caller, more).entries)),
+        "union": _of_set(sets.union),
+        "intersection": _of_set(sets.intersection),
+        "difference": _of_set(sets.difference),
+    },
     dict: {
         "get": Native(lambda caller, found, name, otherwise=None: found.get(values.key(name), otherwise), 1, 2),
         "setdefault": Native(lambda caller, found, name, value=None: found.setdefault(values.key(name), value), 1, 2),

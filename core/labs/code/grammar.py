@@ -35,13 +35,9 @@ WORDS: dict[type[ast.AST], str] = {
     ast.AsyncFor: "async",
     ast.AnnAssign: "name: type",
     ast.NamedExpr: ":=",
-    ast.Set: "{a, b}",
-    ast.SetComp: "{… for …}",
     ast.Starred: "*",
     ast.Pow: "**",
     ast.MatMult: "@",
-    ast.BitOr: "|",
-    ast.BitAnd: "&",
     ast.BitXor: "^",
     ast.LShift: "<<",
     ast.RShift: ">>",
@@ -96,7 +92,7 @@ def _given(nodes: Collection[ast.AST]) -> Iterator[str]:
             yield node.id
         elif isinstance(node, ast.FunctionDef):
             yield node.name
-        elif not isinstance(node, ast.Lambda | ast.ListComp | ast.GeneratorExp | ast.DictComp):
+        elif not isinstance(node, ast.Lambda | ast.ListComp | ast.GeneratorExp | ast.DictComp | ast.SetComp):
             yield from _given(list(ast.iter_child_nodes(node)))
 
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Any
 
-from core.labs.code import grammar, values
+from core.labs.code import grammar, sets, values
 from core.labs.code.budget import Budget, Stopped
 from core.labs.code.functions import FUNCTIONS, METHODS, NO_ENTRY, NO_FIELD, Native, Tool, entries, whole
 from core.labs.code.operators import COMPARE, RECKON, add
@@ -32,6 +32,7 @@ TOO_DEEP = phrase("functions call each other too deep: is there one that calls i
 NO_LOOP = phrase("`break` and `continue` stand in a loop")
 NO_CALL = phrase("`return` stands in a function")
 UNLIKE_NAMES = phrase("{names} names are given {size} values")
+NO_INDEX = phrase("a set has no positions; use `sorted` to make a list of it")
 NO_STEP = phrase("a step is not 0")
 NO_PLACE = phrase("{what} has no entries that could be set")
 
@@ -175,7 +176,7 @@ class Machine:
             self._give(target, value, scope)
 
     def _change(self, node: ast.AugAssign, scope: Scope) -> None:
-        """`a += b`. A list stays the same list, and grows."""
+        """`a += b`. A list or a set changes in place."""
         if isinstance(node.target, ast.Subscript):
             holder = self.evaluate(node.target.value, scope)
             place = self.evaluate(node.target.slice, scope)
@@ -189,7 +190,12 @@ class Machine:
         if isinstance(before, list) and isinstance(node.op, ast.Add):
             METHODS[list]["extend"].run(self, before, more)
             return before
-        return RECKON[type(node.op)](before, more, self.budget)
+        after = RECKON[type(node.op)](before, more, self.budget)
+        if isinstance(before, values.Set):
+            before.entries.clear()
+            before.entries.update(after.entries)
+            return before
+        return after
 
     def _if(self, node: ast.If, scope: Scope) -> Left:
         return self._run(node.body if self.evaluate(node.test, scope) else node.orelse, scope)
@@ -252,6 +258,8 @@ class Machine:
             if values.key(place) not in holder:
                 raise Stopped(NO_FIELD.format(name=values.in_words(place, self.budget, 1)))
             return holder[place]
+        if isinstance(holder, values.Set):
+            raise Stopped(NO_INDEX)
         entries(holder, self.budget)
         if isinstance(place, slice):
             self.budget.spend_on(holder)
@@ -298,7 +306,7 @@ class Machine:
         parameters = tuple(each.arg for each in node.args.args)
         return Function("lambda", parameters, node.body, scope, frozenset(), self._heights[node])
 
-    def _collect(self, node: ast.ListComp | ast.GeneratorExp, scope: Scope) -> list[Any]:
+    def _collect(self, node: ast.ListComp | ast.GeneratorExp | ast.SetComp, scope: Scope) -> list[Any]:
         """One in round brackets is worked out at once, too."""
         return [self.evaluate(node.elt, inner) for inner in self._turns(node.generators, scope, Scope({}, scope))]
 
@@ -336,7 +344,7 @@ def _check(function: Native, given: Sequence[Any], named: Mapping[str, Any]) -> 
         wanted = _many(function.least if len(given) < function.least else function.most)
         raise Stopped(WRONG_COUNT.format(name=THIS, wanted=wanted, given=len(given)))
     for each in named:
-        if each not in function.named:
+        if function.named is not None and each not in function.named:
             raise Stopped(NO_PARAMETER.format(name=THIS, given=each))
 
 
@@ -410,6 +418,10 @@ EXPRESSIONS: dict[type[ast.expr], Run] = {
     ast.Lambda: Machine._lambda,
     ast.ListComp: Machine._collect,
     ast.GeneratorExp: Machine._collect,
+    ast.Set: lambda machine, node, scope: sets.set_of(
+        [machine.evaluate(each, scope) for each in node.elts], machine.budget
+    ),
+    ast.SetComp: lambda machine, node, scope: sets.set_of(machine._collect(node, scope), machine.budget),
     ast.DictComp: Machine._collect_dict,
 }
 

@@ -6,9 +6,9 @@ import operator
 from collections.abc import Callable
 from typing import Any
 
-from core.labs.code import values
+from core.labs.code import sets, values
 from core.labs.code.budget import Budget, Stopped
-from core.labs.code.values import NUMBERS, word
+from core.labs.code.values import NUMBERS, Set, word
 from core.language import phrase
 
 LARGEST = 2**63
@@ -58,12 +58,32 @@ def _multiply(one: Any, other: Any, budget: Budget) -> Any:
     return _MULTIPLY(one, other, budget)
 
 
+def _of_sets(sign: str, operation: sets.Operation, otherwise: "Reckon | None" = None) -> "Reckon":
+    def reckon(one: Any, other: Any, budget: Budget) -> Any:
+        if isinstance(one, Set) and isinstance(other, Set):
+            return operation(one, other, budget)
+        if otherwise is None:
+            raise Stopped(NOT_TOGETHER.format(one=word(one), sign=sign, other=word(other)))
+        return otherwise(one, other, budget)
+
+    return reckon
+
+
+def _is_at_most(one: Any, other: Any, budget: Budget) -> bool:
+    """`<=`; of two sets, whether the first is a subset."""
+    if isinstance(one, Set) and isinstance(other, Set):
+        return not sets.difference(one, other, budget)
+    return not values.is_before(other, one, budget)
+
+
 def _is_in(one: Any, other: Any, budget: Budget) -> bool:
     if isinstance(other, str) and isinstance(one, str):
         budget.spend_on(other)
         return one in other
     if isinstance(other, dict):
         return values.key(one) in other
+    if isinstance(other, Set):
+        return values.key(one) in other.entries
     if isinstance(other, list | tuple):
         return any(values.is_same(one, each, budget) for each in other)
     raise Stopped(NOT_IN.format(other=word(other)))
@@ -81,7 +101,9 @@ _ADD, _MULTIPLY = _reckoned("+", operator.add), _reckoned("*", operator.mul)
 Reckon = Callable[[Any, Any, Budget], Any]
 RECKON: dict[type[ast.operator], Reckon] = {
     ast.Add: add,
-    ast.Sub: _reckoned("-", operator.sub),
+    ast.Sub: _of_sets("-", sets.difference, _reckoned("-", operator.sub)),
+    ast.BitOr: _of_sets("|", sets.union),
+    ast.BitAnd: _of_sets("&", sets.intersection),
     ast.Mult: _multiply,
     ast.Div: _reckoned("/", operator.truediv),
     ast.FloorDiv: _reckoned("//", operator.floordiv),
@@ -92,8 +114,8 @@ COMPARE: dict[type[ast.cmpop], Callable[[Any, Any, Budget], bool]] = {
     ast.NotEq: lambda one, other, budget: not values.is_same(one, other, budget),
     ast.Lt: values.is_before,
     ast.Gt: lambda one, other, budget: values.is_before(other, one, budget),
-    ast.LtE: lambda one, other, budget: not values.is_before(other, one, budget),
-    ast.GtE: lambda one, other, budget: not values.is_before(one, other, budget),
+    ast.LtE: _is_at_most,
+    ast.GtE: lambda one, other, budget: _is_at_most(other, one, budget),
     ast.In: _is_in,
     ast.NotIn: lambda one, other, budget: not _is_in(one, other, budget),
     ast.Is: _is,

@@ -4,6 +4,8 @@ Python would do all of it by itself, and walk for years through a list that hold
 twice … Here each part that is looked at costs a step, and no value is followed deeper than `DEPTH_MAX`.
 """
 
+from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Any
 
 from core.labs.code.budget import Budget, Stopped
@@ -14,7 +16,21 @@ TOO_DEEP = phrase("a value in it nests too deep, or holds itself")
 UNLIKE = phrase("{one} and {other} have no order: compare numbers with numbers, and texts with texts")
 NO_PART = phrase("an object is made of texts, numbers, lists and dicts, not of {what}")
 NO_FIELD = phrase("the fields of an object go by texts, not by {what}")
-NO_KEY = phrase("the entries of a dict go by texts or numbers, not by {what}")
+NO_KEY = phrase("a dict key or a set entry must be a string or a number, not {what}")
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Set:
+    """A set that keeps the order of insertion. Python's order differs between processes, and a verdict must not."""
+
+    entries: dict[Any, None]
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self.entries)
+
+    def __len__(self) -> int:
+        return len(self.entries)
+
 
 NUMBERS = (int, float, bool)
 KEYS = (str, *NUMBERS, type(None))
@@ -26,6 +42,7 @@ WORDS: dict[type, str] = {
     list: phrase("a list"),
     tuple: phrase("a tuple"),
     dict: phrase("a dict"),
+    Set: phrase("a set"),
     type(None): "None",
 }
 
@@ -44,6 +61,8 @@ def is_same(one: Any, other: Any, budget: Budget, depth: int = 0) -> bool:
         return len(one) == len(other) and all(
             is_same(mine, its, budget, depth + 1) for mine, its in zip(one, other, strict=True)
         )
+    if isinstance(one, Set):
+        return is_same(one.entries, other.entries, budget, depth)
     if isinstance(one, dict):
         budget.spend_on(one)
         return one.keys() == other.keys() and all(
@@ -75,6 +94,8 @@ def in_words(value: Any, budget: Budget, depth: int = 0) -> str:
         parts = ", ".join(in_words(each, budget, depth + 1) for each in value)
         comma = "," if isinstance(value, tuple) and len(value) == 1 else ""
         return f"[{parts}]" if isinstance(value, list) else f"({parts}{comma})"
+    if isinstance(value, Set):
+        return f"{{{', '.join(in_words(each, budget, depth + 1) for each in value)}}}" if value else "set()"
     if isinstance(value, dict):
         pairs = (
             f"{in_words(name, budget, depth + 1)}: {in_words(each, budget, depth + 1)}" for name, each in value.items()

@@ -24,6 +24,8 @@ OUT = {
     "by the frame of a generator": "print((x for x in [1]).gi_frame)",
     "by the globals of ours": "print(len.__self__)",
     "by a format with attributes": "print('{0.__class__}'.format(1))",
+    "by a format with an index": "print('{0[0]}'.format([len]))",
+    "by a format within a format": "print('{0:{1.__class__}}'.format(1, 2))",
     "by a pattern with attributes": "print(f'{(1).__class__}')",
     "by %": "print('%s' % 1)",
     "by getattr": "print(getattr(1, '__class__'))",
@@ -70,6 +72,10 @@ LONG = {
     "a list that doubles": "x = [1]\nwhile True:\n    x = x + x",
     "a list that grows by itself": "x = [1]\nwhile True:\n    x.extend(x)",
     "a text of joined texts": "x = 'ab' * 1000\nwhile True:\n    x = x.join([x, x, x])",
+    "a text padded by format": "x = '{:999999999999}'.format(1)",
+    "a text formatted into itself": "x = 'ab'\nwhile True:\n    x = '{0}{0}{0}'.format(x)",
+    "a text of many wide fields": "x = ('{0:999}' * 3000).format(1)",
+    "uniting long sets": "a = set(range(5000))\nwhile True:\n    a | a",
     "a number that grows": "x = 9\nwhile True:\n    x = x * x",
     "a long number": f"x = {'9' * 5000}",
     "a number from a long text": "int('9' * 5000)",
@@ -192,7 +198,9 @@ VALUES = st.sampled_from(
 
 
 SIGNS = "+ - * / // % == < >= in and or is"
-METHODS = "append pop items get join split sort remove index update setdefault strip extend keys"
+METHODS = (
+    "format add union discard append pop items get join split sort remove index update setdefault strip extend keys"
+)
 FUNCTIONS = "len range sorted print str list int max min sum zip enumerate any all reversed f"
 
 
@@ -206,6 +214,7 @@ def _larger(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
         st.builds("({})[{}]".format, inner, inner),
         st.builds("({})[{}:{}]".format, inner, inner, inner),
         st.builds("[{} for x in {}]".format, inner, inner),
+        st.builds("{{x for x in {}}}".format, inner),
         st.builds("{{{}: {}}}".format, inner, inner),
         st.builds("sorted({}, key=lambda y: {})".format, inner, inner),
         st.builds('f"{{{}}}"'.format, inner.filter(lambda text: '"' not in text and "\\" not in text)),

@@ -56,6 +56,15 @@ SAME = {
     ),
     "built-in": "print(len('abc'), any([0]), all([]), list(enumerate('ab')), list(zip('ab', [1, 2])), int('12') + int(3.9))",
     "patterns": "n = 3\nprint(f'web-{n + 1} {[n]} {{}}')",
+    "format": "print('{}-{}'.format('w', 1), '{1}{0}{{}}'.format(1, [2]), '{caller:03d} {t!r:>6}'.format(caller=7, t='a'))",
+    "sets": (
+        "have = {p['name'] for p in [{'name': 'a'}, {'name': 'b'}, {'name': 'a'}]}\n"
+        "want = same = set('bc')\n"
+        "print(sorted(have - want), sorted(have | want), have & want, len(have), 'a' in have, set(), not set())\n"
+        "want -= {'c'}\n"
+        "print(same, same <= have, have >= same, have <= same, have == {'b', 'a'}, have.difference(['a']))\n"
+        "have.add('d')\nhave.discard('x')\nhave.remove('a')\nhave.update('e')\nprint(sorted(have))"
+    ),
     "methods": "a = [3, 1, 2]\na.sort()\na.remove(1)\na.extend('x')\nprint(a, a.index(3), a.pop(0), a)",
 }
 
@@ -77,7 +86,12 @@ REFUSED = {
     "pod = {}\nprint(pod.metadata)": 'line 2: a field is read as in `pod["metadata"]`',
     "def f(a=1):\n    pass": "line 1: the parameters of a function are plain names here",
     "print(f'{1:>9}')": "between { and } stands a value alone",
-    "x = {1, 2}": "`{a, b}` is not known here",
+    "{1, 2}[0]": "a set has no positions",
+    "{[1]}": "a set entry must be a string or a number, not a list",
+    "1 | 2": "a number | a number: these do not go together",
+    "'{} {}'.format(1)": "format has no argument for the field `1`",
+    "'{:d}'.format('a')": "format does not support `:d` for a text",
+    "'{'.format(1)": "Single '{' encountered",
     "if x\n    pass": "line 1: expected ':'",
     "x = 1\nprint(y)": "line 2: nobody knows the name `y`",
     "def f():\n    print(x)\n    x = 1\nf()": "line 2: `x` has no value yet",
