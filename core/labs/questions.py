@@ -5,11 +5,10 @@ An answer travels as text, from a form or a script, and is compared with what th
 
 import random
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from dataclasses import dataclass
-from math import isfinite
 from typing import Any, ClassVar, Protocol
 
+from core.labs.numbers import read_number
 from core.language import Quote, decimal, phrase
 
 Say = Callable[[str], str]
@@ -72,16 +71,17 @@ class Number:
     one: str = ""
 
     def read(self, text: str) -> float:
-        """Also with a comma."""
-        with suppress(ValueError):
-            if isfinite(number := float(self.bare(text).replace(",", "."))):
-                return number
-        of_unit = phrase("a number is wanted of {unit}", unit=Quote(self.unit))
-        raise BadAnswer(of_unit if self.unit else phrase("a number is wanted"))
+        """Read a number as English writes it, with or without the unit. A decimal comma works too."""
+        number = read_number(text, (self.unit, self.one))
+        if number is None:
+            in_unit = phrase("enter a number; the unit is “{unit}”", unit=Quote(self.unit))
+            raise BadAnswer(in_unit if self.unit else phrase("enter a number"))
+        return number
 
     def bare(self, text: str, say: Say = str) -> str:
-        """What was typed, without the unit."""
-        return text.strip().removesuffix(say(self.unit)).removesuffix(say(self.one or self.unit))
+        """Rewrite what was typed in the reader's language for `read`; text that is no number stays as it is."""
+        number = read_number(text, (self.unit, self.one, say(self.unit), say(self.one)), decimal("."))
+        return text if number is None else repr(number)
 
     def is_met(self, given: Any, truth: Any) -> bool:
         """Near enough."""

@@ -135,7 +135,7 @@ def test_what_is_not_there_yet_is_no_mistake() -> None:
 def test_answers_are_read_as_people_write_them() -> None:
     assert Number("s", 1).read("1,5 s") == 1.5
     assert Number("s", 1).is_met(1.5, 2.4)
-    with pytest.raises(BadAnswer, match="a number is wanted of s"):
+    with pytest.raises(BadAnswer, match="enter a number; the unit is “s”"):
         Number("s").read("soon")
     assert Choice({"yes": "Yes", "no": "No"}).is_met("yes", True)
     with pytest.raises(BadAnswer, match="choose one of: yes, no"):
