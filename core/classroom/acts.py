@@ -16,6 +16,7 @@ from core.classroom.answers import Reveal
 from core.dashboard.api.answers import REFUSALS
 from core.dashboard.api.faults import break_or_heal
 from core.dashboard.inspect.spoken import span
+from core.dashboard.people.visitor import TEACHER
 from core.engine.clock import WallClock
 from core.labs.shelf import lab_named
 from core.language import marked, noted, retold, tr, trn
@@ -25,7 +26,6 @@ Wish = Mapping[str, str]
 
 SOMEBODY = noted("somebody at the console")
 OVERTAKEN = marked("nothing was done: {said}, {ago} ago. Look how it is now, then decide")
-TEACHER = noted("the teacher")  # does it, in the stories of the students' clusters
 SAID_MAX = 200  # characters
 
 
@@ -84,8 +84,11 @@ def _fault(classroom: Classroom, wish: Wish) -> str:
 def _tell(classroom: Classroom, wish: Wish) -> None:
     """How much of a poll the class sees."""
     if wish.get("shown") in list(Reveal):
-        classroom.told[wish.get("step", "")] = wish["shown"]
-        classroom.save(update_fields=["told"])
+        step = wish.get("step", "")
+        if wish["shown"] == Reveal.TRUTH or classroom.has_revealed(step):  # hiding it again unlocks no prediction
+            classroom.revealed = sorted({*classroom.revealed, step})
+        classroom.told[step] = wish["shown"]
+        classroom.save(update_fields=["told", "revealed"])
 
 
 def _mirror(classroom: Classroom, wish: Wish) -> None:

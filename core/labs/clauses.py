@@ -1,6 +1,6 @@
 """What a step wants of a cluster, clause by clause: one sentence each, and the moment that broke it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from core.labs.expressions import Expression, NotYet
 from core.labs.fields import Fields
@@ -10,18 +10,25 @@ from core.labs.view import View
 
 @dataclass(frozen=True, slots=True)
 class Must:
-    """Something that has to become true."""
+    """Something that has to become true. `unreachable` says when it no longer can, so the student must start over."""
 
     say: str
     that: Expression
+    unreachable: Expression | None = None
 
     def check(self, view: View) -> Finding:
-        """Open until it is so."""
-        try:
-            holds = view.ask(self.that) is True
-        except NotYet:
-            holds = False
-        return Finding(self.say, Standing.PASSED if holds else Standing.OPEN)
+        """Open until it is so; wrong once it is unreachable."""
+        if _holds(view, self.that):
+            return Finding(self.say, Standing.PASSED)
+        is_lost = self.unreachable is not None and _holds(view, self.unreachable)
+        return Finding(self.say, Standing.WRONG if is_lost else Standing.OPEN)
+
+
+def _holds(view: View, expression: Expression) -> bool:
+    try:
+        return view.ask(expression) is True
+    except NotYet:
+        return False
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +41,7 @@ class Never:
     def check(self, view: View) -> Finding:
         """Wrong from the first that is found, whose moment is told."""
         try:
-            found = view.ask(self.what)
+            found = replace(view, is_invariant=True).ask(self.what)
         except NotYet:
             found = []
         return Finding(self.say, Standing.WRONG, found[0].get("at")) if found else Finding(self.say, Standing.PASSED)
@@ -44,10 +51,13 @@ Clause = Must | Never
 
 
 def read_clause(fields: Fields) -> Clause:
-    """`that` or `never`, and `say`. Raises BadLab."""
+    """`say`, and either `never` or `that` with an optional `unreachable`. Raises BadLab."""
     say = fields.take("say", str)
-    clause: Clause = (
-        Never(say, fields.expression("never")) if fields.has("never") else Must(say, fields.expression("that"))
-    )
+    clause: Clause
+    if fields.has("never"):
+        clause = Never(say, fields.expression("never"))
+    else:
+        that = fields.expression("that")
+        clause = Must(say, that, fields.expression("unreachable") if fields.has("unreachable") else None)
     fields.end()
     return clause

@@ -11,13 +11,15 @@ from core.engine.clusterfile import BadFile
 from core.engine.copies import CONTRADICTS
 from core.engine.loans import lent
 from core.engine.past import Then, earliest
+from core.journal.events import Continued
 from core.labs.expressions import BadExpression
 from core.labs.handing import HandedIn, Origin, opened
-from core.labs.sitting import Record, Sitting
+from core.labs.records import Record
+from core.labs.sitting import Sitting
 from core.labs.step import Standing
 from core.labs.steps import Predict, Step
-from core.labs.view import View
-from core.models import LabRun
+from core.labs.view import Mark, View
+from core.models import Cluster, JournalEntry, LabRun, Revision
 
 LENT = "handed-in"
 OTHER_EDITION = "the lab's text was changed since; it is judged by what it asks now"
@@ -63,7 +65,7 @@ def grade(file: BinaryIO) -> Grade:
     handed = opened(file)
     try:
         with lent(handed.checkpoint, LENT) as cluster:
-            run = LabRun(cluster=cluster, lab=handed.lab.name, steps=handed.steps)
+            run = LabRun(cluster=cluster, lab=handed.lab.name, steps=handed.steps, has_teacher_faults=True)
             rows = _rows(Sitting(run, handed.lab), handed)
     except IntegrityError:
         raise BadFile(CONTRADICTS) from None
@@ -87,7 +89,9 @@ def _row(sitting: Sitting, place: int, step: Step, handed: HandedIn) -> Row:
     row = replace(row, passed=True, seconds=round(record.passed - record.began.time, 1))
     view = _view(sitting, place, record, handed.checkpoint.time)
     if view is None:  # then there is the page's word alone, and of a file that was changed not even that
-        return replace(row, passed=handed.origin != Origin.CHANGED, note=NOT_KEPT.format(title=step.title))
+        is_trusted = handed.origin != Origin.CHANGED
+        right = _is_right(step, record, None) if is_trusted else None
+        return replace(row, passed=is_trusted, right=right, note=NOT_KEPT.format(title=step.title))
     if not _is_passed(step, record, view):
         return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
     return replace(row, right=_is_right(step, record, view))
@@ -99,10 +103,18 @@ def _view(sitting: Sitting, place: int, record: Record, end: float) -> View | No
     judged = record.judged
     if judged is None or judged.time > end or sitting.record(before) is None:
         return None
-    if judged.time < earliest(sitting.run.cluster):
+    if judged.time < earliest(sitting.run.cluster) or _was_undone(sitting.run.cluster, judged):
         return None
     moment = Moment.then(sitting.run.cluster, Then(judged.time, judged.revision, judged.seq))
     return replace(sitting.view(place, moment), sent=record.sent)
+
+
+def _was_undone(cluster: Cluster, judged: Mark) -> bool:
+    """Whether a reset removed the history at `judged`. Numbers are never reused, so it left a gap."""
+    entries = JournalEntry.objects.filter(cluster=cluster)
+    was_reset = entries.filter(seq__gt=judged.seq, kind=Continued.kind, data__how="reset").exists()
+    writes = Revision.objects.filter(cluster=cluster, revision=judged.revision)
+    return was_reset and not (entries.filter(seq=judged.seq).exists() and writes.exists())
 
 
 def _is_passed(step: Step, record: Record, view: View) -> bool:
@@ -112,9 +124,9 @@ def _is_passed(step: Step, record: Record, view: View) -> bool:
         return False
 
 
-def _is_right(step: Step, record: Record, view: View) -> bool | None:
-    """A guess, beside what the history says to it."""
+def _is_right(step: Step, record: Record, view: View | None) -> bool | None:
+    """Compare a guess with the history, or, where that is gone, with the answer that locked the guess."""
     if not isinstance(step, Predict):
         return None
-    truth = step.question.known(view)
+    truth = step.question.known(view) if view else record.truth
     return step.question.answer.is_met(record.given, truth.value) if truth else None

@@ -53,7 +53,7 @@ class HandedIn:
 def hand_in(sitting: Sitting) -> bytes:
     """The file, of what there is now."""
     sitting.judge()
-    sitting.facts()
+    sitting.lock_predictions()
     cluster, lab = sitting.run.cluster, sitting.lab
     student = Student.objects.filter(cluster=cluster).first()
     checkpoint = take(cluster)
@@ -111,7 +111,7 @@ def _can_be(step: Step, kept: Any, revision: int, seq: int) -> bool:
         and all(
             0 <= mark.revision <= revision and 0 <= mark.seq <= seq for mark in (record.began, record.judged) if mark
         )
-        and min(record.tries, record.hints) >= 0
+        and min(record.tries, record.hints, record.draw) >= 0
     )
 
 

@@ -7,7 +7,7 @@ cluster as it is; the page sees what is not under fog.
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import asdict, replace
 from functools import cached_property
 from typing import Any
 
@@ -16,87 +16,30 @@ from django.db import transaction
 from core.dashboard.inspect.moment import Moment
 from core.engine import copies, keeping
 from core.engine.clock import WallClock
-from core.faults import act
-from core.labs import fog
-from core.labs.asking import Question, Truth
+from core.faults import NothingToDo, act
+from core.labs import attribution
 from core.labs.expressions import BadExpression
 from core.labs.lab import Lab
+from core.labs.questions import BadAnswer
+from core.labs.records import Fact, Record, hidden_parts, record_of
 from core.labs.step import Standing, Verdict
 from core.labs.steps import Diagnose, Predict, Step
 from core.labs.steps.broken import useless
+from core.labs.teacher_faults import TeacherFaults
 from core.labs.view import Mark, View, mark
-from core.language import marked, tr
-from core.models import Cluster, LabRun, SavedCheckpoint
+from core.language import marked, phrase, tr
+from core.models import Classroom, Cluster, LabRun, SavedCheckpoint
+
+__all__ = ["Fact", "Gone", "Record", "Sitting", "record_of"]
 
 GONE = marked("that moment is not kept any more; begin the lab anew")
+LOCKED = phrase("The answer is known, so this prediction is locked.")
+DIAGNOSED = phrase("You have already given your diagnosis for this fault.")
+NO_PART = phrase("choose a component from the list")
 
 
 class Gone(LookupError):
     """What was kept is there no more; the message says what to do."""
-
-
-@dataclass(frozen=True, slots=True)
-class Record:
-    """What is kept of a step. Times are virtual seconds.
-
-    given    the answer, as the question's way of answering read it; `first` is what it was at first
-    tries    how often was answered, `hints` how many were asked for
-    passed   when it was passed; None while it is not, or was skipped
-    truth    what the run said to a prediction, the first time that it could be seen: later things do not change it
-    kept     the moment of the cluster at which the step began
-    draft    what was written since the last answer
-    judged   how far the history had come when the step was passed, or when it told the truth; None when that part of it was
-             taken back
-    sent     what packets did then: the one thing that no history tells later (`View.sent`)
-    """
-
-    began: Mark
-    given: Any = None
-    tries: int = 0
-    hints: int = 0
-    passed: float | None = None
-    truth: Truth | None = None
-    kept: int = 0
-    first: Any = None
-    draft: str | None = None
-    judged: Mark | None = None
-    sent: dict[str, list[str]] = field(default_factory=dict)
-
-
-def record_of(kept: dict[str, Any]) -> Record:
-    """From the row of a run."""
-    truth, judged = kept["truth"], kept.get("judged")
-    marks = {"began": Mark(**kept["began"]), "judged": judged and Mark(**judged)}
-    return Record(**{**kept, **marks, "truth": truth and Truth(**truth)})
-
-
-@dataclass(frozen=True, slots=True)
-class Fact:
-    """A guess beside what really was."""
-
-    question: Question
-    given: Any
-    truth: Truth
-
-    @property
-    def is_met(self) -> bool:
-        """Whether the guess was right."""
-        return self.question.answer.is_met(self.given, self.truth.value)
-
-    @property
-    def said(self) -> str:
-        """The guess in words."""
-        return self.question.answer.tell(self.given)
-
-    @property
-    def was(self) -> str:
-        """The truth in words."""
-        return self.question.answer.tell(self.truth.value)
-
-    @property
-    def why(self) -> str:
-        """What led there, if the lab knows."""
-        return (self.question.misled or {}).get(str(self.given), "")
 
 
 class Sitting:
@@ -142,15 +85,34 @@ class Sitting:
             return useless(str(error))
         if verdict.standing == Standing.PASSED and record.passed is None:
             self._keep(self.step, replace(record, passed=self.moment.now, judged=self._here(), sent=view.sent))
+            self.lock_predictions()
         self._veil()
         return verdict
 
     def answer(self, text: str) -> Verdict:
         """Answer what the step asks. Raises questions.BadAnswer."""
+        if why := self.locked():
+            raise BadAnswer(why)
         record, given = self._own(), self._taken(text)
+        if isinstance(self.step, Diagnose) and given not in self.moment.parts and given not in self.step.targets:
+            raise BadAnswer(NO_PART)
         first = record.first if record.tries else given
         self._keep(self.step, replace(record, given=given, first=first, tries=record.tries + 1, draft=None))
         return self.judge()
+
+    def locked(self) -> str:
+        """Return why this step takes no more answers, or an empty string."""
+        if isinstance(self.step, Diagnose):
+            return "" if self._own().given is None else DIAGNOSED
+        if not isinstance(self.step, Predict):
+            return ""
+        self._find_truth(self.run.step, self.step)
+        return LOCKED if self._own().truth or self._is_revealed() else ""
+
+    def _is_revealed(self) -> bool:
+        """Whether the teacher has shown this step's answer to the class."""
+        rooms = Classroom.objects.filter(students__cluster=self.run.cluster)
+        return any(room.has_revealed(self.step.title) for room in rooms)
 
     def write(self, text: str) -> None:
         """Keep what is being written: it is no answer yet. Raises questions.BadAnswer."""
@@ -169,7 +131,7 @@ class Sitting:
 
     def go_on(self) -> bool:
         """To the next step, passed or not; whether there is one."""
-        self.facts()
+        self.lock_predictions()
         if self.run.step + 1 >= len(self.lab.steps):
             return False
         self._move(self.run.step + 1)
@@ -179,38 +141,71 @@ class Sitting:
     def go_to(self, place: int) -> None:
         """To any step where one has been."""
         if 0 <= place < len(self.lab.steps) and self.record(self.lab.steps[place]):
+            self.lock_predictions()
             self._move(place)
 
     def start_over(self) -> None:
-        """The cluster is again as it was when the step began, and the step unanswered. Raises Gone."""
+        """Put the cluster back to the start of the step and clear the answer. Raises Gone.
+
+        Tries, hints and locked predictions stay. After a wrong diagnosis, a new fault is drawn.
+        """
         kept = SavedCheckpoint.objects.filter(pk=self._own().kept).first()
         if kept is None:
             raise Gone(tr(GONE))
+        self.lock_predictions()
+        is_locked, record = isinstance(self.step, Predict) and self.locked(), self._own()
         copies.reset(self.run.cluster, keeping.opened(kept))
         for step in self.lab.steps[self.run.step + 1 :]:
-            if record := self.record(step):
-                self._keep(step, replace(record, judged=None))
+            if later := self.record(step):
+                self._keep(step, replace(later, judged=None))
         self.refresh()
-        self._open(kept.pk)
+        if is_locked and record.truth:
+            return
+        fresh = Record(mark(self.moment), tries=record.tries, hints=record.hints, kept=kept.pk, first=record.first)
+        if is_locked:  # by the class's poll: this run has yet to show the answer
+            fresh = replace(fresh, given=record.given, passed=record.passed, judged=record.judged)
+        if isinstance(self.step, Diagnose):
+            is_wrong = record.given not in (None, self.step.target(self.run.cluster.seed, record.draw))
+            fresh = replace(fresh, draw=record.draw + is_wrong)
+        self._open(fresh)
 
     def facts(self) -> list[Fact]:
         """What was predicted, beside what the run has shown by now."""
         found = []
-        for place, step in enumerate(self.lab.steps[: self.run.step + 1]):
-            record = self.record(step)
-            if not isinstance(step, Predict) or record is None or record.given is None:
+        for place, step in enumerate(self.lab.steps):
+            if not isinstance(step, Predict) or self.run.steps.get(step.title, {}).get("given") is None:
                 continue
-            with suppress(BadExpression):  # nobody will ever know then: the guess has taught what it could
-                if record.truth is None and step.question.known(self.view(place, self.moment)):
-                    # Objects and journal are read one after the other while the cluster goes on, so one of them may
-                    # have been from before it happened. What is kept for good is read once more: all of it afterwards.
-                    self.refresh()
-                    view = self.view(place, self.moment)
-                    record = replace(record, truth=step.question.known(view), judged=self._here(), sent=view.sent)
-                    self._keep(step, record)
-            if record.truth:
+            self._find_truth(place, step)
+            if (record := self.record(step)) and record.truth and place <= self.run.step:
                 found.append(Fact(step.question, record.given, record.truth))
         return found
+
+    def lock_predictions(self) -> None:
+        """Store every answer that the run has shown, also for skipped predictions. Call it before history is lost."""
+        for place, step in enumerate(self.lab.steps):
+            if isinstance(step, Predict):
+                self._find_truth(place, step)
+
+    def _find_truth(self, place: int, step: Predict) -> None:
+        record = self.record(step)
+        if record is None or record.truth or (record.given is None and not self._has_gone_on(place, record)):
+            return
+        with suppress(BadExpression):  # nobody will ever know then: the guess has taught what it could
+            if step.question.known(self.view(place, self.moment)):
+                # Objects and journal are read one after the other while the cluster goes on, so one of them may
+                # have been from before it happened. What is kept for good is read once more: all of it afterwards.
+                self.refresh()
+                view = self.view(place, self.moment)
+                self._keep(step, replace(record, truth=step.question.known(view), judged=self._here(), sent=view.sent))
+
+    def _has_gone_on(self, place: int, record: Record) -> bool:
+        """Whether the student left a prediction or changed the cluster. An answer that is there unasked locks nothing."""
+        has_left = any(step.title in self.run.steps for step in self.lab.steps[place + 1 :])
+        return has_left or attribution.has_acted(self.run.cluster, record.began.revision, record.began.seq)
+
+    def teacher_faults(self, moment: Moment) -> TeacherFaults:
+        """What the teacher has done to the cluster up to `moment`."""
+        return attribution.teacher_faults(moment) if self.run.has_teacher_faults else TeacherFaults()
 
     def _own(self) -> Record:
         record = self.record(self.step)
@@ -230,7 +225,7 @@ class Sitting:
             if kept and question:
                 answers[question.name] = kept.given
         first = self.record(self.lab.steps[max(0, place - self.lab.steps[place].looks_back)]) or self._own()
-        return View(moment, first.began, answers)
+        return View(moment, first.began, answers, teacher=self.teacher_faults(moment), draw=first.draw)
 
     def _begin(self) -> None:
         """Whoever comes here for the first time finds what the step wants broken; the moment before it is kept."""
@@ -238,29 +233,20 @@ class Sitting:
         if self.record(self.step) is not None:
             return
         kept = keeping.keep(self.run.cluster, SavedCheckpoint.Why.ASKED, self.step.title)
-        self._open(kept.pk)
+        self._open(Record(mark(self.moment), kept=kept.pk))
 
-    def _open(self, kept: int) -> None:
-        self._keep(self.step, Record(mark(self.moment), kept=kept))
+    def _open(self, record: Record) -> None:
+        self._keep(self.step, record)
         self._veil()  # before anything breaks: nobody shall see it happen
         if isinstance(self.step, Diagnose):
-            target = self.step.target(self.run.cluster.seed)
-            act(self.run.cluster, self.step.verb, target, now=lambda _: self.moment.now)
+            target = self.step.target(self.run.cluster.seed, record.draw)
+            with suppress(NothingToDo):  # it is broken already
+                act(self.run.cluster, self.step.verb, target, now=lambda _: self.moment.now)
             self.refresh()
-            self._keep(self.step, Record(mark(self.moment), kept=kept))
+            self._keep(self.step, replace(record, began=mark(self.moment)))
 
     def _veil(self) -> None:
-        """The fog of the farthest step, until it is passed; of something hidden, until it was found, for then it has to be
-        mended. Who goes back to an earlier step sees no more for it."""
-        step = next(step for step in reversed(self.lab.steps) if self.record(step))
-        record, parts = self.record(step), list(step.fog)
-        assert record is not None, "it is one of those that have begun"
-        is_clear, why = record.passed is not None, fog.WHY.format(title=step.title)
-        if isinstance(step, Diagnose):
-            why = fog.WHY_HIDDEN
-            parts += self.lab.fog + step.targets
-            is_clear = is_clear or record.given == step.target(self.run.cluster.seed)
-        veiled = {} if is_clear else dict.fromkeys(fog.covered(parts, self.moment.parts), why)
+        veiled = hidden_parts(self.run, self.lab, list(self.moment.parts))
         if veiled != self.run.fog:
             self.run.fog = veiled
             self.run.save(update_fields=["fog"])
@@ -275,6 +261,15 @@ class Sitting:
         new = {name: value for name, value in asdict(record).items() if name not in known or known[name] != value}
         with transaction.atomic():
             row = LabRun.objects.select_for_update().get(pk=self.run.pk)
-            row.steps.setdefault(step.title, {}).update(new)
+            stored = row.steps.setdefault(step.title, {})
+            if not _is_too_late(step, stored, new):
+                stored.update(new)
             row.save(update_fields=["steps"])
         self.run.steps = row.steps
+
+
+def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:
+    """Whether a parallel request has locked the answer that `new` would change."""
+    if isinstance(step, Predict):
+        return bool(stored.get("truth") and new.keys() & {"given", "truth"})
+    return isinstance(step, Diagnose) and None not in (stored.get("given"), new.get("given"))

@@ -17,8 +17,10 @@ from core.dashboard.inspect.moment import Moment
 from core.dashboard.inspect.packet.facts import read as send
 from core.journal.reading import after, of_kinds
 from core.kube.resources import CHATTER
+from core.labs import attribution
 from core.labs.expressions import RESOURCES, Expression
 from core.labs.sieves import only, passes
+from core.labs.teacher_faults import TeacherFaults
 from core.models import Revision
 from core.models.prepared import prepared
 from core.network.topology import Verdict
@@ -40,12 +42,19 @@ class Mark:
 @dataclass(frozen=True, slots=True)
 class View:
     """A run, seen from the beginning of a step. `answers` are those to the questions before. `sent`: who answered ten
-    packets, by their two ends; of the past that is not kept, so it is told by who was there."""
+    packets, by their two ends; of the past that is not kept, so it is told by who was there.
+
+    teacher        faults whose results are left out; `is_invariant` says that a `never` clause is asking
+    draw           which fault of a diagnose step this is, from 0
+    """
 
     moment: Moment
     since: Mark
     answers: Mapping[str, Any] = field(default_factory=dict)
     sent: dict[str, list[str]] = field(default_factory=dict)
+    teacher: TeacherFaults = field(default_factory=TeacherFaults)
+    is_invariant: bool = False
+    draw: int = 0
 
     def ask(self, expression: Expression) -> Any:
         """What the expression comes to. Raises NotYet, BadExpression."""
@@ -73,7 +82,7 @@ def mark(moment: Moment) -> Mark:
 
 
 def _objects(view: View, expression: Expression) -> dict[str, Any]:
-    return {name: view.moment.objects.all(RESOURCES[name]) for name in expression.resources}
+    return {name: attribution.objects(view.moment, view.teacher, RESOURCES[name]) for name in expression.resources}
 
 
 def _history(view: View, expression: Expression) -> list[dict[str, Any]]:
@@ -84,6 +93,7 @@ def _history(view: View, expression: Expression) -> list[dict[str, Any]]:
             rows = list(_written(*span)[:HISTORY_MAX])
         case resources:
             rows = sorted((row for one in resources for row in _written_of(*span, one)), key=attrgetter("revision"))
+    rows = [row for row in rows if not attribution.is_teachers_write(row, view.teacher, is_invariant=view.is_invariant)]
     gone = [row.prev_revision for row in rows if row.value is None]
     last = _values(cluster.pk, gone) if gone else {}
     return [
@@ -124,17 +134,21 @@ def _journal(view: View, expression: Expression) -> list[dict[str, Any]]:
     entries = after(*since) if kinds is None else of_kinds(*since, kinds)
     if view.moment.is_past:
         entries = [entry for entry in entries if entry.seq <= view.moment.cluster.journal_seq]
+    if view.teacher.faults:
+        entries = [entry for entry in entries if not view.teacher.explains_event(entry, is_invariant=view.is_invariant)]
     told = ({**entry.event.to_wire(), "kind": entry.event.kind, "at": view.clock(entry.time)} for entry in entries)
     return [one for one in told if passes(one, sieves)]
 
 
 def _parts(view: View, expression: Expression) -> dict[str, str]:
     members = {member["name"]: member["state"] for member in view.moment.status["etcd"]["members"]}
-    return members | {part.target: part.state for part in view.moment.parts.values()}
+    return view.teacher.states(members | {part.target: part.state for part in view.moment.parts.values()})
 
 
 def _roles(view: View, expression: Expression) -> dict[str, str]:
-    return {member["name"]: member["role"] or "" for member in view.moment.status["etcd"]["members"]}
+    members = view.moment.status["etcd"]["members"]
+    roles = {member["name"]: view.teacher.roles.get(member["name"], member["role"] or "") for member in members}
+    return {name: role for name, role in roles.items() if role is not None}
 
 
 READ: dict[str, Callable[[View, Expression], Any]] = {
@@ -146,7 +160,7 @@ READ: dict[str, Callable[[View, Expression], Any]] = {
     "parts": _parts,
     "members": lambda view, expression: list(_roles(view, expression)),
     "roles": _roles,
-    "cuts": lambda view, _: [" ".join(sorted(ends)) for ends in view.moment.cuts],
+    "cuts": lambda view, _: view.teacher.cuts(" ".join(sorted(ends)) for ends in view.moment.cuts),
     "answers": lambda view, _: dict(view.answers),
 }
 """How each of `expressions.VARIABLES` is read."""

@@ -24,6 +24,11 @@ class Classroom(models.Model):
     closed = models.FloatField(null=True, help_text="wall seconds; null: students can join")
     frozen = models.BooleanField(default=False, help_text="all clocks stand, because the teacher speaks")
     told = JSONField(default=dict, blank=True, help_text="title of a step → how much of its poll the class sees")
+    revealed = JSONField(
+        default=list,
+        blank=True,
+        help_text="titles of the steps whose answer the class has seen, even if it is hidden again",
+    )
     mirrored = models.ForeignKey(
         "Student",
         null=True,
@@ -40,6 +45,10 @@ class Classroom(models.Model):
 
     def __str__(self) -> str:
         return self.code
+
+    def has_revealed(self, step: str) -> bool:
+        """Whether the class sees, or has seen, the answer of the step with this title."""
+        return step in self.revealed or self.told.get(step) == "truth"
 
     @cached_property
     def seated(self) -> list[Any]:
@@ -63,6 +72,9 @@ class Student(models.Model):
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="students")
     name = models.CharField(max_length=40)
     word = models.CharField(max_length=24, help_text="brings the student back from another browser")
+    browser = models.CharField(
+        max_length=64, blank=True, help_text="digest that identifies the browser that joined last, for a repeated join"
+    )
     cluster = models.OneToOneField(Cluster, null=True, on_delete=models.SET_NULL, related_name="student")
     joined = models.FloatField(help_text="wall seconds")
     seen = models.FloatField(default=0, help_text="wall seconds of the last request")

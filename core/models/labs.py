@@ -18,6 +18,10 @@ class LabRun(models.Model):
         help_text="title of a step → where it began, the answer, how many tries and hints, when it was passed",
     )
     fog = JSONField(default=dict, help_text="part of the cluster → why the student may not look into it yet")
+    has_teacher_faults = models.BooleanField(
+        default=False,
+        help_text="a teacher may have injected a fault; if not, judging need not search the journal for one",
+    )
 
     def __str__(self) -> str:
         return f"{self.lab} in {self.cluster}"

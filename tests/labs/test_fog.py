@@ -89,9 +89,12 @@ def test_fog_lifts_for_who_has_found_it_and_not_for_who_guesses(drill: Client) -
     drill.post(f"{HERE}/lab/do/to", {"answer": "0"})  # nor for who goes back to an earlier step
     assert states(drill)[BROKEN] == "running"
     drill.post(f"{HERE}/lab/do/to", {"answer": "1"})
-    column = drill.post(f"{HERE}/lab/do/answer", {"answer": BROKEN}, follow=True).content.decode()
+    drill.post(f"{HERE}/lab/do/over")  # a wrong diagnosis is followed by a new fault
+    broken = Component.objects.get(state=State.STOPPED).target
+    assert states(drill)[broken] == "running"
+    column = drill.post(f"{HERE}/lab/do/answer", {"answer": broken}, follow=True).content.decode()
     assert "now mend it" in column
-    assert states(drill)[BROKEN] == "stopped"
+    assert states(drill)[broken] == "stopped"
     assert LabRun.objects.get().fog == {}
 
 

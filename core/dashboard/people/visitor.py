@@ -12,12 +12,14 @@ from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 
 from core.dashboard.people.rights import MAY, Act, Role
-from core.language import trc
+from core.language import noted, trc
 from core.models import Cluster, Student, ViewLink
 
 STUDENT = "student"
 """What is written down of a student who does something, and stands on the stage: a journal goes along with a cluster's file
 and its other endings, and a stage is seen on projectors. Whose cluster it is says the class's console."""
+TEACHER = noted("the teacher")
+"""The author of a fault that anyone but the student injects into a student's cluster. Labs do not count such faults."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,5 +1,6 @@
 """diagnose: something is broken that nobody names. It is found by what it does, and mended."""
 
+import random
 from dataclasses import dataclass
 from typing import Any, ClassVar
 
@@ -11,11 +12,16 @@ from core.models import State
 
 FOUND, NOT_IT = phrase("you found it: {target}"), phrase("{target} is well: look on")
 MENDED, BROKEN = phrase("it works again"), phrase("now mend it")
+ATTEMPTS = 2  # faults that can earn a pass; each takes one diagnosis
+SPENT = phrase("This step cannot be passed after two wrong diagnoses. You can still practise here.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Diagnose(Step):
-    """`verb` is done to one of `targets` when the step begins, drawn by the run's seed; nobody is told."""
+    """`verb` is done to one of `targets` when the step begins, drawn by the run's seed; nobody is told.
+
+    A fault takes one diagnosis. After a wrong one the next is drawn independently, so nothing is gained by elimination.
+    """
 
     kind: ClassVar[str] = "diagnose"
     word: ClassVar[str] = phrase("find it")
@@ -33,8 +39,10 @@ class Diagnose(Step):
             raise fields.wrong("'targets' names nobody", "targets")
         return {"verb": verb, "targets": targets}
 
-    def target(self, seed: int) -> str:
-        """Whom it hits in a run of this seed."""
+    def target(self, seed: int, draw: int = 0) -> str:
+        """Whom it hits in a run of this seed, after `draw` wrong diagnoses."""
+        if draw:
+            return random.Random(f"{seed} {draw} {self.targets}").choice(self.targets)
         return self.targets[seed % len(self.targets)]
 
     def take(self, text: str) -> str:
@@ -43,16 +51,17 @@ class Diagnose(Step):
 
     def judge(self, view: View, given: Any) -> Verdict:
         """Named first, then mended."""
-        target = self.target(view.moment.cluster.seed)
-        if given is None:
-            return Verdict(Standing.OPEN)
+        spent = (Finding(SPENT, Standing.WRONG),) if view.draw >= ATTEMPTS else ()
+        findings = (*(() if given is None else self._findings(view, given)), *spent)
+        return Verdict.over(findings) if findings else Verdict(Standing.OPEN)
+
+    def _findings(self, view: View, given: str) -> tuple[Finding, ...]:
+        target = self.target(view.moment.cluster.seed, view.draw)
         if given != target:
-            return Verdict.over((Finding(NOT_IT.format(target=given), Standing.WRONG),))
+            return (Finding(NOT_IT.format(target=given), Standing.WRONG),)
         part = view.moment.parts.get(target)
-        runs = part is not None and part.state == State.RUNNING
-        return Verdict.over(
-            (
-                Finding(FOUND.format(target=target), Standing.PASSED),
-                Finding(MENDED if runs else BROKEN, Standing.PASSED if runs else Standing.OPEN),
-            )
+        runs = part is not None and part.state == State.RUNNING and target not in view.teacher.active
+        return (
+            Finding(FOUND.format(target=target), Standing.PASSED),
+            Finding(MENDED if runs else BROKEN, Standing.PASSED if runs else Standing.OPEN),
         )

@@ -6,6 +6,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.cost.aspects import caveat, in_words
+from core.dashboard.people.authors import fault_author
 from core.engine.acting import VERBS, do
 from core.engine.forecast import Wish
 from core.faults import NothingToDo, UnknownTarget
@@ -49,7 +50,9 @@ class Command(ClusterCommand):
             self.stdout.write(f"{in_words(bill)}\n{caveat(bill)}")
             return
         try:
-            done = do(cluster, options["verb"], options["target"], options["peer"], by="command line")
+            done = do(
+                cluster, options["verb"], options["target"], options["peer"], by=fault_author(cluster, "command line")
+            )
         except (UnknownTarget, NothingToDo) as error:
             raise CommandError(str(error)) from None
         self.stdout.write(done)

@@ -1,0 +1,80 @@
+"""Who changed a lab's cluster: the student, the teacher or a component. `teacher_faults.py` has the rules."""
+
+from math import inf
+
+from django.db.models import QuerySet
+
+from core.apiserver.store.retained import RetainedObjects
+from core.dashboard.inspect.moment import Moment, Objects
+from core.dashboard.people.visitor import TEACHER
+from core.engine.past import revision_at
+from core.engine.servers import server_of
+from core.journal.events import ComponentTurned, Intervened
+from core.journal.reading import of_kinds
+from core.kube.objects import Obj
+from core.labs.teacher_faults import Override, TeacherFaults
+from core.models import Cluster, Revision
+
+SYSTEM = "system:"  # the prefix of every component's user name
+INSTANT = 1e-4  # virtual seconds
+
+
+def teacher_faults(moment: Moment) -> TeacherFaults:
+    """Read the teacher's faults up to `moment`, and when the student next wrote after each."""
+    cluster = moment.cluster
+    entries = of_kinds(cluster.pk, 0, (Intervened.kind, ComponentTurned.kind))
+    found = TeacherFaults.of(entry for entry in entries if not moment.is_past or entry.seq <= cluster.journal_seq)
+    writes = _student_writes(cluster).order_by("revision").values_list("time", flat=True)
+    for override in found.overrides:
+        if override.causes_writes:
+            written = writes.filter(time__gt=override.time, time__lte=moment.now).first()
+            override.acted = min(override.acted, written or inf)
+    return found
+
+
+def has_acted(cluster: Cluster, revision: int, seq: int) -> bool:
+    """Whether the student wrote an object after `revision`, or injected a fault after the journal entry `seq`."""
+    faults = of_kinds(cluster.pk, seq, (Intervened.kind,))
+    has_injected = any(entry.event.by != TEACHER for entry in faults)
+    return has_injected or _student_writes(cluster).filter(revision__gt=revision).exists()
+
+
+def _student_writes(cluster: Cluster) -> QuerySet[Revision]:
+    return Revision.objects.filter(cluster_id=cluster.pk).exclude(actor__startswith=SYSTEM)
+
+
+def is_teachers_write(row: Revision, teacher: TeacherFaults, *, is_invariant: bool) -> bool:
+    """Whether a component wrote this in reaction to a teacher's fault."""
+    if not teacher.overrides or not row.actor.startswith(SYSTEM):
+        return False
+    if is_invariant:
+        return teacher.excuses_write(row.time)
+    return any(
+        each.time <= row.time <= each.end_time and (row.time <= each.acted or _is_its_node(row, each))
+        for each in teacher.overrides
+        if each.causes_writes
+    )
+
+
+def objects(moment: Moment, teacher: TeacherFaults, resource: str) -> list[Obj]:
+    """Return the objects of a resource, without the components' reaction to the teacher's faults that still last."""
+    lasting = [each for each in teacher.active.values() if each.causes_writes]
+    unanswered = [each for each in lasting if each.acted == inf]
+    found = (_before(moment, unanswered[0]) if unanswered else moment.objects).all(resource)
+    for override in lasting if resource == "nodes" else ():
+        name = _node_of(override)
+        if old := _before(moment, override).get("nodes", "", name):
+            found = [node | {"status": old["status"]} if node["metadata"]["name"] == name else node for node in found]
+    return found
+
+
+def _before(moment: Moment, override: Override) -> Objects:
+    return RetainedObjects(server_of(moment.cluster.pk).cache, revision_at(moment.cluster, override.time - INSTANT))
+
+
+def _is_its_node(row: Revision, override: Override) -> bool:
+    return row.resource == "nodes" and row.key.endswith(f"/{_node_of(override)}")
+
+
+def _node_of(override: Override) -> str:
+    return override.key.rpartition("/")[2]

@@ -1,0 +1,108 @@
+"""What a lab run stores for each step, and what can be read from that without looking at the cluster."""
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from core.labs import fog
+from core.labs.asking import Question, Truth
+from core.labs.lab import Lab
+from core.labs.steps import Broken, Diagnose, Predict
+from core.labs.view import Mark
+from core.models import LabRun
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    """What is kept of a step. Times are virtual seconds.
+
+    given    the answer, as the question's way of answering read it; `first` is what it was at first
+    tries    how often was answered, `hints` how many were asked for
+    passed   when it was passed; None while it is not, or was skipped
+    truth    what the run said to a prediction, the first time that it could be seen: it locks the guess
+    kept     the moment of the cluster at which the step began
+    draft    what was written since the last answer
+    judged   how far the history had come when the step was passed, or when it told the truth; None when that part of it was
+             taken back
+    sent     what packets did then: the one thing that no history tells later (`View.sent`)
+    draw     of a diagnose step: how many wrong diagnoses came before this fault was drawn
+    """
+
+    began: Mark
+    given: Any = None
+    tries: int = 0
+    hints: int = 0
+    passed: float | None = None
+    truth: Truth | None = None
+    kept: int = 0
+    first: Any = None
+    draft: str | None = None
+    judged: Mark | None = None
+    sent: dict[str, list[str]] = field(default_factory=dict)
+    draw: int = 0
+
+
+def record_of(kept: dict[str, Any]) -> Record:
+    """From the row of a run."""
+    truth, judged = kept["truth"], kept.get("judged")
+    marks = {"began": Mark(**kept["began"]), "judged": judged and Mark(**judged)}
+    return Record(**{**kept, **marks, "truth": truth and Truth(**truth)})
+
+
+@dataclass(frozen=True, slots=True)
+class Fact:
+    """A guess beside what really was."""
+
+    question: Question
+    given: Any
+    truth: Truth
+
+    @property
+    def is_met(self) -> bool:
+        """Whether the guess was right."""
+        return self.question.answer.is_met(self.given, self.truth.value)
+
+    @property
+    def said(self) -> str:
+        """The guess in words."""
+        return self.question.answer.tell(self.given)
+
+    @property
+    def was(self) -> str:
+        """The truth in words."""
+        return self.question.answer.tell(self.truth.value)
+
+    @property
+    def why(self) -> str:
+        """What led there, if the lab knows."""
+        return (self.question.misled or {}).get(str(self.given), "")
+
+
+def is_finished(run: LabRun, lab: Lab) -> bool:
+    """Whether every step is passed. A prediction or a broken step need only be visited: it may be impossible to pass."""
+    return all(
+        step.title in run.steps and (isinstance(step, Predict | Broken) or run.steps[step.title]["passed"] is not None)
+        for step in lab.steps
+    )
+
+
+def hidden_parts(run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
+    """Return which of the cluster's `parts` lie under fog, each with the reason.
+
+    The farthest step decides, so going back shows no more. The suspects of a skipped diagnose step stay hidden too,
+    because the student can still return and answer it.
+    """
+    begun = [(step, record_of(run.steps[step.title])) for step in lab.steps if run.steps.get(step.title)]
+    drills = [(step, record) for step, record in begun if isinstance(step, Diagnose)]
+    found = {
+        step.title: record.given
+        for step, record in drills
+        if record.given == step.target(run.cluster.seed, record.draw)
+    }
+    suspects = [target for step, record in drills if record.given is None for target in step.targets]
+    hidden = {part: fog.WHY_HIDDEN for part in fog.covered(suspects, parts) if part not in found.values()}
+    step, record = begun[-1]
+    if record.passed is not None or step.title in found:
+        return hidden
+    if isinstance(step, Diagnose):
+        return hidden | dict.fromkeys(fog.covered((*step.fog, *lab.fog, *step.targets), parts), fog.WHY_HIDDEN)
+    return hidden | dict.fromkeys(fog.covered(step.fog, parts), fog.WHY.format(title=step.title))
