@@ -11,25 +11,24 @@ from urllib.parse import quote
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.contrib.auth.models import AnonymousUser, User
 from django.contrib.sessions.backends.base import SessionBase
-from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.urls import Resolver404, ResolverMatch, resolve, reverse
 
-from core.classroom import pace
-from core.classroom.doors import asked
+from core.classroom import freezing, pace
+from core.classroom.doors import CLUSTERS, COSTLY, RESETS, asked
+from core.classroom.sessions import KEY, student_of
 from core.dashboard.people.rights import LOOKS_ON, Act
 from core.dashboard.people.visitor import Visitor
 from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.commands import said
 from core.engine.clock import WallClock
+from core.labs.views import lock_predictions
 from core.language import marked, tr
-from core.models import Cluster, Student, maker
-from core.models.prepared import prepared
+from core.models import Student, maker
 from core.models.refusals import NotWritable
 from core.models.turns import turn
 
-KEY = "student"  # in the session
 STRANGER = marked("others can reach this machine, so log in first")
 NOT_YOURS = marked("this is somebody else's")
 SEEN = 25.0  # wall seconds between two notes of when somebody was here
@@ -46,28 +45,16 @@ def is_open(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> bool
     return bool(clusters) and all(act in visitor.rights(name) for name in clusters)
 
 
-def student_of(session: SessionBase) -> Student | None:
-    """Whose session it is; None when nobody joined a class with it."""
-    number = session.get(KEY)
-    student = next(iter(_numbered(number)), None) if number else None
-    if student is not None and student.cluster_id is not None:
-        try:
-            student.cluster = Cluster.read(student.cluster_id)
-        except Cluster.DoesNotExist:
-            student.cluster = None
-    return student
-
-
-@prepared
-def _numbered(number: int) -> QuerySet[Student]:
-    return Student.objects.filter(pk=number)
-
-
-def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser) -> Visitor:
-    """Whoever has this session. Who joined a class is a student until they leave it."""
-    if student := student_of(session):
+def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser, cluster: str = "") -> Visitor:
+    """Return the session's visitor. A browser that is in several classes acts as the student who owns `cluster`."""
+    if student := student_of(session, cluster):
         return Visitor(student=student)
     return Visitor(user if isinstance(user, User) else None)
+
+
+def cluster_in(found: ResolverMatch | None) -> str:
+    """Return the name of the cluster that a route is about, or an empty string."""
+    return next((found.kwargs[name] for name in CLUSTERS if name in found.kwargs), "") if found else ""
 
 
 def doorkeeper(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HtmxHttpRequest], HttpResponse]:
@@ -75,14 +62,17 @@ def doorkeeper(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[
     Whoever comes in owns what they make."""
 
     def middleware(request: HtmxHttpRequest) -> HttpResponse:
-        visitor = visitor_with(request.session, request.user)
+        found = _route(request) if KEY in request.session else None
+        visitor = visitor_with(request.session, request.user, cluster_in(found))
         request.visitor = visitor
         if visitor.student is not None:
             _note(visitor.student)
             if too_many := pace.refusal(visitor.student):
                 return too_many
-        if not visitor.is_host and not _is_open(visitor, request):
-            return refusal(request, visitor)
+        if not visitor.is_host and (refused := _refused(request, visitor, found or _route(request))):
+            return refused
+        if request.method == "POST" and "/reset" in request.path_info:
+            _before_reset(found or _route(request))
         before = maker.set(visitor.user.pk if visitor.user else None)
         try:
             return get_response(request)
@@ -109,12 +99,28 @@ def refusal(request: HtmxHttpRequest, visitor: Visitor) -> HttpResponse:
     return render(request, "classroom/not-yours.html", context, status=403)
 
 
-def _is_open(visitor: Visitor, request: HttpRequest) -> bool:
-    """What is no address at all is told to who may look around."""
+def _route(request: HttpRequest) -> ResolverMatch | None:
     try:
-        return is_open(visitor, resolve(request.path_info), request.method or "")
+        return resolve(request.path_info)
     except Resolver404:
-        return Act.MAKE in visitor.rights()
+        return None
+
+
+def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | None) -> HttpResponse | None:
+    """Return the response that stops the request, if any. Only visitors who may look around get a 404."""
+    if found is None:
+        return None if Act.MAKE in visitor.rights() else refusal(request, visitor)
+    if not is_open(visitor, found, request.method or ""):
+        return refusal(request, visitor)
+    if visitor.student and request.method == "POST" and (frozen := freezing.refusal(request, found, visitor.student)):
+        return frozen
+    return pace.costly_refusal(request, visitor) if found.url_name in COSTLY else None
+
+
+def _before_reset(found: ResolverMatch | None) -> None:
+    """The dashboard knows no labs, so this is where a lab learns that its history is about to go."""
+    if found is not None and found.url_name in RESETS:
+        lock_predictions(cluster_in(found))
 
 
 def _note(student: Student) -> None:

@@ -12,11 +12,15 @@ from core.dashboard.people.rights import Act
 
 DOORS: Mapping[str, Act] = {
     # at the machine
-    **dict.fromkeys(("login", "admin-login", "logout", "join", "join-class", "me", "word", "trouble"), Act.ENTER),
+    **dict.fromkeys(
+        ("login", "admin-login", "logout", "join", "join-class", "me", "my-labs", "word", "trouble"), Act.ENTER
+    ),
     **dict.fromkeys(("shared", "shared-page", "nowhere", "nothing-here", "api-docs", "api-openapi"), Act.ENTER),
     **dict.fromkeys(("check", "kinds", "schema"), Act.ENTER),
     **dict.fromkeys(("home", "open-file", "labs", "begin-lab", "begin-script", api.CLUSTERS), Act.MAKE),
-    **dict.fromkeys(("classes", "class", "do-class", "projector", "results", "own-labs", "admin"), Act.TEACH),
+    **dict.fromkeys(
+        ("classes", "class", "do-class", "projector", "results", "student", "own-labs", "admin"), Act.TEACH
+    ),
     # in a cluster
     **dict.fromkeys(("stage", "snapshot", "replay", "timeline", "text", "feed", "shared-feed"), Act.LOOK),
     **dict.fromkeys(("inspect", "inspect-subject", "fault-page"), Act.LOOK),
@@ -37,6 +41,19 @@ OTHERWISE: Mapping[tuple[str, str], Act] = {
 
 CLUSTERS = ("name", "one", "other")
 """What a route calls the clusters that it is about."""
+
+
+COSTLY = frozenset({"check", "kinds", "schema", "api-docs", "api-openapi"})
+"""Routes that need no login and no cluster, and take noticeable processor time."""
+
+RESETS = frozenset({"do-reset", api.RESET})
+"""Routes that put a cluster back to a checkpoint, with its clock."""
+
+
+def moves_clock(found: ResolverMatch) -> bool:
+    """Whether a POST to this route can start, step or set back a cluster's clock."""
+    is_start_over = found.url_name == "do-lab" and found.kwargs["deed"] == "over"
+    return is_start_over or found.url_name in RESETS or found.url_name in ("do-clock", api.CLOCK)
 
 
 def asked(found: ResolverMatch, method: str) -> tuple[Act | None, list[str]]:

@@ -10,7 +10,8 @@ from django.shortcuts import redirect, render
 from django.urls import Resolver404, get_script_prefix, resolve, reverse, set_script_prefix
 from django.views.decorators.csrf import csrf_exempt
 
-from core.classroom.access import KEY, is_open, refusal
+from core.classroom.access import is_open, refusal
+from core.classroom.sessions import sign_out
 from core.classroom.tries import Tries
 from core.classroom.views import TOO_MANY
 from core.dashboard.people.links import COOKIE, link_at
@@ -36,7 +37,7 @@ class Login(LoginView):
 
     def form_valid(self, form: AuthenticationForm) -> HttpResponse:
         """Whoever was a student in this browser is none from now on."""
-        self.request.session.pop(KEY, None)
+        sign_out(self.request)
         return super().form_valid(form)
 
     def form_invalid(self, form: AuthenticationForm) -> HttpResponse:

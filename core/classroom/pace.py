@@ -1,14 +1,48 @@
-"""How often a student's pages may be asked for: apart from kubectl, so a loop there leaves its owner's page alone."""
+"""Rate limits for pages. A student's pages are counted apart from kubectl, so a loop there leaves the page working."""
 
-from django.http import HttpResponse
+import threading
+from collections.abc import Callable
+from math import ceil
+from time import monotonic
+
+from django.http import HttpRequest, HttpResponse, JsonResponse
 
 from core.apiserver.http.rates import RETRY_AFTER, Rates
+from core.classroom.tries import KEYS_MAX
+from core.dashboard.people.visitor import Visitor
 from core.kube.errors import TooManyRequests
 from core.language import marked, tr
 from core.models import Student
 
 TOO_MANY = marked("your cluster was asked more often than it may be; wait a second")
-rates = Rates()
+TOO_COSTLY = marked("too many requests; try again in {seconds} s")
+COST, BYTES_PER_SECOND = 0.1, 50_000  # seconds of allowance that a request uses, and more for its body
+BURST = 10.0  # seconds of allowance that a client may use in advance
+
+
+class Allowances:
+    """A leaky bucket for each client. Requests pay before they run, so parallel ones gain nothing."""
+
+    def __init__(self, now: Callable[[], float] = monotonic) -> None:
+        self._now = now
+        self._lock = threading.Lock()
+        self._paid_until: dict[object, float] = {}
+
+    def take(self, client: object, seconds: float) -> float:
+        """Charge the client and return 0, or return how many seconds it must wait."""
+        with self._lock:
+            now = self._now()
+            until = max(now, self._paid_until.get(client, now))
+            if until - now > BURST:
+                return until - now - BURST
+            self._paid_until.pop(client, None)  # the newest goes last
+            self._paid_until[client] = until + seconds
+            if len(self._paid_until) > KEYS_MAX:
+                del self._paid_until[next(iter(self._paid_until))]
+        return 0.0
+
+
+rates, allowances = Rates(), Allowances()
 
 
 def refusal(student: Student) -> HttpResponse | None:
@@ -16,3 +50,15 @@ def refusal(student: Student) -> HttpResponse | None:
     if student.cluster is None or rates.allow(student.cluster):
         return None
     return HttpResponse(tr(TOO_MANY), "text/plain", TooManyRequests.code, headers={"Retry-After": RETRY_AFTER})
+
+
+def costly_refusal(request: HttpRequest, visitor: Visitor) -> HttpResponse | None:
+    """Pace `doors.COSTLY` for each student, login or anonymous address. Return the 429, or None."""
+    declared = request.headers.get("Content-Length", "")
+    size = int(declared) if declared.isdecimal() and len(declared) < 10 else len(request.body)
+    client = visitor.student or visitor.user or request.META.get("REMOTE_ADDR", "")
+    wait = ceil(allowances.take(client, COST + size / BYTES_PER_SECOND))
+    if not wait:
+        return None
+    headers = {"Retry-After": str(wait)}
+    return JsonResponse({"error": tr(TOO_COSTLY, seconds=wait)}, status=TooManyRequests.code, headers=headers)

@@ -6,6 +6,7 @@ from django.conf import settings
 from django.db.models import Max
 
 from core.classroom import roster
+from core.classroom.orphans import delete_orphans
 from core.engine.clock import WallClock
 from core.models import Classroom
 
@@ -21,7 +22,8 @@ def kept_until(classroom: Classroom) -> datetime | None:
 
 
 def forget_the_old() -> None:
-    """Delete the classes whose time is over, with all that is kept of their students."""
+    """Delete the classes whose time is over, with all that is kept of their students, and any orphaned cluster."""
+    delete_orphans()
     for classroom in Classroom.objects.all():
         if (until := kept_until(classroom)) and until.timestamp() < WallClock().wall():
             roster.delete(classroom)

@@ -16,7 +16,7 @@ from django.contrib.auth import get_user
 from django.http import HttpRequest
 from django.urls import ResolverMatch
 
-from core.classroom.access import is_open, visitor_with
+from core.classroom.access import cluster_in, is_open, visitor_with
 from core.dashboard.feed.broadcast import in_thread
 from core.dashboard.people.links import COOKIE, link_at
 from core.dashboard.people.visitor import Visitor
@@ -98,4 +98,4 @@ def visitor_at(found: ResolverMatch, cookies: MutableMapping[str, str]) -> Visit
         link = link_at(door, cookies.get(COOKIE, ""))
         return Visitor(link=link) if link else None
     session = import_module(settings.SESSION_ENGINE).SessionStore(cookies.get(settings.SESSION_COOKIE_NAME))
-    return visitor_with(session, get_user(cast("HttpRequest", SimpleNamespace(session=session))))
+    return visitor_with(session, get_user(cast("HttpRequest", SimpleNamespace(session=session))), cluster_in(found))

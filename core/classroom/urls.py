@@ -16,8 +16,10 @@ urlpatterns = [
     path("class/<slug:code>/projector/", views.projector, name="projector"),
     path("class/<slug:code>/do/<slug:deed>", views.do, name="do-class"),
     path("class/<slug:code>/results.<slug:form>", views.results, name="results"),
+    path("class/<slug:code>/students/<int:number>/", views.student, name="student"),
     path("join/", views.join, name="join"),
     path("join/<slug:code>", views.join, name="join-class"),
     path("me/", views.me, name="me"),
+    path("me/labs/", views.my_labs, name="my-labs"),
     path("me/word", views.word, name="word"),
 ]

@@ -1,19 +1,17 @@
-"""The pages of a class: the teacher's console, the projector, the door for students, and what is kept about each."""
+"""The pages of a class: the teacher's console, the projector and the results; the join form and a student's own data."""
 
-import csv
-import io
 from dataclasses import asdict
 
 import segno
 from django.contrib import messages
 from django.http import Http404, HttpResponse, JsonResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
-from core.classroom import answers, progress, roster
-from core.classroom.access import KEY, student_of
+from core.classroom import answers, progress, roster, sessions
 from core.classroom.acts import ACTS, Overtaken, act, last_act
 from core.classroom.retention import forget_the_old, kept_until
 from core.classroom.roster import NotJoined
@@ -23,7 +21,8 @@ from core.dashboard.origins import absolute_url
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
 from core.engine.clock import WallClock
 from core.labs.questions import Say
-from core.labs.report import harmless
+from core.labs.records import is_finished
+from core.labs.report import as_csv
 from core.labs.shelf import lab_named, shelf
 from core.language import ENGLISH, marked, speaking, tr
 from core.models import Classroom, Student
@@ -57,6 +56,7 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
         "said": last_act(classroom),
         "since": now - classroom.acted,
         "rows": progress.rows(classroom, now),
+        "without_cluster": classroom.students.filter(cluster=None),
         "polls": answers.polls(classroom, lab.translations.say),
         "misconceptions": answers.misconceptions(classroom),
     }
@@ -108,41 +108,68 @@ def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
                 "misconceptions": [asdict(each) for each in answers.misconceptions(classroom)],
             }
         )
-    text = io.StringIO()
-    writer = csv.DictWriter(text, answers.FIELDS)
-    writer.writeheader()
-    writer.writerows({name: harmless(value) for name, value in row.items()} for row in rows)
     headers = {"Content-Disposition": f'attachment; filename="{classroom.code}.csv"'}
-    return HttpResponse(text.getvalue(), "text/csv; charset=utf-8", headers=headers)
+    return HttpResponse(as_csv(answers.FIELDS, rows), "text/csv; charset=utf-8", headers=headers)
+
+
+@never_cache
+@require_http_methods(["GET", "POST"])
+def student(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
+    """Show or reset one student's recovery word. Only the response to `show` contains it, as the page may be projected."""
+    classroom = _class(code)
+    found, action = get_object_or_404(classroom.students, pk=number), request.POST.get("action")
+    if action == "reset":
+        roster.reset_word(found)
+        messages.info(request, tr("The student has a new recovery word. The old one no longer works."))
+        return redirect("student", classroom.code, found.pk)
+    context = {"classroom": classroom, "student": found, "is_shown": action == "show"}
+    return render(request, "classroom/student.html", context)
 
 
 @ensure_csrf_cookie
 @require_http_methods(["GET", "POST"])
 def join(request: HtmxHttpRequest, code: str = "") -> HttpResponse:
-    """The door: a code and a name, and off to the desk."""
-    problem = ""
+    """Take a class code and a name, and redirect to the student's lab page."""
+    problem, name = "", request.POST.get("name", "")
     if request.method == "POST":
         code = request.POST.get("code", code)
         try:
-            _knock(request.META.get("REMOTE_ADDR", ""))
-            student = roster.join(roster.class_of(code), request.POST.get("name", ""), request.POST.get("word", ""))
+            _count_try(request, code, name)
+            student = roster.join(
+                roster.find_class(code),
+                name,
+                request.POST.get("word", ""),
+                browser=sessions.browser_key(request),
+                signed_in=sessions.student_ids(request.session),
+            )
         except NotJoined as error:
             problem = str(error)
         else:
-            request.session[KEY] = student.pk
+            sessions.sign_in(request.session, student)
             assert student.cluster is not None, "whoever joins has a cluster"
             return redirect("lab", student.cluster.name)
-    context = {"code": code, "name": request.POST.get("name", ""), "problem": problem}
+    context = {"code": code, "name": name, "problem": problem}
     return render(request, "classroom/join.html", context, status=400 if problem else 200)
+
+
+@never_cache
+@require_GET
+def my_labs(request: HtmxHttpRequest) -> HttpResponse:
+    """List the lab of each class that this browser has joined."""
+    labs, cards = shelf().labs, []
+    for student in sessions.students_of(request.session):
+        lab, run = labs.get(student.classroom.lab), getattr(student.cluster, "run", None)
+        cards.append((student, lab, bool(lab and run and is_finished(run, lab))))
+    return render(request, "classroom/my-labs.html", {"cards": cards}) if cards else redirect("join")
 
 
 @require_http_methods(["GET", "POST"])
 def word(request: HtmxHttpRequest) -> HttpResponse:
-    """What the teacher has to say to a student, on the student's desk; and the answer to it."""
-    student = student_of(request.session)
+    """Show the teacher's notices on the lab page, and take the student's choice about the projector."""
+    student = _student(request)
     if student is None:
         return HttpResponse()
-    if (answer := request.POST.get("answer", "")) in Student.Shown:
+    if (answer := request.POST.get("answer", "")) in Student.Shown.values:
         student.shown = answer
         student.save(update_fields=["shown"])
     is_mirrored = student.classroom.mirrored_id == student.pk
@@ -150,18 +177,21 @@ def word(request: HtmxHttpRequest) -> HttpResponse:
     return render(request, "classroom/word.html", context)
 
 
+@never_cache
 @ensure_csrf_cookie
 @require_http_methods(["GET", "POST"])
 def me(request: HtmxHttpRequest) -> HttpResponse:
-    """What is kept about a student: to see, to take along, to delete."""
-    student = student_of(request.session)
+    """Show, export or delete what is kept about a student in one class."""
+    student = _student(request)
     if student is None:
         return redirect("join")
     if request.POST.get("deed") == "forget":
-        request.session.flush()
         roster.forget(student)
+        if not sessions.students_of(request.session):
+            request.session.flush()
         return redirect("join")
     if request.POST.get("deed") == "leave":
+        sessions.sign_out(request)
         request.session.flush()
         return redirect("home")
     if request.GET.get("as") == "json":
@@ -172,8 +202,24 @@ def me(request: HtmxHttpRequest) -> HttpResponse:
     return render(request, "classroom/me.html", context)
 
 
+def _student(request: HtmxHttpRequest) -> Student | None:
+    """Return the session's student in the class `?class=CODE`; without a code, the one who joined last."""
+    code, students = request.GET.get("class", "").upper(), sessions.students_of(request.session)
+    return next((student for student in students if not code or student.classroom.code == code), None)
+
+
 def _kept(student: Student, say: Say = str) -> list[dict[str, object]]:
     return [row for row in answers.table(student.classroom, say) if row["student"] == student.name]
+
+
+def _count_try(request: HtmxHttpRequest, code: str, name: str) -> None:
+    """A repeated join counts against its browser, so double clicks cost the class nothing. Raises NotJoined."""
+    browser = sessions.browser_key(request)
+    joined = Student.objects.filter(browser=browser).exclude(browser="").values_list("classroom__code", "name")
+    client = browser if (code.strip().upper(), name.strip()) in joined else request.META.get("REMOTE_ADDR", "")
+    if _tries.are_spent(client):
+        raise NotJoined(tr(TOO_MANY))
+    _tries.note(client)
 
 
 def _class(code: str) -> Classroom:
@@ -181,10 +227,3 @@ def _class(code: str) -> Classroom:
     if found is None:
         raise Http404(tr(roster.UNKNOWN, code=code))
     return found
-
-
-def _knock(address: str) -> None:
-    """Raises NotJoined."""
-    if _tries.are_spent(address):
-        raise NotJoined(tr(TOO_MANY))
-    _tries.note(address)

@@ -79,13 +79,18 @@ def begin(checkpoint: Checkpoint, name: str, how: Continued, origin: Cluster | N
         if Cluster.objects.filter(name=name).exists():  # by somebody else, a moment ago
             raise BadCluster(TAKEN.format(name=name)) from None
         raise
-    cluster.forked_from, cluster.forked_at = origin, checkpoint.time if origin else None
+    activate(cluster, how, origin)
+    return cluster
+
+
+def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) -> None:
+    """Start a cluster that `put` has just committed: note its origin, write its kubeconfig and announce it."""
+    cluster.forked_from, cluster.forked_at = origin, cluster.clock_base if origin else None
     with turn():
         cluster.save(update_fields=["forked_from", "forked_at"])
     kubeconfigs.keep_quietly(cluster)
     go_on(cluster, how)
     keeping.keep(cluster, SavedCheckpoint.Why.BEGUN)
-    return cluster
 
 
 def go_back(cluster: Cluster, to: int | None = None, *, by: str = "") -> SavedCheckpoint:

@@ -2,7 +2,8 @@
 
 import csv
 import io
-from collections.abc import Iterable, Iterator, Sequence
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from core.labs.grading import Grade, Row
@@ -22,6 +23,8 @@ FIELDS = (
     "note",
     "origin",
 )
+BOM = "\ufeff"
+CONTROLS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
 HEAD = ("file", "student", "lab", "passed", "guessed right", "tries", "hints", "time")
 
 
@@ -76,17 +79,28 @@ def columns(rows: Sequence[Sequence[str]]) -> Iterator[str]:
 
 def spreadsheet(grades: Iterable[tuple[str, Grade]]) -> str:
     """CSV, a row a step: `FIELDS`."""
+    rows = (
+        {"file": name, "student": grade.student, "lab": grade.lab, "origin": grade.origin, "step": row.title}
+        | {field: getattr(row, field) for field in FIELDS[4:-1]}
+        for name, grade in grades
+        for row in grade.rows
+    )
+    return as_csv(FIELDS, rows, lineterminator="\n")
+
+
+def as_csv(fields: Sequence[str], rows: Iterable[Mapping[str, Any]], lineterminator: str = "\r\n") -> str:
+    """Return CSV for a spreadsheet. Excel reads it as UTF-8 only if it starts with a byte order mark."""
     text = io.StringIO()
-    writer = csv.DictWriter(text, FIELDS, lineterminator="\n")
+    text.write(BOM)
+    writer = csv.DictWriter(text, fields, lineterminator=lineterminator)
     writer.writeheader()
-    for name, grade in grades:
-        about = {"file": name, "student": grade.student, "lab": grade.lab, "origin": grade.origin}
-        for row in grade.rows:
-            told = {"step": row.title, **{field: getattr(row, field) for field in FIELDS[4:-1]}}
-            writer.writerow({field: harmless(value) for field, value in (about | told).items()})
+    writer.writerows({field: harmless(value) for field, value in row.items()} for row in rows)
     return text.getvalue()
 
 
 def harmless(value: Any) -> Any:
-    """A spreadsheet takes what begins like a formula for one."""
-    return f"'{value}" if isinstance(value, str) and value.startswith(("=", "+", "-", "@", "\t", "\r")) else value
+    """Drop control characters, and quote text that a spreadsheet would run as a formula."""
+    if not isinstance(value, str):
+        return value
+    text = CONTROLS.sub("", value)
+    return f"'{text}" if text.startswith(("=", "+", "-", "@", "\t", "\r")) else text

@@ -5,7 +5,9 @@ after each deed of the student.
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 from hashlib import sha256
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
@@ -19,20 +21,25 @@ from core.dashboard import gallery
 from core.dashboard.api.copies import PACKED
 from core.dashboard.found import cluster_named
 from core.dashboard.pages import in_a_lane
+from core.dashboard.people.visitor import visitor_of
 from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.stage import context_of
 from core.engine import clusters
 from core.engine.clusterfile import SUFFIX
+from core.engine.hiding import is_told
 from core.labs import handing
 from core.labs.questions import BadAnswer, Number, Order, Say
+from core.labs.records import Fact, is_finished
 from core.labs.shelf import UnknownLab, lab_named, shelf
-from core.labs.sitting import Fact, Gone, Sitting
+from core.labs.sitting import Gone, Sitting
 from core.labs.step import Standing, Step, Verdict
 from core.labs.steps import Diagnose
 from core.labs.text import html
 from core.language import language, retold, tr
 from core.models import Cluster, LabRun
 from core.models.prepared import prepared
+
+ANNOUNCED_MAX = 5  # faults, the newest
 
 
 class Mark(NamedTuple):
@@ -49,10 +56,19 @@ class Mark(NamedTuple):
 @require_GET
 def labs(request: HtmxHttpRequest) -> HttpResponse:
     """Every lab, and what is wrong with those that cannot be read."""
-    own = LabRun.objects.filter(cluster__owner=request.visitor.user, cluster__student=None)
-    runs = {run.lab: run for run in own.select_related("cluster").order_by("pk")}
-    cards = [(lab, runs.get(lab.name)) for lab in shelf().labs.values()]
+    own = list(_own_runs(request))
+    runs = {run.lab: run for run in own}
+    cards = [
+        (lab, runs.get(lab.name), any(is_finished(run, lab) for run in own if run.lab == lab.name))
+        for lab in shelf().labs.values()
+    ]
     return render(request, "labs/labs.html", {"cards": cards, "problems": shelf().problems})
+
+
+def _own_runs(request: HttpRequest) -> QuerySet[LabRun]:
+    """The visitor's runs outside classes, oldest first."""
+    own = LabRun.objects.filter(cluster__owner=visitor_of(request).user, cluster__student=None)
+    return own.select_related("cluster").order_by("pk")
 
 
 @require_POST
@@ -85,8 +101,9 @@ def desk(request: HttpRequest, name: str) -> HttpResponse:
 def step(request: HttpRequest, name: str) -> HttpResponse:
     """The column alone, as htmx puts it into the page; mostly the browser has it already, and is told so."""
     sitting = sitting_in(cluster_named(name))
-    shown = sitting.judge(), sitting.facts(), sitting.step, sitting.run.steps, id(sitting.lab)
-    reader = language(), request.META.get("CSRF_COOKIE")
+    shown = sitting.judge(), sitting.facts(), sitting.locked(), _announced(sitting), sitting.step, sitting.run.steps
+    student = visitor_of(request).student
+    reader = language(), request.META.get("CSRF_COOKIE"), student and student.word, id(sitting.lab)
     tag = f'"{sha256(repr((shown, reader)).encode()).hexdigest()}"'
     response = get_conditional_response(request, tag) or column(request, sitting)
     response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
@@ -113,7 +130,7 @@ def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
 
 def whole(request: HttpRequest, sitting: Sitting, problem: str = "") -> HttpResponse:
     """The page."""
-    context = context_of(request, sitting.run.cluster) | told(sitting) | {"problem": problem}
+    context = context_of(request, sitting.run.cluster) | told(sitting) | _links(request, sitting) | {"problem": problem}
     return render(request, "labs/desk.html", context, status=400 if problem else 200)
 
 
@@ -138,7 +155,31 @@ def hand_in(request: HttpRequest, name: str) -> HttpResponse:
 
 def column(request: HttpRequest, sitting: Sitting, problem: str = "") -> HttpResponse:
     """Where the student is."""
-    return render(request, "labs/step.html", told(sitting) | {"problem": problem})
+    return render(request, "labs/step.html", told(sitting) | _links(request, sitting) | {"problem": problem})
+
+
+def _links(request: HttpRequest, sitting: Sitting) -> dict[str, Any]:
+    """Where the visitor can go from here. A student gets labs from classes, so only others are offered the next one."""
+    student = visitor_of(request).student
+    if student is not None or sitting.run.step + 1 < len(sitting.lab.steps):
+        return {"student": student}
+    following = next((then for lab, then in pairwise(shelf().labs.values()) if lab.name == sitting.lab.name), None)
+    return {"next_lab": following, "next_run": following and _own_runs(request).filter(lab=following.name).last()}
+
+
+def _announced(sitting: Sitting) -> list[str]:
+    """The teacher's faults during this step, and earlier ones that still last; none that fog hides."""
+    teacher, record = sitting.teacher_faults(sitting.moment), sitting.record(sitting.step)
+    starts = [override.seq for override in teacher.active.values()]
+    since = min([record.began.seq + 1 if record else 0, *starts])
+    faults = [entry.event for entry in teacher.faults if entry.seq >= since and is_told(entry.event, sitting.run.fog)]
+    return [fault.message for fault in faults[-ANNOUNCED_MAX:]]
+
+
+def lock_predictions(name: str) -> None:
+    """Lock the predictions whose answers the cluster `name` shows now, before a reset removes that history."""
+    with suppress(Http404):
+        sitting_in(cluster_named(name)).lock_predictions()
 
 
 def sitting_in(cluster: Cluster) -> Sitting:
@@ -156,7 +197,8 @@ def _runs(cluster_id: int) -> QuerySet[LabRun]:
 
 def told(sitting: Sitting) -> dict[str, Any]:
     """All that the column shows."""
-    verdict, record = sitting.judge(), sitting.record(sitting.step)
+    verdict, locked = sitting.judge(), sitting.locked()
+    record = sitting.record(sitting.step)
     assert record is not None, "a step where somebody is has begun"
     question = getattr(sitting.step, "question", None)
     say = sitting.lab.translations.say
@@ -169,6 +211,9 @@ def told(sitting: Sitting) -> dict[str, Any]:
         "verdict": verdict,
         "record": record,
         "question": question,
+        "locked": locked,
+        "teacher_faults": _announced(sitting),
+        "is_finished": is_finished(sitting.run, sitting.lab),
         "parts": sorted(sitting.moment.parts) if isinstance(sitting.step, Diagnose) else (),
         "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
         "written": record.given if record.draft is None else record.draft,

@@ -1,10 +1,13 @@
 """What a process counts of those who knock begins anew with each test."""
 
+from collections.abc import Iterator
+
 import pytest
 
 from core.apiserver.http.rates import Rates
 from core.classroom import pace, roster, views
 from core.classroom.tries import Tries
+from core.engine import servers
 
 
 @pytest.fixture(autouse=True)
@@ -12,3 +15,12 @@ def nobody_was_here(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(views, "_tries", Tries(60))
     monkeypatch.setattr(roster, "_guesses", Tries(10))
     monkeypatch.setattr(pace, "rates", Rates())
+    monkeypatch.setattr(pace, "allowances", pace.Allowances())
+
+
+@pytest.fixture(autouse=True)
+def no_cached_servers() -> Iterator[None]:
+    """A test that is rolled back frees its clusters' IDs, so the next test must not find their watch caches."""
+    servers._servers.clear()
+    yield
+    servers._servers.clear()

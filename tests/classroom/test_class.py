@@ -39,7 +39,7 @@ def test_each_student_gets_a_cluster_of_their_own(code: str) -> None:
 def test_name_that_is_taken_wants_its_word(code: str) -> None:
     _, hers = joined(code, "Ada")
     refused = Client().post("/join/", {"code": code, "name": "ada"})
-    assert (refused.status_code, b"somebody is called Ada already" in refused.content) == (400, True)
+    assert (refused.status_code, b"the name Ada is taken" in refused.content) == (400, True)
     assert joined(code, "ada", Student.objects.get().word.upper())[1] == hers
 
 
@@ -95,7 +95,7 @@ def test_teacher_sees_how_far_everybody_is_and_what_they_guess(client: Client, c
     assert "<meter" not in page  # nobody is to know what the others think, before having thought
     client.post(f"/class/{code}/do/tell", {"step": "One dies", "shown": "guesses"})
     assert '<meter min="0" max="3" value="2"' in client.get(f"/class/{code}/").content.decode()
-    rows = list(csv.DictReader(io.StringIO(client.get(f"/class/{code}/results.csv").content.decode())))
+    rows = list(csv.DictReader(io.StringIO(client.get(f"/class/{code}/results.csv").content.decode("utf-8-sig"))))
     assert [(row["student"], row["answer"][:11]) for row in rows if row["step"] == "One dies"] == [
         ("Ada", "It waits a "),
         ("Bob", "It succeeds"),

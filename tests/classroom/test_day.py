@@ -115,7 +115,7 @@ def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser
 
     with page.expect_download() as download:
         teacher.press("Results as CSV")
-    rows = list(csv.DictReader(io.StringIO(Path(download.value.path()).read_text())))
+    rows = list(csv.DictReader(io.StringIO(Path(download.value.path()).read_text("utf-8-sig"))))
     said = {row["student"]: row["answer"] for row in rows if row["step"] == "One dies"}
     assert {name: said[name].split()[1] for name in GUESSES} == {
         "Ada": "waits", "Bob": "waits", "Cleo": "succeeds,", "Dan": "waits", "Eve": "fails,",

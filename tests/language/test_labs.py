@@ -200,4 +200,4 @@ def test_class_in_two_languages_is_one_class(client: Client) -> None:
     assert "vor „Eines fällt aus“" in ada.get(desk.replace("/lab/", "/inspect/moments/")).text
     assert 'href="?lang=en"' in column(ada, desk)
     ada.get(f"{desk}?lang=en")
-    assert 'value="lost" checked required> It succeeds' in column(ada, desk)
+    assert 'value="lost" checked required disabled> It succeeds' in column(ada, desk)
