@@ -22,7 +22,7 @@ from twisted.internet.interfaces import IPushProducer
 from twisted.logger import ILogObserver, globalLogBeginner
 from zope.interface import implementer, provider
 
-from core.apiserver.http.serve import WEBSOCKET_MESSAGE_MAX
+from core.apiserver.http.serve import HEAD_SECONDS, WEBSOCKET_MESSAGE_MAX
 from core.processes.daphne_http import BoundedFactory
 
 FOR_EVER = -1
@@ -126,6 +126,7 @@ class Dashboard(daphne.server.Server):  # type: ignore[misc]
         factory.setProtocolOptions(
             autoPingTimeout=self.ping_timeout,
             failByDrop=False,  # an oversized message gets a close frame that names the limit
+            closeHandshakeTimeout=HEAD_SECONDS,  # the browser replies only after it has sent the rest of that message
             allowNullOrigin=True,  # who may open a socket is the application's business (core.dashboard.routing)
             openHandshakeTimeout=self.websocket_handshake_timeout,
             maxMessagePayloadSize=self.websocket_max_message_size,
