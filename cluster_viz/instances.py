@@ -31,7 +31,7 @@ NOTED = (DATA, *ADDRESS, *ELSEWHERE)
 
 OWN = frozenset(path.stem for path in (ROOT / "core/management/commands").glob("[a-z]*.py")) - {"up"}
 # Those that make a login may come first: a machine that others can reach does not start without one.
-BEFORE_ALL = frozenset(["instructor", "member", "lab check", "lab messages"])
+BEFORE_ALL = frozenset(["instructor", "member", "restore", "lab check", "lab messages"])
 # Of Django's commands, those that are about the data. They make a database where there is none, if that is their way.
 OF_DJANGO = frozenset(
     [

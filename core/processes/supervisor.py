@@ -14,6 +14,7 @@ import threading
 import time
 from dataclasses import dataclass
 
+from cluster_viz import restarts
 from cluster_viz.paths import PYTHON_ARGUMENTS
 from core.processes.lifetime import HAS_DEATH_SIGNAL, die_with_parent, watched
 
@@ -96,6 +97,11 @@ class Supervisor:
             else:
                 self.follow(child, child.process)
         while not self.ending.wait(0.2):
+            if restarts.is_requested():
+                say("up", "stopping for a restore; the instance starts again afterwards")
+                self.end_all()
+                if not self.ending.is_set():
+                    restarts.wait_and_start_again()
             for child in self.children:
                 self.look_after(child)
         say("up", "ending")

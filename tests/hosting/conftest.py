@@ -1,10 +1,15 @@
 """The settings that an environment gives."""
 
 import runpy
+import sqlite3
+from contextlib import closing
 
 import pytest
+from django.db import connection
 
 from cluster_viz import public
+from cluster_viz.environment import DATABASE
+from tests.upgrade.conftest import default_database
 
 DERIVED = (
     "PUBLIC",
@@ -31,3 +36,14 @@ def configure(settings, monkeypatch):
             setattr(settings, name, loaded[name])
 
     return apply
+
+
+@pytest.fixture
+def own_database(db, tmp_path):
+    """A copy of the empty test database in its own data folder, as the default database. Returns its path."""
+    path = tmp_path / "data" / DATABASE
+    path.parent.mkdir()
+    with closing(sqlite3.connect(connection.settings_dict["NAME"])) as empty:
+        empty.execute("VACUUM INTO ?", [str(path)])
+    with default_database(path):
+        yield path

@@ -13,7 +13,6 @@ from django.contrib.auth import get_user_model
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
-from django.db.migrations.loader import MigrationLoader
 
 from cluster_viz import instances, paths, public
 from cluster_viz.environment import port, unusable
@@ -21,6 +20,7 @@ from core.classroom.retention import forget_the_old
 from core.engine.addresses import web_url
 from core.engine.kubeconfigs import keep_all
 from core.engine.sleeping import go_on_after_a_rest
+from core.models.schema import newer_migrations
 from core.processes.lifetime import HAS_DEATH_SIGNAL
 from core.processes.limits import allow_open_files
 
@@ -235,16 +235,6 @@ def prepare_database() -> None:
         raise CommandError(f"the database {where} cannot be opened: {str(error).strip().splitlines()[0]}") from None
     except OSError as error:
         raise unusable(settings.DATA_DIR, error) from None
-
-
-def newer_migrations() -> list[str]:
-    """What was done to the database that this program does not know: it would write what it does not understand."""
-    loader = MigrationLoader(connection)
-    return sorted(
-        ".".join(done)
-        for done in loader.applied_migrations.keys() - loader.disk_migrations.keys()
-        if done[0] in loader.migrated_apps
-    )
 
 
 def require_accounts(host: str) -> None:
