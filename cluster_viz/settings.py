@@ -114,7 +114,10 @@ SQLITE = {
     "OPTIONS": {
         "transaction_mode": "IMMEDIATE",
         "timeout": 20,
-        "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=20000;",
+        "init_command": (
+            "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=20000;"
+            " PRAGMA journal_size_limit=16777216;"  # the log shrinks back to 16 MiB after a burst of writes
+        ),
     },
     # A file as in production: threads share a database in memory under other rules, and are refused where this waits.
     "TEST": {"NAME": DATA_DIR / "test.sqlite3"},

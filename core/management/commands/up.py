@@ -21,6 +21,7 @@ from core.engine.addresses import web_url
 from core.engine.kubeconfigs import keep_all
 from core.engine.sleeping import go_on_after_a_rest
 from core.models.schema import newer_migrations
+from core.models.space import compact_at_start
 from core.processes.lifetime import HAS_DEATH_SIGNAL
 from core.processes.limits import allow_open_files
 
@@ -227,6 +228,7 @@ def prepare_database() -> None:
                 f"the database {where} was written by a newer cluster-viz ({', '.join(unknown)}); run that one, or"
                 " choose another --data"
             )
+        compact_at_start(lambda text: print(f"{'up':>13} | {text}", flush=True))
         call_command("migrate", verbosity=0, interactive=False)
         forget_the_old()
         keep_all()

@@ -1,0 +1,91 @@
+"""Returning the disk space of deleted clusters, with SQLite. PostgreSQL's autovacuum needs no help.
+
+A full VACUUM would block all writers for as long as it takes to copy the database. Incremental vacuum frees a few pages in
+each of many short transactions, and other writers take their turns in between. Source: sqlite.org/pragma.html.
+"""
+
+import logging
+import sqlite3
+import threading
+import time
+from collections.abc import Callable
+
+from django.db import DatabaseError, connection, transaction
+
+from core.models.turns import turn
+
+INCREMENTAL = 2  # the value of PRAGMA auto_vacuum
+STEP_PAGES = 256  # 1 MiB
+NOTABLE_BYTES = 4 << 20  # less free space is not worth a message or a slower start
+TRUNCATE_TRIES, TRUNCATE_WAIT_MS = 20, 20
+
+logger = logging.getLogger(__name__)
+_lock = threading.Lock()
+_is_queued = threading.Event()
+
+
+def compact_at_start(report: Callable[[str], object]) -> None:
+    """Enable incremental vacuum, which rewrites the database once, and free what an interrupted run left."""
+    if connection.vendor != "sqlite":
+        return
+    is_enabled, page = _pragma("auto_vacuum") == INCREMENTAL, _pragma("page_size")
+    if is_enabled and _pragma("freelist_count") * page < NOTABLE_BYTES:
+        return
+    if (size := _pragma("page_count") * page) >= NOTABLE_BYTES:
+        report(f"compacting the database ({size >> 20} MiB)")
+    try:
+        _run("PRAGMA incremental_vacuum" if is_enabled else f"PRAGMA auto_vacuum={INCREMENTAL}; VACUUM")
+        _run("PRAGMA wal_checkpoint(TRUNCATE)")
+    except sqlite3.OperationalError as error:
+        report(f"cannot compact the database ({error}); the next start tries again")
+
+
+def reclaim_after_delete(**signal: object) -> None:
+    """Receives `post_delete` of a cluster. After the commit, a thread frees the pages; a command waits for it at exit."""
+    if connection.vendor == "sqlite" and _pragma("auto_vacuum") == INCREMENTAL:
+        transaction.on_commit(_queue)
+
+
+def _queue() -> None:
+    """One thread works and at most one waits, however many clusters are deleted."""
+    if not _is_queued.is_set():
+        _is_queued.set()
+        threading.Thread(target=_reclaim, name="reclaim", daemon=False).start()
+
+
+def _reclaim() -> None:
+    with _lock:
+        _is_queued.clear()
+        try:
+            while _pragma("freelist_count"):
+                with turn():
+                    started = time.monotonic()
+                    _run(f"PRAGMA incremental_vacuum({STEP_PAGES})")
+                time.sleep(time.monotonic() - started)  # noqa: TID251  leaves half of the time to other writers
+            _truncate_log()
+        except (DatabaseError, sqlite3.DatabaseError) as error:
+            logger.warning("cannot return the disk space of deleted clusters: %s", error)
+        finally:
+            connection.close()
+
+
+def _truncate_log() -> None:
+    """The database file shrinks at a checkpoint. Truncating waits for readers and blocks writers, so each try is brief."""
+    _run(f"PRAGMA busy_timeout={TRUNCATE_WAIT_MS}")
+    for _ in range(TRUNCATE_TRIES):
+        _run("PRAGMA wal_checkpoint(PASSIVE)")
+        with turn():
+            is_busy = _pragma("wal_checkpoint(TRUNCATE)")
+        if not is_busy:
+            return
+        time.sleep(0.25)  # noqa: TID251  not a component
+
+
+def _pragma(name: str) -> int:
+    with connection.cursor() as cursor:
+        return int(cursor.execute(f"PRAGMA {name}").fetchone()[0])
+
+
+def _run(script: str) -> None:
+    """Unlike `execute`, `executescript` runs a pragma to its end."""
+    connection.connection.executescript(script)
