@@ -94,6 +94,7 @@ class Host:
             self.drains = Drains(self.informers, self.agenda, self.transport.execute, self.notes.record)
             self.agenda.at(self.agenda.now, lambda: upkeep.mend(self.server))
             self.agenda.every(upkeep.EVERY, lambda: upkeep.keep_up(self.cluster, self.server, self.now()))
+            upkeep.schedule_expiry(self.agenda, lambda: upkeep.expire_events(self.cluster, self.server, self.now()))
             if isinstance(clock, WallClock):  # not in steps, tests and predictions, whose pasts nobody goes back to
                 keeping.follow(self.agenda, self.server.cache, self.now)
 

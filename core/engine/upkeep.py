@@ -1,15 +1,16 @@
 """What keeps a cluster from growing without end: old events, old revisions, old journal.
 
-Called by the driver of the control plane every five minutes, one bounded portion a time. Events die an hour after they were
-written last, as the API server's `--event-ttl` has it (a real one attaches an etcd lease). The API server of a real cluster
-compacts etcd every five minutes; here it reaches back as far as the newest `REVISIONS_KEPT`.
+The control plane's driver calls it. Events expire an hour after their last write, as with the API server's `--event-ttl`
+(a real one attaches an etcd lease). A real API server compacts etcd every five minutes; here compaction is as frequent, and
+keeps the newest `REVISIONS_KEPT`.
 
 What clients can read is one thing, what is kept another: the time bar looks back further (`core.engine.past`). Rows stay
 for two hours of virtual time, if they do not take too much room: a thousand nodes write a hundred revisions a second to
 say that they live.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from itertools import islice
 from typing import Any
 
 from django.db.models import QuerySet, TextField
@@ -18,14 +19,18 @@ from django.db.models.functions import Cast, Length
 from core.apiserver.access.bootstrap import mending
 from core.apiserver.server import ApiServer
 from core.apiserver.strategies import clusterips
+from core.client import Agenda, Reconciler
 from core.engine.past import entry_at, revision_at
 from core.etcd import Group
+from core.kube.errors import ApiError
 from core.kube.requests import APISERVER, Request
 from core.kube.wellknown import IP_ADDRESSES
 from core.models import Cluster, JournalEntry, Revision
 
 EVENT_TTL = 3600.0  # virtual seconds
-EVENTS_AT_ONCE = 200
+EVENTS_AT_ONCE = 400  # as many as one round of the driver can create
+EVENTS_EVERY = 60.0  # virtual seconds
+NEXT_ROUND = 0.001  # virtual seconds between two portions, so that the control loops get a turn
 REVISIONS_KEPT = 20_000
 JOURNAL_KEPT = 20_000
 LOOK_BACK = 7200.0  # virtual seconds
@@ -55,7 +60,6 @@ def _unrecorded(server: ApiServer) -> Iterator[Request]:
 
 def keep_up(cluster: Cluster, server: ApiServer, now: float) -> None:
     """Do what is due for one cluster; cheap when nothing is."""
-    expire_events(cluster, server, now)
     if cluster.revision - cluster.compacted > REVISIONS_KEPT * SLACK:
         with Group(cluster.pk, server.now).transaction() as section:
             section.compact(section.revision - REVISIONS_KEPT)
@@ -88,11 +92,21 @@ def _room(newest: QuerySet[Any], column: str) -> int:
     return min(ROWS_MAX, int(BYTES_MAX / max(1, mean)))
 
 
-def expire_events(cluster: Cluster, server: ApiServer, now: float) -> None:
-    """Delete events that nobody has written for their time to live."""
+def expire_events(cluster: Cluster, server: ApiServer, now: float) -> bool:
+    """Delete a portion of the Events whose time to live is over. Returns whether it deleted a full portion."""
     server.cache.catch_up()
     events = server.cache.objects.get("events", {})
     last = revision_at(cluster, now - EVENT_TTL) if events else 0
-    old = [key for key, stored in events.items() if stored.revision <= last][:EVENTS_AT_ONCE]
-    if old:
-        server.execute([Request("delete", "events", *key, user=APISERVER) for key in old])
+    old = [key for key, stored in islice(events.items(), EVENTS_AT_ONCE) if stored.revision <= last]
+    answers = server.execute([Request("delete", "events", *key, user=APISERVER) for key in old]) if old else []
+    return len(old) == EVENTS_AT_ONCE and not all(isinstance(answer, ApiError) for answer in answers)
+
+
+def schedule_expiry(agenda: Agenda[Reconciler], expire: Callable[[], bool]) -> None:
+    """Call `expire` every minute, and again in each following round while it reports a full portion."""
+
+    def run() -> None:
+        if expire():
+            agenda.at(agenda.now + NEXT_ROUND, run)
+
+    agenda.every(EVENTS_EVERY, run)

@@ -20,6 +20,7 @@ class Limits:
     pods       that are there at once, running or not; `objects` of all kinds
     stored     bytes of JSON of all objects: three processes hold them in memory. Then etcd is full; a real one stops at
                2 GiB of database (--quota-backend-bytes)
+    events     bytes of JSON of Events, which count toward neither `objects` nor `stored`. Past it, the oldest are deleted
     slice      wall seconds that a worker drives it before the next cluster's turn: they take turns, so this is how long one
                with endless work holds up each of the others
     """
@@ -32,10 +33,13 @@ class Limits:
     objects: float
     stored: int
     slice: float
+    events: int = 64 * MIB
 
 
 ALONE = Limits(requests=inf, burst=1, places=inf, watches=200, pods=inf, objects=inf, stored=256 * MIB, slice=0.2)
 """256 MiB are thrice what ten thousand pods on a thousand nodes take."""
 
-GUEST = Limits(requests=20, burst=60, places=20, watches=30, pods=200, objects=5000, stored=64 * MIB, slice=0.05)
+GUEST = Limits(
+    requests=20, burst=60, places=20, watches=30, pods=200, objects=5000, stored=64 * MIB, slice=0.05, events=4 * MIB
+)
 """Nobody with kubectl and a page needs twenty requests a second for long."""

@@ -1,12 +1,16 @@
 """What is deleted by itself, and what is not."""
 
+from dataclasses import replace
+
 import pytest
 
 from core.engine import upkeep
 from core.etcd import changes_since
 from core.etcd.history import range_at
 from core.etcd.mvcc import CompactedError
-from core.models import JournalEntry, Revision
+from core.kube.errors import Forbidden
+from core.kube.requests import ADMIN, Request
+from core.models import Cluster, JournalEntry, Revision, limits
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -47,6 +51,46 @@ def test_an_event_that_a_client_dates_by_its_own_clock_dies_as_others_do():
     world.create("events", event("ahead") | {"lastTimestamp": "2026-01-31T00:00:00Z"})
     world.run(4000)
     assert not world.all("events", "default")
+
+
+def create_events(world, count):
+    requests = [Request("create", "events", "default", body=event(f"e-{n:04}"), user=ADMIN) for n in range(count)]
+    assert all(isinstance(answer, dict) for answer in world.host.transport.execute(requests))
+
+
+def test_any_number_of_events_expires_within_a_minute_of_their_time_to_live(monkeypatch):
+    monkeypatch.setattr(upkeep, "EVENT_TTL", 100.0)
+    monkeypatch.setattr(upkeep, "EVENTS_AT_ONCE", 20)
+    world = World(workers=0)
+    create_events(world, 110)
+    world.run(99)
+    assert len(world.all("events", "default")) == 110
+    world.run(62)
+    assert not world.all("events", "default")
+
+
+def test_events_never_use_up_the_limits_of_a_students_cluster(monkeypatch):
+    world = World(workers=0)
+    Cluster.objects.filter(pk=world.cluster.pk).update(guest=True)
+    cache = world.host.server.cache
+    others = sum(len(table) for resource, table in cache.objects.items() if resource != "events")
+    tight = replace(limits.GUEST, objects=others + 1, stored=cache.stored + 2_000, events=20_000)
+    monkeypatch.setattr(limits, "GUEST", tight)
+    world.create("events", event("repeated"))
+    create_events(world, 20)
+    world.patch("events", "default", "repeated", {"count": 2})
+    for number in range(200):
+        world.create("events", event(f"later-{number:03}"))
+        if len(world.all("events", "default")) == number + 2:
+            break
+    names = [item["metadata"]["name"] for item in world.all("events", "default")]
+    assert names == [*(f"later-{each:03}" for each in range(number + 1)), "repeated"]  # the oldest writes went first
+    assert 19_000 < sum(one.size for one in cache.objects["events"].values()) == cache.event_bytes <= 20_000
+
+    config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "one", "namespace": "default"}}
+    world.create("configmaps", config_map)
+    with pytest.raises(Forbidden, match="objects"):
+        world.create("configmaps", config_map | {"metadata": {"name": "two", "namespace": "default"}})
 
 
 @pytest.fixture

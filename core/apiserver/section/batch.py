@@ -14,13 +14,13 @@ from dataclasses import dataclass, field
 from core.apiserver.access.authorization import Authorizer
 from core.apiserver.section.trace import Stage, Trace
 from core.apiserver.store.kubelets import Kubelets
-from core.apiserver.store.watchcache import WatchCache
+from core.apiserver.store.watchcache import EVENTS, WatchCache
 from core.apiserver.verbs.decoding import check_size
 from core.etcd import Op, Section
 from core.kube.errors import Forbidden, StoreFull
 from core.kube.objects import Key, Obj
 from core.kube.packing import packed
-from core.kube.requests import Request
+from core.kube.requests import APISERVER, Request
 from core.kube.resources import Resource
 
 TOO_MANY = '{resource} "{name}" is forbidden: this cluster shares its machine with others, and may have {most:g} {what}'
@@ -93,9 +93,11 @@ class Batch:
         check_size(value)
         key = Key(meta.get("namespace", ""), meta["name"])
         growth = len(value) - self.cache.size(row.name, key)
-        if growth > 0 and self.cache.stored + growth > self.section.cluster.limits.stored:
+        if row.name == EVENTS:
+            self._make_room_for_event(row, key, growth)
+        elif growth > 0 and self.cache.stored - self.cache.event_bytes + growth > self.section.cluster.limits.stored:
             raise StoreFull
-        if old is None and self.section.cluster.guest:
+        elif old is None and self.section.cluster.guest:
             self._check_number(row, meta["name"])
         expected = int(old["metadata"]["resourceVersion"]) if old is not None else 0
         self._propose(row, meta, value, expected, request)
@@ -128,9 +130,22 @@ class Batch:
             else:
                 del self.staged[resource][key]
 
+    def _make_room_for_event(self, row: Resource, key: Key, growth: int) -> None:
+        """Delete the oldest Events until `growth` more bytes of them fit."""
+        writes = (op for op in self.ops if op.resource == EVENTS)
+        growth += sum(len(op.value or b"") - self.cache.size(EVENTS, Key(op.namespace, op.name)) for op in writes)
+        excess = self.cache.event_bytes + growth - self.section.cluster.limits.events
+        for oldest, stored in self.cache.objects.get(EVENTS, {}).items():
+            if excess <= 0:
+                break
+            if oldest != key and oldest not in self.staged.get(EVENTS, ()):
+                self.remove(row, stored.object, Request("delete", EVENTS, *oldest, user=APISERVER))
+                excess -= stored.size
+
     def _check_number(self, row: Resource, name: str) -> None:
         limits = self.section.cluster.limits
-        there = sum(map(len, self.cache.objects.values())) + len(self.ops)
+        there = sum(map(len, self.cache.objects.values())) - self.cache.count(EVENTS)
+        there += sum(op.resource != EVENTS for op in self.ops)
         if row.name == "pods" and sum(1 for _ in self.all("pods")) >= limits.pods:
             raise Forbidden(TOO_MANY.format(resource=row.name, name=name, most=limits.pods, what="pods"))
         if there >= limits.objects:

@@ -28,7 +28,8 @@ WINDOW = 10_000  # changes kept for watchers that resume
 WINDOW_BYTES = (
     32 * 1024 * 1024
 )  # of JSON in them: ten thousand changes of an object of usual size, thirty of the largest
-READ_BY_PEOPLE = frozenset({"events"})
+EVENTS = "events"
+READ_BY_PEOPLE = frozenset({EVENTS})
 """Of these even what was written here is kept as text: whoever wrote it does not read it."""
 PLACES = 20_000  # keys whose place is remembered: whoever looks back asks for all of them
 PORTION = 64  # changes read at once: a process may have slept while a client wrote a thousand of a megabyte each
@@ -74,6 +75,7 @@ def place_of(path: str) -> tuple[str, Key]:
 class WatchCache:
     """All objects of one cluster as of `revision`.
 
+    Events are kept in the order of their last write, which is the order in which they expire.
     The window holds `window` changes at most, and their sizes add up to at most `window_bytes` or it holds one.
     """
 
@@ -83,6 +85,7 @@ class WatchCache:
         self.revision = self.loaded_at = 0  # what was read at first; what was read change by change since
         self.objects: dict[str, dict[Key, Stored]] = {}
         self.stored = 0  # bytes of JSON of all of them
+        self.event_bytes = 0  # the share of Events in that
         self.versions: dict[str, int] = {}  # resource → the revision of its newest change
         self.window: deque[Event] = deque()
         self.window_max, self.window_bytes_max = window, window_bytes
@@ -181,6 +184,10 @@ class WatchCache:
         else:
             return  # it was gone already when everything was read
         self.stored -= before.size if before is not None else 0
+        if resource == EVENTS:
+            self.event_bytes += len(change.value or b"") - (before.size if before is not None else 0)
+            if kind == "MODIFIED":
+                table[key] = table.pop(key)
         self.versions[resource] = revision
         self._remember(Event(kind, resource, key, now, before, revision, change.actor, change.cause, change.time))
 
@@ -222,6 +229,9 @@ class WatchCache:
 
     def _weigh(self) -> None:
         self.stored = sum(one.size for table in self.objects.values() for one in table.values())
+        if events := self.objects.get(EVENTS):
+            self.objects[EVENTS] = dict(sorted(events.items(), key=lambda item: item[1].revision))
+        self.event_bytes = sum(one.size for one in events.values()) if events else 0
 
     def _load(self) -> None:
         """Read everything anew; whoever watches from before has to list again."""

@@ -114,7 +114,7 @@ def test_a_full_store_takes_what_makes_it_smaller(world, monkeypatch):
     for name in "ab":
         world.create("configmaps", config_map(name) | {"data": {"text": "a" * 10_000}})
     cache = world.host.server.cache
-    monkeypatch.setattr(limits, "ALONE", replace(limits.ALONE, stored=cache.stored + 5_000))
+    monkeypatch.setattr(limits, "ALONE", replace(limits.ALONE, stored=cache.stored - cache.event_bytes + 5_000))
     for ask in (
         lambda: world.create("configmaps", config_map("c") | {"data": {"text": "a" * 6_000}}),
         lambda: world.patch("configmaps", "default", "a", {"data": {"more": "a" * 6_000}}),
