@@ -4,23 +4,49 @@
 """
 
 import os
+from functools import cached_property
+from typing import Any
 
+import redis
 from celery import Celery
+from celery.beat import PersistentScheduler, ScheduleEntry
 
 from cluster_viz import paths, settings, titles
+from cluster_viz.broker import SWEEP_MARK, verified
 
 SWEEP = "core.processes.tasks.sweep"
 SWEEP_EVERY = 3.0  # wall seconds
+MARK_SECONDS = 8  # the longest that the mark of a lost sweep holds back the next one
+
+
+class SweepScheduler(PersistentScheduler):
+    """Sends no sweep while one is waiting. Celery's `expires` would compare the clocks of two machines instead."""
+
+    @cached_property
+    def server(self) -> redis.Redis:
+        """Where the mark is kept."""
+        return redis.Redis.from_url(settings.REDIS_URL, socket_timeout=2, socket_connect_timeout=1)
+
+    def apply_entry(self, entry: ScheduleEntry, producer: Any = None) -> None:
+        """Send the sweep if its mark is new. While Redis is away, there is no queue to send it to either."""
+        try:
+            is_new = self.server.set(SWEEP_MARK, 1, nx=True, ex=MARK_SECONDS)
+        except redis.RedisError:
+            return
+        if is_new:
+            super().apply_entry(entry, producer)
+
 
 os.environ.pop("DJANGO_SETTINGS_MODULE", None)  # its presence makes Celery load Django
-app = Celery("cluster_viz", broker=settings.CELERY_BROKER_URL)
+app = Celery("cluster_viz", broker=verified(settings.CELERY_BROKER_URL))
 app.conf.update(
     broker_connection_retry_on_startup=True,
+    beat_scheduler=SweepScheduler,
     beat_schedule={
         "sweep": {
             "task": SWEEP,
             "schedule": SWEEP_EVERY,
-            "options": {"queue": "control-plane", "expires": SWEEP_EVERY},
+            "options": {"queue": "control-plane"},
         },
     },
 )

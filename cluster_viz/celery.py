@@ -9,6 +9,7 @@ import os
 from celery import Celery
 
 import cluster_viz.titles  # noqa: F401  imported before any worker names itself
+from cluster_viz.broker import verified
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_viz.settings")
 os.environ.setdefault("CELERY_SKIP_CHECKS", "1")  # Django's checks are CI's affair, not every worker's start
@@ -17,7 +18,7 @@ os.environ.setdefault("CELERY_SKIP_CHECKS", "1")  # Django's checks are CI's aff
 app = Celery("cluster_viz")
 app.conf.update(
     task_ignore_result=True,
-    task_time_limit=30,
+    task_time_limit=30,  # enforced by core.processes.watchdog
     task_serializer="json",
     accept_content=["json"],
     worker_prefetch_multiplier=1,
@@ -27,4 +28,12 @@ app.conf.update(
     task_create_missing_queues=True,
 )
 app.config_from_object("django.conf:settings", namespace="CELERY")
+
+
+def verify_broker(sender: Celery, **_: object) -> None:
+    """Runs once the settings are loaded."""
+    sender.conf.broker_read_url = sender.conf.broker_write_url = verified(sender.conf.broker_url)
+
+
+app.on_after_configure.connect(verify_broker)
 app.autodiscover_tasks(["core.engine"])

@@ -13,6 +13,7 @@ from functools import cache
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
+from celery.signals import worker_init
 from django.db import close_old_connections, connection, transaction
 
 from cluster_viz.beat import SWEEP, SWEEP_EVERY
@@ -29,6 +30,7 @@ from core.models.turns import turn
 from core.processes.alarm import Alarm
 from core.processes.rests import Rests
 from core.processes.wakeups import line
+from core.processes.watchdog import Watchdog
 
 logger = logging.getLogger(__name__)
 
@@ -60,9 +62,19 @@ unnoted: WeakKeyDictionary[Driver, Note] = WeakKeyDictionary()
 drivers: OrderedDict[tuple[int, str], Driver] = OrderedDict()
 rests = Rests()
 alarm = Alarm(lambda cluster_id, role: line().try_wake(cluster_id, role))
+watchdog = Watchdog()
+
+
+def enable_watchdog(**_: object) -> None:
+    """This process is a worker, so its tasks get a time limit."""
+    watchdog.enable(app.conf.task_time_limit)
+
+
+worker_init.connect(enable_watchdog)
 
 
 @app.task(name="core.processes.tasks.drive")
+@watchdog.watching()
 def drive(cluster_id: int, role: str) -> None:
     """Drive one role of one cluster for a slice, and see to it that it is woken when it is due next."""
     close_old_connections()
@@ -186,6 +198,7 @@ def note(driver: Driver, role: str, due: float | None, wall: float) -> None:
 
 
 @app.task(name=SWEEP)
+@watchdog.watching()
 def sweep() -> None:
     """Wake what is overdue or has not seen the newest revision: after a crash, a flush, a lost message, a long timer."""
     close_old_connections()

@@ -17,6 +17,7 @@ from time import monotonic
 import redis
 from django.conf import settings
 
+from cluster_viz.broker import SWEEP_MARK
 from cluster_viz.celery import app
 from core.engine.roles import ROLES, is_woken
 from core.journal import Announcement, on_commit
@@ -98,9 +99,9 @@ class Wakeups:
             self._away(error)
 
     def note_sweep(self, wall: float) -> None:
-        """The sweep came at `wall`: beat, Redis and a worker are alive."""
+        """The sweep came at `wall`: beat, Redis and a worker are alive, and beat may send the next one."""
         try:
-            self.redis.set(SWEPT, wall, ex=3600)
+            self.redis.pipeline(transaction=False).delete(SWEEP_MARK).set(SWEPT, wall, ex=3600).execute()
         except redis.RedisError as error:
             self._away(error)
 

@@ -1,0 +1,19 @@
+"""What Celery's workers and beat share about the broker. Imports no Django, because beat loads none."""
+
+from urllib.parse import parse_qsl, urlencode, urlsplit
+
+SWEEP_MARK = "wake:sweep"
+"""The Redis key that says that a sweep is waiting in the queue. Beat sets it, and the sweep deletes it."""
+
+
+def verified(url: str) -> str:
+    """The broker URL with certificate and host name verification on for `rediss://`, unless the URL sets them itself.
+
+    redis-py verifies both by default, but kombu verifies neither. The options go into the URL, because kombu discards
+    `broker_use_ssl` when the URL has any `ssl_` option, such as `ssl_ca_certs`.
+    """
+    parts = urlsplit(url)
+    if parts.scheme != "rediss":
+        return url
+    options = {"ssl_cert_reqs": "required"} | dict(parse_qsl(parts.query))
+    return parts._replace(query=urlencode(options)).geturl()

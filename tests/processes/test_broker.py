@@ -1,0 +1,62 @@
+"""How Celery uses Redis: with verified TLS, and with one sweep in the queue at a time."""
+
+import ssl
+
+import pytest
+import redis
+import redis.asyncio
+from celery import Celery
+from celery.beat import ScheduleEntry
+
+from cluster_viz import beat
+from cluster_viz.celery import verify_broker
+from core.processes.wakeups import Wakeups
+from tests.scaleout import redis_server
+
+
+def tls_options(url):
+    with Celery(broker=url, set_as_current=False, fixups=[]) as app:
+        verify_broker(app)
+        assert app.connection_for_read().ssl == app.connection_for_write().ssl
+        return app.connection_for_write().ssl
+
+
+@pytest.mark.parametrize(
+    ("url", "expected"),
+    [
+        ("rediss://:p%40ss@127.0.0.1:1/0", {"ssl_cert_reqs": ssl.CERT_REQUIRED}),
+        (
+            "rediss://127.0.0.1:1?ssl_ca_certs=/my%20ca.pem",
+            {"ssl_cert_reqs": ssl.CERT_REQUIRED, "ssl_ca_certs": "/my ca.pem"},
+        ),
+        ("rediss://127.0.0.1:1?ssl_cert_reqs=none", {"ssl_cert_reqs": ssl.CERT_NONE}),
+        ("redis://127.0.0.1:1", False),
+        ("redis+socket:///data/redis.sock", False),
+    ],
+)
+def test_celery_verifies_a_tls_broker_unless_the_url_says_otherwise(url, expected):
+    assert tls_options(url) == expected
+
+
+def test_the_other_clients_verify_certificate_and_host_name_by_default():
+    url = "rediss://127.0.0.1:1"
+    plain = redis.ConnectionPool.from_url(url).make_connection()
+    of_channels = redis.asyncio.ConnectionPool.from_url(url).make_connection()
+    for connection in (plain, of_channels):
+        assert (connection.cert_reqs, connection.check_hostname) == (ssl.CERT_REQUIRED, True)
+
+
+@pytest.mark.slow
+def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monkeypatch, tmp_path):
+    with redis_server() as url, Celery(broker=url, set_as_current=False, fixups=[]) as app:
+        monkeypatch.setattr(beat.settings, "REDIS_URL", url)
+        scheduler = beat.SweepScheduler(app, lazy=True, schedule_filename=str(tmp_path / "beat"))
+        entry = ScheduleEntry(name="sweep", app=app, **beat.app.conf.beat_schedule["sweep"])
+        monkeypatch.setattr(scheduler, "should_sync", lambda: False)
+        for _ in range(3):
+            scheduler.apply_entry(entry)
+        (message,) = scheduler.server.lrange("control-plane", 0, -1)
+        assert b'"expires": null' in message
+        Wakeups(url).note_sweep(0.0)
+        scheduler.apply_entry(entry)
+        assert scheduler.server.llen("control-plane") == 2
