@@ -25,7 +25,7 @@ class Agenda(Generic[Loop]):
     def __init__(self, now: float) -> None:
         self.now = now
         self.on_crash: Callable[[Loop, Exception], None] | None = None
-        self._line: OrderedDict[Loop, None] = OrderedDict()
+        self._line: OrderedDict[Loop, float] = OrderedDict()  # with the time since which each stands
         self._timers: list[tuple[float, int, Callable[[], None], Loop | None]] = []
         self._count = 0
 
@@ -34,9 +34,18 @@ class Agenda(Generic[Loop]):
         """How many loops stand in line."""
         return len(self._line)
 
+    @property
+    def waiting_since(self) -> float:
+        """The earliest time since which a loop has waited for a turn; now, if none does."""
+        return min(self._line.values(), default=self.now)
+
     def stand(self, loop: Loop) -> None:
         """`loop` has a ready key. Who stands already keeps the place."""
-        self._line.setdefault(loop)
+        self._line.setdefault(loop, self.now)
+
+    def skip(self) -> None:
+        """Send the first loop to the end of the line without a turn."""
+        self._line.move_to_end(next(iter(self._line)))
 
     def take(self) -> Loop:
         """Whose turn it is; it no longer stands in line."""

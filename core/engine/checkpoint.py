@@ -45,6 +45,9 @@ of our own machine drives it: of these a copy gets its own."""
 OF_A_MOMENT = ("profile", "seed", "speed", "paused", "admission", "signing_key", "started", "forgotten")
 """What a cluster's own row says of it as it was, besides its numbers and its clock."""
 
+NO_LIMIT = {"control_plane_until": None, "nodes_until": None, "lag": 0.0, "lag_at": 0.0}
+"""How far the workers have come is no part of a checkpoint (`core.engine.pacing`)."""
+
 
 @dataclass(frozen=True, slots=True)
 class Table:
@@ -103,7 +106,7 @@ def put(checkpoint: Checkpoint, name: str, *, wall: float | None = None) -> Clus
     Nobody is told of it, and it has no kubeconfig: that is for whoever makes it (`core.engine.clusters`).
     """
     with turn(), transaction.atomic():
-        _insert(Cluster, checkpoint.cluster, {"name": name, "asleep": None})
+        _insert(Cluster, checkpoint.cluster, {"name": name, "asleep": None} | NO_LIMIT)
         cluster = Cluster.objects.get(name=name)
         cluster.clock_base, cluster.clock_anchor = checkpoint.time, time.time() if wall is None else wall
         cluster.owner_id = maker.get()
@@ -130,7 +133,7 @@ def put_back(checkpoint: Checkpoint, cluster: Cluster, *, wall: float | None = N
             "topology": row.topology + 1,
         }
         clock = {"clock_base": checkpoint.time, "clock_anchor": time.time() if wall is None else wall}
-        _update(cluster.pk, {name: then[name] for name in OF_A_MOMENT} | numbers | clock)
+        _update(cluster.pk, {name: then[name] for name in OF_A_MOMENT} | numbers | clock | NO_LIMIT)
         empty(cluster)
         for model, table in checkpoint.parts.items():
             _insert(model, table, {"cluster_id": cluster.pk})

@@ -8,7 +8,7 @@ from django.db import IntegrityError, transaction
 from core.apimachinery.formats import LABEL_MAX, LABEL_PATTERN, dns_label
 from core.apiserver.access.bootstrap import bootstrap_objects
 from core.apiserver.server import ApiServer
-from core.engine import kubeconfigs
+from core.engine import kubeconfigs, pacing
 from core.engine.checkpoint import empty
 from core.engine.clock import Clock, WallClock
 from core.etcd.lock import locked
@@ -71,6 +71,8 @@ def create(
             raise BadCluster(TAKEN.format(name=name)) from None  # by somebody else, a moment ago
         EtcdMember.objects.bulk_create(founders(cluster, members))
         Component.objects.bulk_create(_components(cluster, workers))
+        if clock is None:
+            pacing.begin(cluster, wall)
     server = ApiServer(cluster.pk, (clock or WallClock()).now)
     requests = [
         Request("create", resource, obj["metadata"].get("namespace", ""), body=obj, user=APISERVER)

@@ -14,6 +14,7 @@ from core.journal import Announcement, announce, on_announcement
 from core.journal.events import Before, ClockSet
 from core.language import noted
 from core.models import Cluster, RoleState
+from core.models.cluster import CLOCK_FIELDS
 
 CLAIMS = 5  # times a step takes the roles back from workers that just finish
 STEPPER = "stepper"  # names the owner of the roles while a paused cluster is stepped; see core.models.RoleState
@@ -134,7 +135,7 @@ def _set_clock(
         row.anchor(clock.wall())
         change(row)
         row.topology += 1
-        row.save(update_fields=["paused", "speed", "clock_base", "clock_anchor", "topology"])
+        row.save(update_fields=["paused", "speed", "topology", *CLOCK_FIELDS])
         if notes is not None:
             notes.save(section)
         section.record(told or ClockSet(row.paused, row.speed, by=by))

@@ -7,7 +7,7 @@ are safe while workers drive: a checkpoint is taken, and put back, in one critic
 
 from django.db import IntegrityError
 
-from core.engine import keeping, kubeconfigs
+from core.engine import keeping, kubeconfigs, pacing
 from core.engine.checkpoint import Checkpoint, put, put_back, take
 from core.engine.clock import WallClock
 from core.engine.clusterfile import BadFile, Header, Source, examine, read, write
@@ -116,5 +116,6 @@ def go_on(cluster: Cluster, how: Continued) -> None:
     memory."""
     with Group(cluster.pk, WallClock().now).transaction() as section:
         section.record(how)
+        pacing.begin(section.cluster, WallClock().wall())
     announce(section, topology=True)
     cluster.refresh_from_db()

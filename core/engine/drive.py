@@ -69,6 +69,8 @@ class Driver:
                 done.busy = True
                 break
             self._start_ready(1 if steps is not None else BATCH_MAX, done)
+            if host.is_report_due(host.agenda.now):
+                self._note_progress()
             if self.reconciles.pending or host.has_unsaved():
                 self._execute(done, steps=steps is not None)
                 if steps is not None and done.writes >= steps and not self.reconciles.pending:
@@ -109,6 +111,9 @@ class Driver:
         """Give each loop in line a turn, until `most` reconciles stand at an `await`."""
         agenda, pending = self.host.agenda, self.reconciles.pending
         for _ in range(agenda.standing):
+            if len(pending) >= most:
+                agenda.skip()
+                continue
             loop = agenda.take()
             if not self.host.units.is_served(loop):
                 continue
@@ -119,6 +124,12 @@ class Driver:
             done.reconciles += started
             if loop.queue.has_ready():
                 agenda.stand(loop)
+
+    def _note_progress(self) -> None:
+        """A role has progressed up to the oldest loop that awaits its turn, or the oldest reconcile that is under way."""
+        progress = min([self.host.agenda.waiting_since, *(one.began for one in self.reconciles.pending)])
+        if self.host.is_report_due(progress):
+            self.host.progress = progress
 
     def _next_of(self, loop: Reconciler) -> tuple[str, int] | None:
         try:

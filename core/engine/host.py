@@ -19,8 +19,8 @@ from core.apiserver.server import ApiServer
 from core.client import Agenda, Context, Delivery, Informers, LoopId, Reconciler
 from core.cloud import CloudContext, Machines
 from core.controllers import ManagerContext
-from core.engine import keeping, podkills, shortages, sleeping, upkeep
-from core.engine.clock import Clock, WallClock
+from core.engine import keeping, pacing, podkills, shortages, upkeep
+from core.engine.clock import Clock, ManualClock, WallClock
 from core.engine.contents import Contents
 from core.engine.disks import Disks
 from core.engine.draining import Drains
@@ -44,6 +44,7 @@ from core.journal.events import Relisted
 from core.kube.objects import Key
 from core.kubelet import PodWorkers
 from core.models import Cluster, Component, Fault, State
+from core.models.cluster import REPORT_EVERY
 from core.runtime import NodeContext
 from core.runtime.volumes import Volumes
 
@@ -61,6 +62,7 @@ class Host:
         self.clock = clock
         self.cluster = Cluster.read(cluster_id)
         self.topology = -1
+        self.progress: float | None = None  # virtual time to report with the next transaction
         self.fence = Fence(cluster_id, roles, owner, clock.wall())
         self.server = ApiServer(
             cluster_id,
@@ -90,6 +92,8 @@ class Host:
         self.store_time = StoreTime(self.agenda, lambda: self.server.catch_up_store(self.save))
         self.refresh()
         self.agenda.every(RELIST_EVERY, self._relist)
+        if not isinstance(clock, ManualClock):
+            self.agenda.every(REPORT_EVERY, lambda: None)  # a role without any other timer has to report too
         if CONTROL_PLANE in roles:
             self.drains = Drains(self.informers, self.agenda, self.transport.execute, self.notes.record)
             self.agenda.at(self.agenda.now, lambda: upkeep.mend(self.server))
@@ -102,10 +106,12 @@ class Host:
         """The cluster's virtual time."""
         return self.clock.now(self.cluster)
 
+    def is_report_due(self, progress: float) -> bool:
+        """Whether to report `progress` (`pacing`). Never with a manual clock, which cannot run ahead of its driver."""
+        return not isinstance(self.clock, ManualClock) and pacing.is_report_due(self.cluster, self.roles, progress)
+
     def refresh(self) -> None:
         """Read the cluster's row; start and stop units as the components table says; catch the informers up."""
-        if isinstance(self.clock, WallClock):
-            sleeping.absence.notice()
         self.cluster = Cluster.read(self.cluster_id)
         self.server.cache.catch_up(self.cluster.revision)
         if self.cluster.topology != self.topology:
@@ -127,11 +133,14 @@ class Host:
         """Whether something waits for a critical section although no reconcile asks for one."""
         written = self.disks.have_changed or self.contents.changed
         waits = any((self.outbox, self.notes, self.lapses, self.failures.changed, self.units.fresh, written))
-        return waits or bool(self.units.exited) or self.queues.have_moved
+        return waits or bool(self.units.exited) or self.progress is not None or self.queues.have_moved
 
     def save(self, section: Section) -> None:
         """Write what waits, inside a critical section. Raises Fenced, and then nothing is written."""
         self.fence.check()
+        if self.progress is not None:
+            pacing.report(section.cluster, self.clock.wall(), self.roles, self.progress)
+            self.progress = None
         self.disks.save()
         self.contents.save()
         self.queues.note()

@@ -30,6 +30,7 @@ class Reconcile:
     coroutine: Coroutine[Call, list[Obj | ApiError], Result | None]
     requests: tuple[Request, ...] = ()
     writes: int = 0
+    began: float = 0.0  # virtual time
 
     @property
     def writes_wanted(self) -> list[Request]:
@@ -49,7 +50,7 @@ class Reconciles:
 
     def begin(self, loop: Reconciler, key: str, cause: int) -> None:
         """Have `loop` handle a key that its queue gave out."""
-        self._resume(Reconcile(loop, key, cause, loop.reconcile(key)), None)
+        self._resume(Reconcile(loop, key, cause, loop.reconcile(key), began=loop.now), None)
 
     def take(self) -> list[Reconcile]:
         """All that stand at an `await`, for a batch that is made now: `go_on` with each afterwards. What a process

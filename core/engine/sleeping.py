@@ -5,11 +5,9 @@ programme is as far away as it was. No worker drives it, and each process lets g
 (`Announcement.is_idle`). Whoever comes wakes it, by any door: pages, the picture's socket, kubectl, a command. They all
 say `touch`. A picture counts while its page is in the foreground, a watch as long as it is open.
 
-Time in which the machine itself was off, or slept under a closed lid, passes for no cluster either (`go_on_from`): else
-every node's lease would have run out, and a class would find its pods evicted.
+While the machine is off or suspended, no worker reports progress, so the clocks wait (`core.engine.pacing`).
 """
 
-import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from math import inf
@@ -23,6 +21,7 @@ from core.etcd.lock import locked
 from core.journal import announce
 from core.journal.events import ClockSet
 from core.models import Cluster, JournalEntry, Revision, RoleState
+from core.models.cluster import CLOCK_FIELDS
 from core.models.refusals import NotWritable
 from core.models.turns import turn
 
@@ -90,7 +89,7 @@ def _turn(cluster: Cluster, is_wanted: Callable[[Cluster], bool], *, falls: bool
             row.anchor(wall)
             row.asleep = wall if falls else None
             row.topology += 1
-            row.save(update_fields=["asleep", "clock_base", "clock_anchor", "topology"])
+            row.save(update_fields=["asleep", "topology", *CLOCK_FIELDS])
             section.record(ClockSet(row.paused, row.speed, asleep=falls))
     if is_turned:
         announce(section, topology=True)
@@ -98,28 +97,6 @@ def _turn(cluster: Cluster, is_wanted: Callable[[Cluster], bool], *, falls: bool
 
 
 # -- When the machine was away ----------------------------------------------------------------------------------------------
-
-
-class Absence:
-    """Notices in a process that the machine slept: the wall clock has gone on, and the one that counts a machine's waking
-    hours has not."""
-
-    def __init__(self) -> None:
-        self._ahead = _ahead()
-
-    def notice(self) -> None:
-        """Called before each look at what is due."""
-        ahead = _ahead()
-        slept, self._ahead = ahead - self._ahead, ahead
-        if slept > OFF:
-            go_on_from(WallClock().wall() - slept)
-
-
-def _ahead() -> float:
-    return WallClock().wall() - time.monotonic()
-
-
-absence = Absence()
 
 
 def go_on_after_a_rest() -> None:
@@ -130,8 +107,9 @@ def go_on_after_a_rest() -> None:
 
 
 def go_on_from(since: float) -> None:
-    """No cluster's time has passed since the wall time `since`. Done twice it does nothing more."""
-    for pk in Cluster.objects.filter(asleep=None, clock_anchor__lt=since).values_list("pk", flat=True):
+    """Drop the time since the wall time `since` from clocks that have no limit yet, as in data of an earlier release."""
+    unlimited = Cluster.objects.filter(asleep=None, nodes_until=None, clock_anchor__lt=since)
+    for pk in unlimited.values_list("pk", flat=True):
         with suppress(Cluster.DoesNotExist), locked(pk) as row:
             if row.clock_anchor < since:
                 row.anchor(WallClock().wall(), now=max(row.virtual_time(since), _newest(row)))

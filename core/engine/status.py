@@ -10,6 +10,7 @@ from typing import Any
 import orjson
 from django.db.models import QuerySet
 
+from core.engine import pacing
 from core.etcd import group_status
 from core.kube.objects import is_true
 from core.kube.times import timestamp
@@ -28,9 +29,12 @@ def cluster_status(cluster: Cluster, *, nodes: bool = True) -> Status:
     Without `nodes` no node's object is read, for those who ask many times a second."""
     cluster.reread()
     components, faults, failures = _components(cluster.pk), _faults(cluster.pk), _failures(cluster.pk)
-    status = described(
-        cluster, cluster.virtual_time(time.time()), group_status(cluster.pk), components, faults, failures
-    )
+    wall = time.time()
+    status = described(cluster, cluster.virtual_time(wall), group_status(cluster.pk), components, faults, failures)
+    status["clock"] |= {
+        "actual_speed": pacing.actual_speed(cluster, wall),
+        "waiting_for": pacing.waiting_for(cluster, wall),
+    }
     return status | {"nodes": _nodes(cluster, components)} if nodes else status
 
 
@@ -105,6 +109,15 @@ def _but(etcd: Status) -> str:
     return "" if etcd["quorum"] and etcd["together"] == etcd["alive"] else f"; {etcd['say']}"
 
 
+def _slow_clock(clock: Status) -> list[str]:
+    """A line about a clock that runs below the chosen speed."""
+    if roles := clock.get("waiting_for"):
+        return [f"clock: stopped, waiting for the worker process of: {', '.join(roles)}"]
+    if not clock["paused"] and clock.get("actual_speed", clock["speed"]) < clock["speed"]:
+        return [f"clock: runs at {clock['actual_speed']:g}× because the server cannot keep up"]
+    return []
+
+
 def as_text(status: Status) -> str:
     """For the terminal."""
     clock, etcd = status["clock"], status["etcd"]
@@ -113,6 +126,7 @@ def as_text(status: Status) -> str:
         f"{status['name']}  revision {status['revision']}  {timestamp(clock['now'])}  {pace}",
         f"etcd: {'quorum' if etcd['quorum'] else 'NO QUORUM'}, leader {etcd['leader'] or 'none'}{_but(etcd)}",
     ]
+    lines[1:1] = _slow_clock(clock)
     for member in etcd["members"]:
         lines.append(
             f"  {member['name']:10} {member['state']:8} {member['role'] or '-':10} term {member['term']}"

@@ -1,6 +1,7 @@
 """A simulated cluster, its virtual clock, and who drives which part of it."""
 
 from collections.abc import Collection
+from math import exp, inf
 
 from django.conf import settings
 from django.db import models, transaction
@@ -11,6 +12,20 @@ from core.models import limits
 from core.models.fields import JSONField
 from core.models.prepared import prepared
 
+CLOCK_FIELDS = ("clock_base", "clock_anchor", "control_plane_until", "nodes_until", "lag", "lag_at")
+"""The fields to save after `anchor` or `extend_clock`."""
+
+UNTIL_FIELDS = {"control-plane": "control_plane_until", "nodes": "nodes_until"}
+REPORT_EVERY = 10.0  # virtual seconds between two progress reports of a role; Leases are renewed at the same times
+REPORT_SLACK = 5.0  # virtual seconds that a report may be late before the clock stops
+LAG_WINDOW = 3.0  # wall seconds; the time constant of the average that `lag` is
+POLL_MAX = 1.0  # wall seconds between two checks whether a held clock runs again
+
+
+def limit_after(progress: float) -> float:
+    """How far the clock may run once a role has done all that was due before the virtual time `progress`."""
+    return (progress // REPORT_EVERY + 1) * REPORT_EVERY + REPORT_SLACK
+
 
 class Cluster(models.Model):
     """One simulated cluster. Its row lock is the critical section of every change to it.
@@ -18,6 +33,9 @@ class Cluster(models.Model):
     Virtual time is `clock_base + (wall - clock_anchor) * speed`, in seconds since the Unix epoch; while `paused` it is
     `clock_base`, and so it is while the cluster sleeps because nobody is there (`core.engine.sleeping`). Changing speed or
     pausing re-anchors, so time never jumps.
+
+    The clock waits for the slowest role: it is held at `clock_limit` until the workers report progress
+    (`core.engine.pacing`). The time that it spent there is dropped, not made up.
     """
 
     class Profile(models.TextChoices):
@@ -43,6 +61,16 @@ class Cluster(models.Model):
     started = models.FloatField(default=0, help_text="virtual seconds at which its life began")
     clock_base = models.FloatField(help_text="virtual seconds at the anchor")
     clock_anchor = models.FloatField(help_text="wall seconds when the clock read clock_base")
+    control_plane_until = models.FloatField(
+        null=True,
+        blank=True,
+        help_text="virtual seconds at which the clock waits for the control plane; null: no limit",
+    )
+    nodes_until = models.FloatField(
+        null=True, blank=True, help_text="virtual seconds at which the clock waits for the nodes; null: no limit"
+    )
+    lag = models.FloatField(default=0, help_text="the share of recent wall time for which the clock was held")
+    lag_at = models.FloatField(default=0, help_text="wall seconds at which lag was measured")
 
     revision = models.BigIntegerField(default=0, help_text="the newest applied MVCC revision")
     compacted = models.BigIntegerField(default=0, help_text="revisions at or below are no longer readable one by one")
@@ -132,22 +160,69 @@ class Cluster(models.Model):
         """What it may take of the machine."""
         return limits.GUEST if self.guest else limits.ALONE
 
+    @property
+    def clock_limit(self) -> float:
+        """The virtual time at which the clock waits for a role. It never decreases."""
+        if self.control_plane_until is None or self.nodes_until is None:
+            return inf
+        return max(self.clock_base, min(self.control_plane_until, self.nodes_until))
+
+    def until(self, role: str) -> float | None:
+        """The virtual time at which the clock waits for `role`; None while it has no limit."""
+        until: float | None = getattr(self, UNTIL_FIELDS[role])
+        return until
+
     def virtual_time(self, wall: float) -> float:
         """The cluster's time at the wall time `wall`, both in seconds since the Unix epoch."""
         if self.stands:
             return self.clock_base
+        return min(self._unheld_time(wall), self.clock_limit)
+
+    def _unheld_time(self, wall: float) -> float:
         return self.clock_base + (wall - self.clock_anchor) * self.speed
 
+    def held_for(self, wall: float) -> float:
+        """Wall seconds for which the clock has been at its limit; 0 while it runs, is paused or sleeps."""
+        excess = 0.0 if self.stands else self._unheld_time(wall) - self.clock_limit
+        return excess / self.speed if excess > 0 else 0.0
+
+    def lag_share(self, wall: float) -> float:
+        """The share of the last few wall seconds for which the clock was held, from 0 to 1."""
+        held = self.held_for(wall)
+        before = self.lag * exp(-max(0.0, wall - held - self.lag_at) / LAG_WINDOW)
+        return 1 - (1 - before) * exp(-held / LAG_WINDOW)
+
     def wall_delay(self, due: float, wall: float) -> float:
-        """Wall seconds from `wall` until virtual time `due`; infinite while the clock stands."""
+        """Wall seconds from `wall` until virtual time `due`; infinite while the clock stands.
+
+        While the clock is held, it is when to check again: the longer it has been held, the later.
+        """
         if self.stands or self.speed <= 0:
-            return float("inf")
-        return max(0.0, (due - self.virtual_time(wall)) / self.speed)
+            return inf
+        left = (due - self.virtual_time(wall)) / self.speed
+        return max(left, min(self.held_for(wall), POLL_MAX)) if left > 0 else 0.0
 
     def anchor(self, wall: float, *, now: float | None = None) -> None:
         """Re-anchor at `wall`, keeping virtual time or setting it to `now`; call before changing speed or pausing."""
         self.clock_base = self.virtual_time(wall) if now is None else now
         self.clock_anchor = wall
+        self.lag = 0.0
+        if now is not None and self.clock_limit < inf:
+            self.extend_clock(wall, UNTIL_FIELDS, now)
+
+    def extend_clock(self, wall: float, roles: Collection[str], progress: float) -> None:
+        """Let the clock run on, because `roles` have done all that was due before the virtual time `progress`.
+
+        A held clock continues where it stopped. `clock_anchor` stays, because it also tells when a user last set the clock.
+        """
+        now = self.virtual_time(wall)
+        if held := self.held_for(wall):
+            self.lag, self.lag_at = self.lag_share(wall), wall
+            self.clock_base -= held * self.speed
+        for role, name in UNTIL_FIELDS.items():
+            until = self.until(role)
+            until = now + REPORT_EVERY + REPORT_SLACK if until is None else max(until, now)
+            setattr(self, name, max(until, limit_after(progress)) if role in roles else until)
 
 
 @prepared

@@ -5,6 +5,7 @@ of the role works until it does, so whatever wakes it meanwhile finds it resting
 """
 
 import logging
+from math import inf
 from typing import NamedTuple
 
 from core.client import LoopId
@@ -22,11 +23,15 @@ Subject = tuple[int, str]
 
 
 class Rest(NamedTuple):
-    """How often the role failed in a row, since when, and until when it rests (virtual seconds)."""
+    """How often the role failed in a row, since when, and until when it rests (virtual seconds).
+
+    `retry_at` is the end in wall seconds. That one counts, because cluster time waits for a role that is not driven.
+    """
 
     tries: int
     since: float
     until: float
+    retry_at: float
 
 
 class Rests:
@@ -40,7 +45,7 @@ class Rests:
         rest = self._rests.get((cluster_id, role))
         if rest is None:
             return 0.0
-        return Cluster.read(cluster_id).wall_delay(rest.until, WallClock().wall())
+        return _wall_seconds_left(Cluster.read(cluster_id), rest)
 
     def begin(self, cluster_id: int, role: str, error: Exception) -> float:
         """A drive of the role raised `error`. Answers the wall seconds until the next."""
@@ -53,10 +58,11 @@ class Rests:
         try:
             cluster = Cluster.read(cluster_id)
             now = WallClock().now(cluster)
-            rest = Rest(tries, before.since if before is not None else now, now + seconds)
+            retry_at = WallClock().wall() + seconds / cluster.speed
+            rest = Rest(tries, before.since if before is not None else now, now + seconds, retry_at)
             self._rests[(cluster_id, role)] = rest
             _note(cluster_id, role, Failing(words(error), rest.since, tries, rest.until))
-            return cluster.wall_delay(rest.until, WallClock().wall())
+            return _wall_seconds_left(cluster, rest)
         except Cluster.DoesNotExist:
             self._rests.pop((cluster_id, role), None)
         except Exception as unwritten:
@@ -70,6 +76,10 @@ class Rests:
             logger.warning("the %s of cluster %s is driven again", role, cluster_id)
         if Failure.objects.filter(cluster_id=cluster_id, component=role, loop="").exists():
             _note(cluster_id, role, None)
+
+
+def _wall_seconds_left(cluster: Cluster, rest: Rest) -> float:
+    return inf if cluster.stands else max(0.0, rest.retry_at - WallClock().wall())
 
 
 def _note(cluster_id: int, role: str, failing: Failing | None) -> None:

@@ -1,6 +1,7 @@
 // What is kept of a cluster's life, for the time bar: how much changed when, what is marked, and what was broken from when to when.
 // It follows the live feed whichever moment the picture shows. Pure: each function gives a new timeline.
 import { COMPONENT, DEEDS, EFFECTS, ETCD_QUORUM, FAULT, RAFT_ROLE, ROLES, STATES } from './events.gen.js';
+import { virtualNow } from './model/clock.js';
 import { tr } from './language.js';
 
 const SIGNED = { breaks: { sign: '✕', tone: 'bad' }, heals: { sign: '+', tone: 'ok' }, changes: { sign: '●', tone: '' } };
@@ -77,7 +78,7 @@ function added(known, counts) {
 }
 
 /** The cluster's time at the browser's time `wall`. */
-export const presentOf = ({ now, wall: then, speed, paused }, wall) => (paused ? now : now + ((wall - then) / 1000) * speed);
+export const presentOf = virtualNow;
 
 /** The mark before (-1) or after (1) a moment, in seconds of the cluster. */
 export const nextMark = ({ marks }, time, way) => (way > 0 ? marks.find(({ at }) => at > time + 0.011) : marks.findLast(({ at }) => at < time - 0.011));

@@ -2,6 +2,7 @@
 import { tr } from './language.js';
 import { linkTo, named } from './past.js';
 import { TimeBar } from './timebar.js';
+import { drawSlowClock } from './slowclock.js';
 import { begin, extend, presentOf } from './timeline.js';
 import { clock } from './words.js';
 
@@ -19,6 +20,7 @@ export class TimeRoom {
     this.link = document.querySelector('#was [data-copy]');
     this.part = document.querySelector('#was [data-part]');
     this.alone = document.getElementById('was-alone');
+    this.slow = document.getElementById('slow-clock');
     this.pace = document.getElementById('replay');
     const at = (time) => this.past.go(time - this.timeline.started);
     this.bar = new TimeBar(document.getElementById('timeline'), {
@@ -62,6 +64,7 @@ export class TimeRoom {
       if (!this.timeline) return;
       const { at, isOn } = this.past;
       const word = isOn || !this.isLive() ? [tr('AS IT WAS'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('ASLEEP') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
+      drawSlowClock(this.slow, isOn || !this.isLive() ? {} : this.timeline);
       this.bar.draw(this.timeline, this.now(), isOn ? this.timeline.started + at : null, word);
     });
   }

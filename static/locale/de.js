@@ -305,6 +305,8 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "of a message\u0004lost": "verloren",
 "nothing was done: open this page again": "nichts ist geschehen: Öffne diese Seite neu",
 "the server does not answer": "der Server antwortet nicht",
+"Cluster time is waiting for the server. This is not a fault in the cluster.": "Die Clusterzeit wartet auf den Server. Das ist kein Fehler im Cluster.",
+"The server is busy: cluster time runs at {actual}× instead of {speed}×.": "Der Server ist ausgelastet: Die Clusterzeit läuft mit {actual}× statt {speed}×.",
 "follow it": "verfolgen",
 "how it went": "wie es ablief",
 "what came of it": "was daraus wurde",

@@ -111,7 +111,8 @@ def test_copy_of_a_sleeping_cluster_is_awake(cluster):
     assert checkpoint.put(checkpoint.take(cluster), "copy").asleep is None
 
 
-def test_time_in_which_the_machine_was_off_passes_for_no_cluster(cluster):
+def test_time_in_which_the_machine_was_off_passes_for_no_cluster_of_an_earlier_release(cluster):
+    Cluster.objects.filter(pk=cluster.pk).update(control_plane_until=None, nodes_until=None)
     then = now(cluster)
     off_since = time.time() - HOUR
     Cluster.objects.filter(pk=cluster.pk).update(clock_anchor=off_since - 1, clock_base=then - 1)
@@ -121,14 +122,8 @@ def test_time_in_which_the_machine_was_off_passes_for_no_cluster(cluster):
     assert now(cluster) == pytest.approx(then, abs=5)
 
 
-def test_closed_lid_is_noticed_by_the_clock_that_stood(cluster, monkeypatch):
-    absence, then = sleeping.Absence(), now(cluster)
-    Cluster.objects.filter(pk=cluster.pk).update(clock_anchor=time.time() - HOUR - 1, clock_base=then)
-    ahead = sleeping._ahead() + HOUR
-    monkeypatch.setattr(sleeping, "_ahead", lambda: ahead)
-    absence.notice()
-    cluster.refresh_from_db()
-    assert now(cluster) == pytest.approx(then, abs=5)
+def test_a_closed_lid_costs_a_cluster_fifteen_seconds_at_most(cluster):
+    assert cluster.virtual_time(time.time() + HOUR) - now(cluster) <= 15
 
 
 def test_a_command_puts_it_to_sleep_and_the_list_says_so(cluster):

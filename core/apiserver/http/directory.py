@@ -33,6 +33,11 @@ class Entry(NamedTuple):
     until: float
     is_whole: bool
 
+    @property
+    def is_at_clock_limit(self) -> bool:
+        """Whether the row may be outdated: workers extend the limit of its clock without an announcement."""
+        return not self.cluster.stands and self.server.now(self.cluster) >= self.cluster.clock_limit
+
 
 class Directory:
     """From a cluster's name in a URL to its API server; answers are kept for a moment, and dropped when it changes."""
@@ -46,7 +51,7 @@ class Directory:
     def find(self, name: str) -> Entry:
         """Raises NotFound, which names the clusters there are, and Unavailable."""
         entry = self._entries.get(name)
-        if entry is None or entry.until < time.monotonic():
+        if entry is None or entry.until < time.monotonic() or entry.is_at_clock_limit:
             entry = self._entries[name] = self._look(name)
         return entry
 

@@ -9,6 +9,7 @@ from django.db.models import QuerySet
 from core.apiserver.server import ApiServer
 from core.client.transport import WatchEvent
 from core.dashboard.feed.batches import Batch, Position, batch
+from core.dashboard.feed.clock import clock_of
 from core.dashboard.feed.lineage import Lineage, Link
 from core.dashboard.feed.store import drawn
 from core.engine.clock import WallClock
@@ -90,7 +91,9 @@ PARTS = ("profile", "etcd", "components", "faults", "failures")
 def status_of(cluster: Cluster) -> dict[str, Any]:
     """The cluster's status without what moves by itself, so that equal means unchanged, and without the nodes: the picture
     has their objects, and to read those of a thousand nodes for every batch would take longer than a batch."""
-    return parts_of(status_shown(cluster, nodes=False) | {"programme": shown(cluster.pk)})
+    return parts_of(status_shown(cluster, nodes=False) | {"programme": shown(cluster.pk)}) | {
+        "clock": clock_of(cluster)
+    }
 
 
 class StatusReader:
@@ -106,7 +109,7 @@ class StatusReader:
         wall = WallClock().wall()
         topology, read_at = self._at
         if topology == cluster.topology and 0 <= wall - read_at < ANEW_EVERY * leisure:
-            self._known = self._known | {"etcd": drawn(etcd_status(cluster))}
+            self._known = self._known | {"etcd": drawn(etcd_status(cluster)), "clock": clock_of(cluster)}
         else:
             self._known, self._at = status_of(cluster), (cluster.topology, wall)
         return self._known

@@ -11,6 +11,7 @@ from django.db.models import Count, IntegerField, Q
 from django.db.models.functions import Cast, Floor
 
 from core.client.transport import WatchEvent
+from core.dashboard.feed.clock import clock_of
 from core.dashboard.feed.lineage import OF_NO_PERSON, is_person
 from core.dashboard.moments import seconds_on_clock
 from core.engine.clock import WallClock
@@ -55,7 +56,7 @@ def timeline(cluster: Cluster) -> dict[str, Any]:
         "started": cluster.started,
         "first": first,
         "now": WallClock().now(cluster),
-        "clock": {"speed": cluster.speed, "paused": cluster.stands, "asleep": cluster.asleep is not None},
+        "clock": clock_of(cluster),
         "journal": [
             {"k": entry.event.kind, "s": entry.seq, "at": entry.time, "say": sentence(entry.event)}
             | entry.event.to_wire()

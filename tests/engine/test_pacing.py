@@ -1,0 +1,173 @@
+"""Cluster time waits for the slowest role. The two workers and the wall clock are simulated."""
+
+import time
+
+import pytest
+
+from core.apiserver.http.directory import Directory
+from core.dashboard.feed.clock import clock_of
+from core.engine import clusters, control, copies, pacing
+from core.engine.checkpoint import take
+from core.engine.drive import Driver
+from core.engine.host import Host
+from core.engine.roles import CONTROL_PLANE, NODES, ROLES
+from core.engine.status import as_text, cluster_status
+from core.faults import act
+from core.kube.objects import is_true
+from core.kube.resources import LEASES
+from core.models import Cluster
+from core.processes.rests import Rests
+from tests.world import START, World
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db]
+
+
+class Workers:
+    """One driver for each role, on a wall clock that the test moves. It is also their `Clock`."""
+
+    def __init__(self, monkeypatch, speed, nodes=2):
+        self.world = World(workers=nodes)
+        self.pk, self.time = self.world.cluster.pk, time.time()
+        monkeypatch.setattr(time, "time", self.wall)
+        Cluster.objects.filter(pk=self.pk).update(speed=speed, clock_base=START, clock_anchor=self.time)
+        self.drivers = {role: Driver(Host(self.pk, (role,), self, role)) for role in ROLES}
+        self.run(0)
+
+    def wall(self):
+        return self.time
+
+    def now(self, cluster):
+        return cluster.virtual_time(self.time)
+
+    @property
+    def row(self):
+        return Cluster.read(self.pk)
+
+    @property
+    def elapsed(self):
+        return self.now(self.row) - START
+
+    def run(self, seconds, roles=ROLES, steps=1):
+        """Let wall time pass, and drive `roles` after each step. Driving never moves the clock, in either direction."""
+        for _ in range(steps):
+            self.time += seconds / steps
+            before = self.elapsed
+            for role in roles:
+                self.drivers[role].drive()
+                assert self.elapsed == pytest.approx(before, abs=1e-4)
+
+    def act(self, verb, target):
+        act(self.row, verb, target, now=self.now)
+
+    def assert_healthy(self):
+        assert [is_true(node, "Ready") for node in self.world.all("nodes")] == [True, True]
+        assert not [event for event in self.world.all("events") if event["reason"] == "NodeNotReady"]
+        assert [lease["spec"]["leaseTransitions"] for lease in self.world.all(LEASES, "kube-system")] == [0, 0]
+
+
+def test_a_healthy_host_keeps_exact_pace(monkeypatch):
+    workers = Workers(monkeypatch, speed=1)
+    before = workers.row
+    workers.run(60, steps=15)  # each timer is up to four seconds late
+    after = workers.row
+    assert (after.clock_base, after.clock_anchor) == (before.clock_base, before.clock_anchor)
+    assert workers.elapsed == pytest.approx(60)
+    assert (cluster_status(after)["clock"]["actual_speed"], clock_of(after)["actual"]) == (1, None)
+    assert "clock:" not in as_text(cluster_status(after))
+
+
+@pytest.mark.parametrize("stopped", [(NODES,), (CONTROL_PLANE,), ROLES], ids="+".join)
+def test_the_clock_waits_for_a_stopped_worker_and_goes_on_without_a_jump(monkeypatch, stopped):
+    workers = Workers(monkeypatch, speed=20)
+    workers.act("replicate", "scheduler")
+    workers.run(0.25, steps=3)
+    workers.run(3600, [role for role in ROLES if role not in stopped], steps=5)
+    assert workers.elapsed == 15
+    status = cluster_status(workers.row)
+    assert (status["clock"]["actual_speed"], status["clock"]["waiting_for"]) == (0, list(stopped))
+    assert f"clock: stopped, waiting for the worker process of: {', '.join(stopped)}" in as_text(status)
+    assert clock_of(workers.row) == {"speed": 20, "paused": False, "asleep": False, "until": START + 15, "actual": 0}
+    assert workers.row.wall_delay(START + 15.001, workers.time) == 1  # a waiting worker does not spin
+
+    workers.run(0)
+    workers.run(3, steps=15)
+    assert workers.elapsed == pytest.approx(75)
+    workers.assert_healthy()
+
+
+def test_a_slow_worker_slows_the_clock_and_the_status_says_so(monkeypatch):
+    workers = Workers(monkeypatch, speed=100)
+    for _ in range(12):
+        workers.run(0.8, [CONTROL_PLANE], steps=2)
+        workers.run(0, [NODES])
+    assert workers.elapsed == pytest.approx(125)
+    workers.assert_healthy()
+    status = cluster_status(workers.row)
+    assert 10 < status["clock"]["actual_speed"] == clock_of(workers.row)["actual"] < 20
+    assert "because the server cannot keep up" in as_text(status)
+
+    control.set_speed(workers.row, 1)
+    workers.run(1)
+    assert clock_of(workers.row)["actual"] is None
+
+
+def test_a_role_reports_no_progress_past_work_that_is_still_waiting(monkeypatch):
+    workers = Workers(monkeypatch, speed=1, nodes=3)
+    workers.run(11, [CONTROL_PLANE])
+    nodes = workers.drivers[NODES]
+    nodes.host.agenda.advance(START + 11)  # three heartbeats are due, and only two get their turn
+    workers.run(20, [CONTROL_PLANE], steps=2)
+    nodes.drive(steps=1)
+    workers.run(20, [CONTROL_PLANE], steps=2)
+    nodes.drive(steps=1)
+    assert (workers.elapsed, workers.row.until(NODES)) == (25, START + 25)
+
+
+def test_simulated_faults_do_not_hold_the_clock(monkeypatch):
+    workers = Workers(monkeypatch, speed=20)
+    workers.act("kill", "node/worker-1")
+    workers.run(3, steps=15)
+    assert [is_true(node, "Ready") for node in workers.world.all("nodes")] == [False, True]
+    workers.act("pause", "node/worker-2")
+    for target in ("controller-manager", "scheduler", "cloud-controller-manager", "apiserver", "etcd-0", "etcd-1"):
+        workers.act("kill", target)
+    workers.run(3, steps=15)
+    assert workers.elapsed == pytest.approx(120)
+
+
+def test_a_role_that_fails_is_retried_although_the_clock_waits_for_it(monkeypatch):
+    workers, rests = Workers(monkeypatch, speed=1), Rests()
+    workers.run(60, [CONTROL_PLANE])
+    assert rests.begin(workers.pk, NODES, LookupError("broken")) == 1
+    workers.run(1, [CONTROL_PLANE])
+    assert rests.left(workers.pk, NODES) == 0
+
+
+def test_new_forked_and_reset_clusters_wait_for_their_first_workers(monkeypatch):
+    workers = Workers(monkeypatch, speed=100)
+    early = take(workers.row)
+    workers.run(0.6, steps=15)
+    made = [clusters.create("new", members=1, workers=0), copies.fork(workers.row, "fork"), workers.row]
+    copies.reset(made[-1], early)
+    for cluster in made:
+        assert cluster.virtual_time(workers.time + 3600) - workers.now(cluster) == pytest.approx(15)
+        assert pacing.waiting_for(cluster, workers.time + 3600) == list(ROLES)
+
+
+def test_the_api_does_not_answer_from_a_row_whose_limit_has_passed(monkeypatch):
+    workers = Workers(monkeypatch, speed=100)
+    monkeypatch.setattr(time, "monotonic", lambda: 0.0)
+    directory = Directory(lambda name: workers.drivers[NODES].host.server)
+    directory.find("test")
+    workers.run(0.4, steps=10)
+    assert workers.now(directory.find("test").cluster) == pytest.approx(START + 40)
+
+
+def test_stepping_moves_the_limit_along(monkeypatch):
+    workers = Workers(monkeypatch, speed=1)
+    cluster = workers.row
+    control.pause(cluster)
+    while cluster.clock_base < START + 20:
+        control.step(cluster)
+    control.resume(cluster)
+    assert cluster.virtual_time(workers.time + 3) == pytest.approx(cluster.clock_base + 3)
