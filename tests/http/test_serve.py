@@ -4,13 +4,22 @@ import asyncio
 import logging
 import sys
 from collections.abc import Iterator
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from uvicorn import Config
 from uvicorn.server import ServerState
 
-from core.apiserver.http.serve import DISCARD_SECONDS, HEAD_MAX, HEAD_SECONDS, LINGER_SECONDS, BoundedProtocol, is_ours
+from core.apiserver.http.serve import (
+    DISCARD_SECONDS,
+    HEAD_MAX,
+    HEAD_SECONDS,
+    LINGER_SECONDS,
+    BoundedProtocol,
+    WebSocketProtocol,
+    is_ours,
+)
 
 
 class Line(asyncio.Transport):
@@ -149,3 +158,27 @@ def test_log_tells_our_mistakes_and_not_the_clients() -> None:
         b"\xff".decode()
     except UnicodeDecodeError:
         assert not is_ours(record(logging.ERROR, sys.exc_info()[1]))
+
+
+def test_a_refused_handshake_knows_the_certificate_and_logs_no_error(loop: Clock, caplog) -> None:
+    scopes = []
+
+    async def refuse(scope: Any, receive: Any, send: Any) -> None:
+        scopes.append(scope)
+        await send({"type": "websocket.http.response.start", "status": 405, "headers": []})
+        await send({"type": "websocket.http.response.body", "body": b""})
+
+    config, line = Config(refuse, ws=WebSocketProtocol, lifespan="off", log_config=None), Line()
+    line._extra["ssl_object"] = SimpleNamespace(getpeercert=lambda binary_form: b"certificate")
+    protocol = WebSocketProtocol(config, ServerState(), {}, loop)
+    protocol.connection_made(line)
+    protocol.data_received(
+        b"GET / HTTP/1.1\r\nhost: x\r\nupgrade: websocket\r\nconnection: upgrade\r\nsec-websocket-version: 13\r\n"
+        b"sec-websocket-key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n"
+    )
+    logging.getLogger("uvicorn.error").addHandler(caplog.handler)
+    loop.pass_time(1)
+    logging.getLogger("uvicorn.error").removeHandler(caplog.handler)
+    assert line.heard.startswith(b"HTTP/1.1 405 ")
+    assert {"tls", "websocket.http.response"} <= scopes[0]["extensions"].keys()
+    assert [record.message for record in caplog.records if record.levelno >= logging.ERROR] == []

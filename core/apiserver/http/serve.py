@@ -15,6 +15,7 @@ from typing import Any
 
 import uvicorn
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
+from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
 from core.apiserver.http.certificates import ServerCertificate
 
@@ -46,9 +47,7 @@ class BoundedProtocol(HttpToolsProtocol):
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         """The time for the first head begins with the connection. Who shows a certificate has shown it by then."""
         super().connection_made(transport)
-        shown = transport.get_extra_info("ssl_object")
-        if shown is not None and (certificate := shown.getpeercert(binary_form=True)):
-            self.tls = {"tls": {"client_cert_chain": (ssl.DER_cert_to_PEM_cert(certificate),)}}
+        self.tls = tls_extension(transport)
         self._expect_head()
 
     def connection_lost(self, exc: Exception | None) -> None:
@@ -122,6 +121,28 @@ class BoundedProtocol(HttpToolsProtocol):
             self.head_timer = None
 
 
+class WebSocketProtocol(WebSocketsSansIOProtocol):
+    """A WebSocket connection that knows its client certificate, and whose handshake can be refused with a response."""
+
+    async def run_asgi(self) -> None:
+        """Add the TLS extension to the scope."""
+        self.scope["extensions"] = self.scope.get("extensions", {}) | tls_extension(self.transport)
+        await super().run_asgi()
+
+    async def send(self, message: Any) -> None:
+        """uvicorn logs an unfinished handshake as an error, even if the application has sent a response."""
+        await super().send(message)
+        if message["type"] == "websocket.http.response.body" and not message.get("more_body"):
+            self.handshake_complete = True
+
+
+def tls_extension(transport: asyncio.Transport) -> dict[str, Any]:
+    """ASGI's TLS extension with the client's certificate; empty if the client presented none."""
+    connection = transport.get_extra_info("ssl_object")
+    certificate = connection.getpeercert(binary_form=True) if connection is not None else None
+    return {"tls": {"client_cert_chain": (ssl.DER_cert_to_PEM_cert(certificate),)}} if certificate else {}
+
+
 def is_ours(record: logging.LogRecord) -> bool:
     """What a client got wrong it is told; the log is for what went wrong here."""
     error = record.exc_info[1] if record.exc_info else None
@@ -154,7 +175,7 @@ def door(application: Any, *, date_header: bool, tls: ssl.SSLContext | None = No
     config = uvicorn.Config(
         application,
         http=BoundedProtocol,
-        ws="websockets-sansio",
+        ws=WebSocketProtocol,
         ws_max_size=WEBSOCKET_MESSAGE_MAX,
         ws_per_message_deflate=False,
         lifespan="off",
