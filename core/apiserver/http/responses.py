@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator, Callable, Sequence
 from dataclasses import dataclass, field
 from email.utils import formatdate
+from itertools import accumulate
 from typing import Any
 
 import orjson
@@ -10,6 +11,7 @@ import yaml
 
 from core.apimachinery import plainyaml
 from core.apimachinery.patches.json import REJECTED
+from core.apiserver.http import gojson
 from core.apiserver.http.negotiation import JSON, YAML, Form
 from core.kube.errors import ApiError, NotAuthorized
 from core.kube.objects import Obj
@@ -20,7 +22,8 @@ TEXT = "text/plain; charset=utf-8"
 NOT_FOUND = b"404 page not found\n"
 NO_SNIFF = (b"x-content-type-options", b"nosniff")
 CACHE = (b"cache-control", b"no-cache, private")
-MAX_WARNINGS = 10  # headers; the rest would only fill the terminal
+MAX_WARNINGS = 80  # headers; Python's http.client refuses a response with more than 100
+WARNING_TOTAL, WARNING_CUT = 4096, 256  # characters; above that total, Kubernetes cuts each warning and drops the rest
 HEADER_TEXT = str.maketrans({"\\": "\\\\", '"': '\\"', "\r": " ", "\n": " ", "\0": " "})
 
 # The statuses which the real server makes from the HTTP code alone, and which then say `"details": {}`; and REJECTED.
@@ -76,8 +79,8 @@ def encode(obj: Any, form: Form, pretty: bool = False) -> bytes:
         text: str = yaml.dump(obj, Dumper=Dumper, allow_unicode=True, default_flow_style=False, width=2**20)
         return text.encode()
     if pretty:
-        return orjson.dumps(obj, option=orjson.OPT_INDENT_2) + b"\n"
-    return orjson.dumps(obj) + b"\n"
+        return gojson.dumps(obj, orjson.OPT_INDENT_2) + b"\n"
+    return gojson.dumps(obj) + b"\n"
 
 
 def of_object(obj: Any, form: Form, *, code: int = 200, pretty: bool = False) -> Response:
@@ -112,6 +115,11 @@ def page_not_found() -> Response:
 
 def warnings(texts: Sequence[str]) -> list[Header]:
     """`Warning: 299 - "…"` headers, which kubectl prints."""
+    if sum(map(len, texts)) > WARNING_TOTAL:
+        cut = [text[:WARNING_CUT] for text in texts[:MAX_WARNINGS]]
+        texts = [
+            text for text, end in zip(cut, accumulate(map(len, cut)), strict=True) if end - len(text) < WARNING_TOTAL
+        ]
     return [
         (b"warning", f'299 - "{text.translate(HEADER_TEXT)}"'.encode("ascii", "replace"))
         for text in texts[:MAX_WARNINGS]

@@ -11,9 +11,8 @@ from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import Executor
 from typing import Any
 
-import orjson
-
 from core.apiserver.clientclock import ClockReading
+from core.apiserver.http import gojson
 from core.apiserver.http.negotiation import Form
 from core.apiserver.http.responses import Stream
 from core.apiserver.http.views import shown
@@ -131,4 +130,4 @@ class WatchStream:
                 headers=self.headers_due,
             )
             self.headers_due = False
-        return orjson.dumps({"type": kind, "object": obj}) + b"\n"
+        return gojson.dumps({"type": kind, "object": obj}) + b"\n"
