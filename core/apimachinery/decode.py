@@ -16,6 +16,7 @@ from typing import Any
 import orjson
 
 from core.apimachinery import plainyaml
+from core.apimachinery.fieldorder import DUPLICATE, field_order
 from core.kube.errors import ApiError, BadRequest, TooLarge, UnsupportedMediaType
 from core.kube.nesting import DEPTH_MAX, TOO_DEEP, is_too_deep
 
@@ -54,7 +55,6 @@ NUL = "text must not contain NUL characters"
 SURROGATE = "text must be valid Unicode"
 RANGE = "a number is out of the range of 64-bit integers"
 FINITE = "a number is not finite"
-DUPLICATE = 'duplicate field "{path}"'
 
 # What Go says where Python's parser stops, by what Python says.
 GO_TEXTS = (
@@ -75,6 +75,8 @@ class Decoded:
 
     value: Any
     warnings: tuple[str, ...] = ()
+    order: tuple[str, ...] = ()
+    """Of JSON with duplicate fields: the paths of its fields in the order of the text."""
 
 
 def decode_body(raw: bytes, content_type: str, *, kind: str = "", find_duplicates: bool = False) -> Decoded:
@@ -179,7 +181,8 @@ def _json(raw: bytes, find_duplicates: bool) -> Decoded:
     except orjson.JSONDecodeError as error:
         raise _Unreadable(f"json parse error: {_why_not_json(raw, error)}") from None
     # The parser that sees duplicates recurses, and what is too deep is refused anyway.
-    return Decoded(value, tuple(_duplicates(raw)) if find_duplicates and not is_too_deep(value) else ())
+    duplicates = tuple(_duplicates(raw)) if find_duplicates and not is_too_deep(value) else ()
+    return Decoded(value, duplicates, field_order(raw) if duplicates else ())
 
 
 def _yaml(raw: bytes, media_type: str, kind: str) -> Decoded:

@@ -110,6 +110,7 @@ class Request:
     cause       the revision that was being handled when this was sent; 0 when a person sent it
     waiting     how long it may wait for an answer, when it may
     duplicates  what was wrong with the body's text though it could be read: `duplicate field "spec.replicas"`
+    field_order with duplicates, the paths of the body's fields in the order of its text
 
     Set when a client's request is converted to cluster time (`core.apiserver.clientclock`):
     clock_offset   seconds that the client's clock is ahead of the cluster's
@@ -138,6 +139,7 @@ class Request:
     warnings: list[str] = field(default_factory=list)
     clock_offset: int = 0
     client_times: Mapping[str, tuple[str, str]] | None = None
+    field_order: tuple[str, ...] = ()
 
     @property
     def is_read(self) -> bool:

@@ -49,6 +49,7 @@ def decode_into(request: Request, row: Resource, incoming: Incoming) -> tuple[st
     _take(request, decoded.value)
     if kind == row.kind:  # told together with unknown fields, once the object is decoded
         request.duplicates = decoded.warnings
+        request.field_order = decoded.order if request.verb != "patch" else ()  # a patch's own errors come first
         return ()
     if decoded.warnings and level == "Strict":
         version = row.version

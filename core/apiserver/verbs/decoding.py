@@ -10,6 +10,7 @@ import orjson
 
 from core.apimachinery.conversion import spoken_row, to_stored
 from core.apimachinery.decode import BODY_BYTES_MAX, without_nul
+from core.apimachinery.fieldorder import strict_errors
 from core.apimachinery.schema import conform
 from core.kube.errors import BadRequest, TooLarge
 from core.kube.objects import Obj
@@ -24,7 +25,7 @@ WITH_SPEC = frozenset({"deployments.apps", "nodes", "pods", "replicasets.apps", 
 """Kinds whose spec may be left out of a body but is there, empty, for the stages that follow."""
 VALUE_MAX = 1_572_864  # bytes; etcd's --max-request-bytes
 TOO_LARGE = "etcdserver: request is too large"
-STRICT, UNKNOWN_FIELD = "strict decoding error: ", 'unknown field "{path}"'
+STRICT = "strict decoding error: "
 METADATA = "metadata is not an object"
 NOT_AN_OBJECT = (
     "the object provided is unrecognized (must be of type {kind}): couldn't get version/kind; json parse error"
@@ -96,7 +97,7 @@ def check_fields(row: Resource, request: Request, obj: Obj) -> None:
     """
     unknown = conform(row, obj)
     mode = request.options.get("fieldValidation") or "Warn"
-    said = [*request.duplicates, *(UNKNOWN_FIELD.format(path=path) for path in unknown)]
+    said = strict_errors(request.duplicates, unknown, request.field_order) if unknown or request.duplicates else []
     if not said or mode == "Ignore":
         return
     if mode == "Strict":
