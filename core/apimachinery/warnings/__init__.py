@@ -9,12 +9,12 @@ of the strategies in `pkg/registry`.
 """
 
 from collections.abc import Iterator
-from itertools import islice
+from itertools import chain, islice
 
 from core.apimachinery.formats import LABEL_MAX, TOO_LONG
-from core.apimachinery.warnings.pods import pod_warnings
+from core.apimachinery.warnings.pods import apparmor_warnings, pod_warnings
 from core.apimachinery.warnings.volumes import claim_warnings
-from core.kube.objects import Obj
+from core.kube.objects import Obj, annotations_of
 from core.kube.pods import TEMPLATES
 from core.kube.storage import CLAIMS
 
@@ -34,38 +34,46 @@ MANY_INDEXES = (
 
 
 def warnings_for(resource: str, new: Obj, old: Obj | None) -> list[str]:
-    """The warnings for a create (`old` is None) or an update. An update gets them only if it changes a workload's spec."""
+    """The warnings for a create (`old` is None) or an update."""
     if resource == CLAIMS:
         return list(claim_warnings(new.get("spec") or {}, "spec"))
-    if resource != "pods" and resource not in TEMPLATES:
-        return []
-    if old is not None and (
-        resource == "pods" or new["metadata"].get("generation") == old["metadata"].get("generation")
-    ):
-        return []
-    return list(islice(_warnings(resource, new, is_new=old is None), WARNINGS_MAX))
+    if resource == "pods" and old is None:
+        found = chain(apparmor_warnings(new), _name(resource, new), pod_warnings(new, ""))
+        return list(islice(found, WARNINGS_MAX))
+    return list(islice(_workload(resource, new, old), WARNINGS_MAX)) if resource in TEMPLATES else []
 
 
-def _warnings(resource: str, obj: Obj, *, is_new: bool) -> Iterator[str]:
-    if is_new and resource in NAME_USES:
-        yield from _name(obj["metadata"]["name"], NAME_USES[resource])
-    steps = TEMPLATES.get(resource, ())
-    parent = template = obj
+def _workload(resource: str, new: Obj, old: Obj | None) -> Iterator[str]:
+    if old is None:
+        yield from _name(resource, new)
+    steps = TEMPLATES[resource]
+    parent = template = new
     for step in steps:
         parent, template = template, template.get(step) or {}
-    yield from pod_warnings(template, "".join(f"{step}." for step in steps))
-    is_large = parent.get("completions", 0) > 10**5 and parent.get("parallelism", 0) > 10**4
-    if is_large and parent.get("completionMode") == "Indexed":
-        yield MANY_INDEXES.format(path=".".join(steps[:-1]))
+    if old is None or _is_changed(resource, new, old):
+        is_large = parent.get("completions", 0) > 10**5 and parent.get("parallelism", 0) > 10**4
+        if is_large and parent.get("completionMode") == "Indexed":
+            yield MANY_INDEXES.format(path=".".join(steps[:-1]))
+        yield from pod_warnings(template, "".join(f"{step}." for step in steps))
     for index, claim in enumerate(parent.get("volumeClaimTemplates") or ()):
         path = f"spec.volumeClaimTemplates[{index}]"
-        yield from claim_warnings(claim.get("spec") or {}, path if is_new else f"{path}.Spec")
+        yield from claim_warnings(claim.get("spec") or {}, path if old is None else f"{path}.Spec")
 
 
-def _name(name: str, use: str) -> Iterator[str]:
+def _is_changed(resource: str, new: Obj, old: Obj) -> bool:
+    """Whether an update repeats the warnings for the template."""
+    if resource == "daemonsets.apps":
+        return bool(new["spec"]["template"] != old["spec"]["template"])
+    if resource == "deployments.apps" and annotations_of(new) != annotations_of(old):
+        return True
+    return bool(new["metadata"].get("generation") != old["metadata"].get("generation"))
+
+
+def _name(resource: str, obj: Obj) -> Iterator[str]:
     """The name is a valid DNS subdomain, so only its length or a dot keeps it from being a DNS label."""
+    name = obj["metadata"]["name"]
     reasons = [TOO_LONG.format(most=LABEL_MAX)] if len(name) > LABEL_MAX else []
     if "." in name:
         reasons.append("must not contain dots")
-    if reasons:
-        yield BAD_NAME.format(use=use, why=" ".join(reasons))
+    if reasons and resource in NAME_USES:
+        yield BAD_NAME.format(use=NAME_USES[resource], why=" ".join(reasons))

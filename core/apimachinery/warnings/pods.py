@@ -6,7 +6,8 @@ from ipaddress import IPv6Address
 from core.apimachinery.causes import shown
 from core.apimachinery.warnings.placement import node_warnings, pod_affinity_warnings
 from core.apimachinery.warnings.volumes import COMPARED_MAX, fractional_bytes, volume_warnings
-from core.kube.objects import Obj
+from core.kube.objects import Obj, annotations_of
+from core.kube.pods import containers_of
 
 BYTES = ("memory", "ephemeral-storage")
 CONTAINER_LISTS = ("initContainers", "containers", "ephemeralContainers")
@@ -60,8 +61,8 @@ def pod_warnings(pod: Obj, prefix: str) -> Iterator[str]:
     if POD_SECCOMP in annotations and "seccompProfile" not in (spec.get("securityContext") or {}):
         yield f"{prefix}metadata.annotations[{POD_SECCOMP}]: {USE_SECCOMP_FIELD}"
     for here, container in containers:
-        for key, message in _profiles(spec, container, annotations) if annotations else ():
-            yield f"{prefix}metadata.annotations[{key}]: {message}"
+        if annotations:
+            yield from _profiles(spec, container, annotations, prefix)
         yield from _container(container, here)
     ports = [
         (f"{here}.ports[{index}]", port)
@@ -78,6 +79,13 @@ def pod_warnings(pod: Obj, prefix: str) -> Iterator[str]:
         yield from _address(alias.get("ip", ""), f"{path}.hostAliases[{index}].ip")
 
 
+def apparmor_warnings(pod: Obj) -> Iterator[str]:
+    """A pod gets its AppArmor warnings before all others; a template gets them container by container."""
+    if annotations := annotations_of(pod):
+        for container in containers_of(pod["spec"]):
+            yield from _apparmor(pod["spec"], container, annotations, "")
+
+
 def _lists(spec: Obj, path: str) -> Iterator[str]:
     """Entries of `hostAliases` and `imagePullSecrets` that are repeated or empty."""
     for field, key in (("hostAliases", "ip"), ("imagePullSecrets", "name")):
@@ -92,17 +100,23 @@ def _lists(spec: Obj, path: str) -> Iterator[str]:
             yield f'{path}.imagePullSecrets[{index}].name: invalid empty name ""'
 
 
-def _profiles(spec: Obj, container: Obj, annotations: dict[str, str]) -> Iterator[tuple[str, str]]:
-    """The seccomp and AppArmor annotations of a container that no field backs, each with its message."""
-    context, name = container.get("securityContext") or {}, container["name"]
-    if CONTAINER_SECCOMP + name in annotations and "seccompProfile" not in context:
-        yield CONTAINER_SECCOMP + name, USE_SECCOMP_FIELD
-    if APPARMOR + name in annotations and "appArmorProfile" not in context:
+def _profiles(spec: Obj, container: Obj, annotations: dict[str, str], prefix: str) -> Iterator[str]:
+    """The seccomp and AppArmor annotations of a container that no field backs."""
+    key = CONTAINER_SECCOMP + container["name"]
+    if key in annotations and "seccompProfile" not in (container.get("securityContext") or {}):
+        yield f"{prefix}metadata.annotations[{key}]: {USE_SECCOMP_FIELD}"
+    if prefix:
+        yield from _apparmor(spec, container, annotations, prefix)
+
+
+def _apparmor(spec: Obj, container: Obj, annotations: dict[str, str], prefix: str) -> Iterator[str]:
+    key = APPARMOR + container["name"]
+    if key in annotations and "appArmorProfile" not in (container.get("securityContext") or {}):
         profile = (spec.get("securityContext") or {}).get("appArmorProfile") or {}
         localhost = f"localhost/{profile.get('localhostProfile')}"
         as_annotation = {"RuntimeDefault": "runtime/default", "Unconfined": "unconfined", "Localhost": localhost}
-        if as_annotation.get(profile.get("type", "")) != annotations[APPARMOR + name]:
-            yield APPARMOR + name, USE_APPARMOR_FIELD
+        if as_annotation.get(profile.get("type", "")) != annotations[key]:
+            yield f"{prefix}metadata.annotations[{key}]: {USE_APPARMOR_FIELD}"
 
 
 def _container(container: Obj, path: str) -> Iterator[str]:

@@ -24,6 +24,8 @@ class PodStrategy(Strategy):
 
     def prepare_create(self, obj: Obj, batch: Batch) -> None:
         """Pending, with its quality of service, which never changes afterwards."""
+        if obj["spec"].get("terminationGracePeriodSeconds", 0) < 0:
+            obj["spec"]["terminationGracePeriodSeconds"] = 1
         _merge_label_keys(obj)
         obj["status"] = {"phase": "Pending", "qosClass": qos_class(obj["spec"])}
         if obj["spec"].get("schedulingGates"):

@@ -15,6 +15,7 @@ from core.apimachinery.defaults import apply_defaults
 from core.apimachinery.patches import apply_patch
 from core.apimachinery.structs import completed
 from core.apimachinery.validation import Cause, invalid, validate_create, validate_update
+from core.apimachinery.warnings import warnings_for
 from core.apiserver import admission
 from core.apiserver.access.authorization import attributes_of, authorize
 from core.apiserver.admission import Attempt
@@ -80,6 +81,7 @@ def _create(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
     strategy = strategy_of(row.name)
     strategy.prepare_create(obj, batch)
     _validate(row, obj, validate_create(row, obj), batch)
+    _warn_as_kubernetes(row, request, obj, None)
     admission.validate(attempt, batch)
     if batch.find(row.name, request.namespace, meta["name"]) is not None:
         raise already_exists(row.name, meta["name"])
@@ -225,6 +227,7 @@ def replace(
     if new == old:
         return old
     _validate(row, draft, validate_update(row, draft, old, subresource, new), batch)
+    _warn_as_kubernetes(row, request, new, old)
     admission.validate(attempt, batch)
     if finish_if_released(row, request, batch, old, new):
         return new
@@ -237,6 +240,12 @@ def _warn(row: Resource, request: Request, new: Obj, old: Obj | None) -> None:
     """Whoever can read is told what will have no effect."""
     if request.user_agent:
         request.warnings += effectless.said(row.name, new, old)
+
+
+def _warn_as_kubernetes(row: Resource, request: Request, new: Obj, old: Obj | None) -> None:
+    """Add Kubernetes' own warnings for a valid object. Components send no user agent and skip the checks."""
+    if request.user_agent and request.subresource != "status":
+        request.warnings += warnings_for(row.name, new, old)
 
 
 def _validate(row: Resource, obj: Obj, causes: list[Cause], batch: Batch) -> None:
