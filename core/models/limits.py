@@ -36,7 +36,7 @@ class Limits:
     events: int = 64 * MIB
 
 
-ALONE = Limits(requests=inf, burst=1, places=inf, watches=200, pods=inf, objects=inf, stored=256 * MIB, slice=0.2)
+ALONE = Limits(requests=inf, burst=1, places=inf, watches=200, pods=20_000, objects=inf, stored=256 * MIB, slice=0.2)
 """256 MiB are thrice what ten thousand pods on a thousand nodes take."""
 
 GUEST = Limits(

@@ -116,3 +116,29 @@ def test_guest_has_only_so_much(
     refused = student.post(path, make_pod("two").obj())
     assert refused.code == code
     assert said in refused.json["message"]
+
+
+def test_cluster_outside_a_class_has_a_pod_limit(api: Client, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(limits, "ALONE", replace(limits.ALONE, pods=1))
+    path = "/api/v1/namespaces/default/pods"
+    assert api.post(path, make_pod("one").obj()).code == 201
+    refused = api.post(path, make_pod("two").obj())
+    assert (refused.code, "may have 1 pods" in refused.json["message"]) == (403, True)
+    assert api.delete(f"{path}/one").code == 200
+    assert api.post(path, make_pod("two").obj()).code == 201
+
+
+def test_workload_beyond_the_pod_limit_is_stored_with_a_warning(api: Client) -> None:
+    path, labels = "/apis/apps/v1/namespaces/default/deployments", {"app": "m"}
+    template = {"metadata": {"labels": labels}, "spec": make_pod("m").obj()["spec"]}
+    spec = {"replicas": 1_000_000, "selector": {"matchLabels": labels}, "template": template}
+    created = api.post(path, {"metadata": {"name": "m"}, "spec": spec}, user_agent="kubectl")
+    assert created.code == 201
+    assert "spec.replicas is 1000000, but cluster-viz limits this cluster to 20000 pods" in created.header("warning")
+    for replicas, is_warned in ((20_000, False), (20_001, True)):
+        headers = {"content-type": "application/merge-patch+json", "user-agent": "kubectl"}
+        scaled = api.request("PATCH", f"{path}/m/scale", {"spec": {"replicas": replicas}}, headers)
+        assert bool(scaled.header("warning")) == is_warned
+    spec = {"parallelism": 30_000, "template": {"spec": template["spec"] | {"restartPolicy": "Never"}}}
+    job = api.post("/apis/batch/v1/namespaces/default/jobs", {"metadata": {"name": "j"}, "spec": spec}, user_agent="kubectl")
+    assert "spec.parallelism is 30000" in job.header("warning")

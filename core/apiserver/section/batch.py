@@ -24,6 +24,7 @@ from core.kube.requests import APISERVER, Request
 from core.kube.resources import Resource
 
 TOO_MANY = '{resource} "{name}" is forbidden: this cluster shares its machine with others, and may have {most:g} {what}'
+POD_LIMIT = '{resource} "{name}" is forbidden: a cluster of cluster-viz may have {most:g} {what}'
 
 
 @dataclass(slots=True)
@@ -82,7 +83,7 @@ class Batch:
     def put(self, row: Resource, obj: Obj, old: Obj | None, request: Request) -> Obj:
         """Stage `obj` over `old` (None: it must not exist). It becomes shared: do not change it afterwards.
 
-        Raises TooLarge, StoreFull, and Forbidden for one more than a guest of this machine may have.
+        Raises TooLarge, StoreFull, and Forbidden for one more pod or object than the cluster may have.
         """
         if request.is_dry_run:
             return obj
@@ -99,6 +100,8 @@ class Batch:
             raise StoreFull
         elif old is None and self.section.cluster.guest:
             self._check_number(row, meta["name"])
+        if old is None and row.name == "pods":
+            self._check_pods(meta["name"])
         expected = int(old["metadata"]["resourceVersion"]) if old is not None else 0
         self._propose(row, meta, value, expected, request)
         self.written.append(obj)
@@ -142,12 +145,20 @@ class Batch:
                 self.remove(row, stored.object, Request("delete", EVENTS, *oldest, user=APISERVER))
                 excess -= stored.size
 
+    def _check_pods(self, name: str) -> None:
+        """Counts only what is staged, and only near the limit: the cache knows its own number."""
+        cluster, stored, staged = self.section.cluster, self.cache.objects.get("pods", {}), self.staged.get("pods", {})
+        limit = cluster.limits.pods
+        if len(stored) + len(staged) < limit:
+            return
+        if len(stored) + sum((pod is not None) - (key in stored) for key, pod in staged.items()) >= limit:
+            message = TOO_MANY if cluster.guest else POD_LIMIT
+            raise Forbidden(message.format(resource="pods", name=name, most=limit, what="pods"))
+
     def _check_number(self, row: Resource, name: str) -> None:
         limits = self.section.cluster.limits
         there = sum(map(len, self.cache.objects.values())) - self.cache.count(EVENTS)
         there += sum(op.resource != EVENTS for op in self.ops)
-        if row.name == "pods" and sum(1 for _ in self.all("pods")) >= limits.pods:
-            raise Forbidden(TOO_MANY.format(resource=row.name, name=name, most=limits.pods, what="pods"))
         if there >= limits.objects:
             raise Forbidden(TOO_MANY.format(resource=row.name, name=name, most=limits.objects, what="objects"))
 

@@ -22,7 +22,7 @@ from core.apiserver.admission import Attempt
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.trace import Stage
 from core.apiserver.strategies import strategy_of
-from core.apiserver.verbs import decoding, effectless, ownership
+from core.apiserver.verbs import decoding, effectless, ownership, podlimit
 from core.apiserver.verbs.deleting import finish_if_released
 from core.apiserver.verbs.reading import find
 from core.apiserver.verbs.timerecords import update_record
@@ -58,7 +58,7 @@ SYSTEM_FIELDS = (
 def create(row: Resource, request: Request, batch: Batch) -> Obj:
     """Raises AlreadyExists, and Invalid with everything that is wrong."""
     obj = decoded(row, request, batch)
-    _warn(row, request, obj, None)
+    _warn(row, request, batch, obj, None)
     return _create(row, request, batch, obj)
 
 
@@ -133,7 +133,7 @@ def _create_by_apply(row: Resource, request: Request, batch: Batch) -> Obj:
     """To apply what is not there is to create it, and needs the right to."""
     authorize(batch.authorizer, request.user, attributes_of(request)._replace(verb="create"))
     obj = ownership.applied(row, request, None, batch)
-    _warn(row, request, obj, None)
+    _warn(row, request, batch, obj, None)
     batch.trace.note(Stage.DECODE, noted("applied: is a new {kind}", kind=row.kind))
     return _create(row, request, batch, obj)
 
@@ -207,7 +207,7 @@ def replace(
     meta["name"] = request.name
     if row.namespaced:
         meta["namespace"] = request.namespace
-    _warn(row, request, new, old)
+    _warn(row, request, batch, new, old)
     subresource, user = request.subresource, request.user
     attempt = Attempt("update", row, subresource, request.namespace, request.name, user, new, old, request.is_dry_run)
     admission.mutate(attempt, batch)
@@ -236,10 +236,11 @@ def replace(
     return stored
 
 
-def _warn(row: Resource, request: Request, new: Obj, old: Obj | None) -> None:
-    """Whoever can read is told what will have no effect."""
+def _warn(row: Resource, request: Request, batch: Batch, new: Obj, old: Obj | None) -> None:
+    """Warn an external client of fields that have no effect, and of more pods than the cluster may have."""
     if request.user_agent:
         request.warnings += effectless.said(row.name, new, old)
+        request.warnings += podlimit.warnings(row.name, new, batch.section.cluster.limits.pods)
 
 
 def _warn_as_kubernetes(row: Resource, request: Request, new: Obj, old: Obj | None) -> None:
