@@ -62,17 +62,17 @@ def doorkeeper(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[
     Whoever comes in owns what they make."""
 
     def middleware(request: HtmxHttpRequest) -> HttpResponse:
-        found = _route(request) if KEY in request.session else None
+        found = route_of(request) if KEY in request.session else None
         visitor = visitor_with(request.session, request.user, cluster_in(found))
         request.visitor = visitor
         if visitor.student is not None:
             _note(visitor.student)
             if too_many := pace.refusal(visitor.student):
                 return too_many
-        if not visitor.is_host and (refused := _refused(request, visitor, found or _route(request))):
+        if not visitor.is_host and (refused := _refused(request, visitor, found or route_of(request))):
             return refused
         if request.method == "POST" and "/reset" in request.path_info:
-            _before_reset(found or _route(request))
+            _before_reset(found or route_of(request))
         before = maker.set(visitor.user.pk if visitor.user else None)
         try:
             return get_response(request)
@@ -99,7 +99,8 @@ def refusal(request: HtmxHttpRequest, visitor: Visitor) -> HttpResponse:
     return render(request, "classroom/not-yours.html", context, status=403)
 
 
-def _route(request: HttpRequest) -> ResolverMatch | None:
+def route_of(request: HttpRequest) -> ResolverMatch | None:
+    """Return the request's route, or None if its path has none."""
     try:
         return resolve(request.path_info)
     except Resolver404:

@@ -22,10 +22,9 @@ from django.core.handlers.asgi import ASGIRequest
 from django.db import DatabaseError
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
-from django.urls import Resolver404, ResolverMatch, resolve
 from django_htmx.http import reswap
 
-from core.classroom.access import is_open, visitor_with
+from core.classroom.access import cluster_in, is_open, route_of, visitor_with
 from core.classroom.sockets import Message, Receive
 from core.dashboard.feed.broadcast import in_thread
 from core.dashboard.pages import Pages
@@ -142,20 +141,13 @@ def limit_of(scope: dict[str, Any]) -> BodyLimit:
         request.session = import_module(settings.SESSION_ENGINE).SessionStore(
             request.COOKIES.get(settings.SESSION_COOKIE_NAME)
         )
-        visitor = visitor_with(request.session, get_user(request))
-        route = _route(request)
+        route = route_of(request)
+        visitor = visitor_with(request.session, get_user(request), cluster_in(route))
         if not visitor.is_host and (visitor == Visitor() or not (route and is_open(visitor, route, scope["method"]))):
             return limits.ANONYMOUS
     except (UnicodeDecodeError, DatabaseError):  # Django runs into the same error next, and responds to it
         return limits.ANONYMOUS
     return limits.ROUTES.get(route.url_name or "", limits.DEFAULT) if route else limits.DEFAULT
-
-
-def _route(request: HttpRequest) -> ResolverMatch | None:
-    try:
-        return resolve(request.path_info)
-    except Resolver404:
-        return None
 
 
 def body_refusals(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HtmxHttpRequest], HttpResponse]:

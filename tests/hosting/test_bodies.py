@@ -15,9 +15,11 @@ from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 from django.urls import get_resolver
 
 from cluster_viz import asgi
+from core.classroom import roster
 from core.engine import copies
 from core.hosting import limits
 from core.hosting.limits import MIB
+from core.labs.shelf import lab_named
 from core.models import Cluster
 from tests.hosting.asgi import request
 from tests.world import World
@@ -104,6 +106,23 @@ async def test_only_visitors_who_may_use_a_route_get_its_limit(settings):
         assert text in response.text
     response = await request("POST", "/api/clusters/a/file", BROWSER | GZIP | member, bytes(3 * MIB))
     assert (response.status, response.bytes_read) == (400, 3 * MIB)
+
+
+def session_in_two_classes():
+    client, names = Client(), []
+    for _ in range(2):
+        code = roster.open_class(lab_named("why-three")).code
+        client.get("/join/")
+        names.append(client.post("/join/", {"code": code, "name": "Ada"}).url.split("/")[2])
+    return {"Cookie": f"sessionid={client.cookies['sessionid'].value}; csrftoken={TOKEN}"}, names
+
+
+async def test_student_gets_the_editors_limit_in_each_class(settings):
+    settings.IS_SHARED = True
+    session, names = await sync_to_async(session_in_two_classes)()
+    for name in names:
+        response = await request("POST", f"/clusters/{name}/do/apply", FORM | session, endless(), length=9 * MIB)
+        assert (response.status, "8 MiB" in response.text) == (413, True)
 
 
 async def test_uploads_share_one_budget(monkeypatch):
