@@ -140,5 +140,7 @@ def test_workload_beyond_the_pod_limit_is_stored_with_a_warning(api: Client) -> 
         scaled = api.request("PATCH", f"{path}/m/scale", {"spec": {"replicas": replicas}}, headers)
         assert bool(scaled.header("warning")) == is_warned
     spec = {"parallelism": 30_000, "template": {"spec": template["spec"] | {"restartPolicy": "Never"}}}
-    job = api.post("/apis/batch/v1/namespaces/default/jobs", {"metadata": {"name": "j"}, "spec": spec}, user_agent="kubectl")
+    job = api.post(
+        "/apis/batch/v1/namespaces/default/jobs", {"metadata": {"name": "j"}, "spec": spec}, user_agent="kubectl"
+    )
     assert "spec.parallelism is 30000" in job.header("warning")

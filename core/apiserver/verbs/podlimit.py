@@ -13,7 +13,9 @@ def warnings(resource: str, obj: Obj, limit: float) -> list[str]:
     field, count = _requested(resource, obj)
     if type(count) is not int or count <= limit:
         return []
-    return [f"{field} is {count}, but cluster-viz limits this cluster to {limit:g} pods; the others will not be created"]
+    return [
+        f"{field} is {count}, but cluster-viz limits this cluster to {limit:g} pods; the others will not be created"
+    ]
 
 
 def _requested(resource: str, obj: Obj) -> tuple[str, object]:
