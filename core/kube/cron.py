@@ -33,7 +33,7 @@ FIELDS: tuple[tuple[int, int, dict[str, int]], ...] = (
     (1, 12, MONTHS),
     (0, 6, WEEKDAYS),
 )
-DAY, HOUR, MINUTE = 86400, 3600, 60
+HOUR, MINUTE = 3600, 60
 SPAN = (datetime(100, 1, 1, tzinfo=UTC).timestamp(), datetime(9900, 1, 1, tzinfo=UTC).timestamp())
 """Seconds between which a calendar can be turned: a time that a client wrote may lie anywhere."""
 DAYS_MAX = 366 * 5  # a schedule without a time in so many days never comes

@@ -15,8 +15,6 @@ from core.kube.remembering import remembered
 DAY = 86_400
 FIRST: Final = -62_167_219_200  # 0000-01-01T00:00:00Z
 LAST: Final = 253_402_300_799  # 9999-12-31T23:59:59Z
-LONGEST: Final = LAST - FIRST
-"""Seconds; no time that can be written is further from another."""
 DAYS_OF_MONTH = (31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31)
 NANOS_MAX: Final = 2**63 - 1
 """Go counts a duration in nanoseconds in an int64: 292 years."""

@@ -26,7 +26,6 @@ from functools import lru_cache
 from core.proxy.services import Endpoint, ServicePort
 
 CLUSTER_CIDR = "10.244.0.0/16"
-MARK = "0x4000/0x4000"
 
 NEW = "-m conntrack --ctstate NEW -m comment --comment"
 HEAD_FILTER = f"""*filter

@@ -2,7 +2,6 @@
 
 import ast
 import re
-from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -13,7 +12,6 @@ ROOT = Path(__file__).resolve().parent.parent.parent
 PROGRAM = [
     path for folder in ("core", "cluster_viz", "docs", "bench") for path in sorted((ROOT / folder).rglob("*.py"))
 ]
-SAID_ELSEWHERE = [*(ROOT / "templates").rglob("*.html"), ROOT / "pyproject.toml", ROOT / "manage.py"]
 
 FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale/*/formats.py")}
 BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", *FORMATS}
@@ -35,10 +33,20 @@ ENTRIES = {
 }
 """Files that Django, a server or Python begin with."""
 
+NOT_READ = {
+    *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
+    "core/apimachinery/gotypes.py: ALWAYS",  # two signs of a file format, named with the three that the code compares
+    "core/apimachinery/gotypes.py: PRESENT",
+    "core/engine/forecast.py: foretell",  # released, so it stays for callers outside this repository
+}
 
-def declared(path):
-    """The names that a module declares at its top; a decorated class or function is known to whoever decorates it."""
-    for node in ast.parse(path.read_text()).body:
+DOTTED_PATH = re.compile(r"\b(?:core|cluster_viz)(?:\.\w+)*[.:](\w+)")
+TEMPLATE_CODE = re.compile(r"{[{%].*?[%}]}")
+
+
+def declared(tree):
+    """Yield the top-level names of a module. A decorator may register what it decorates, so those are left out."""
+    for node in tree.body:
         if isinstance(node, ast.FunctionDef | ast.ClassDef | ast.AsyncFunctionDef) and not node.decorator_list:
             yield node.name
         elif isinstance(node, ast.Assign | ast.AnnAssign):
@@ -46,15 +54,59 @@ def declared(path):
             yield from (name.id for target in targets for name in ast.walk(target) if isinstance(name, ast.Name))
 
 
+def references(tree):
+    """Return the names that a module's code reads, and those of them that can belong to another module."""
+    read, foreign, imports = set(), set(), {}
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load):
+            read.add(node.id)
+        elif isinstance(node, ast.Attribute):
+            foreign.add(node.attr)
+        elif isinstance(node, ast.ImportFrom):
+            imports |= {alias.asname or alias.name: alias.name for alias in node.names}
+        elif isinstance(node, ast.Constant) and (path := DOTTED_PATH.fullmatch(str(node.value))):
+            foreign.add(path[1])
+    return read, foreign | {name for alias, name in imports.items() if alias in read}
+
+
+def unused(sources, used_elsewhere=frozenset()):
+    """Return `file: name` for each top-level name that no code reads. Comments, docstrings and re-exports do not count."""
+    trees = {file: ast.parse(source) for file, source in sources.items()}
+    found = {file: references(tree) for file, tree in trees.items()}
+    shared = used_elsewhere.union(*(foreign for _, foreign in found.values()))
+    return {
+        f"{file}: {name}"
+        for file, tree in trees.items()
+        if file not in BY_OTHERS and "/migrations/" not in file
+        for name in declared(tree)
+        if name not in shared and name not in found[file][0] and not name.startswith("__")
+    }
+
+
 def test_every_name_is_used_by_the_program():
-    words = Counter(word for path in (*PROGRAM, *SAID_ELSEWHERE) for word in re.findall(r"\w+", path.read_text()))
-    assert [
-        f"{path.relative_to(ROOT)}: {name}"
-        for path in PROGRAM
-        if str(path.relative_to(ROOT)) not in BY_OTHERS and "migrations" not in path.parts
-        for name in declared(path)
-        if words[name] == 1 and not name.startswith("__")
-    ] == []
+    sources = {str(path.relative_to(ROOT)): path.read_text() for path in (*PROGRAM, ROOT / "manage.py")}
+    tags = (tag for path in (ROOT / "templates").rglob("*.html") for tag in TEMPLATE_CODE.findall(path.read_text()))
+    filters = {name for tag in tags for name in re.findall(r"(?:\||{% )(\w+)", tag)}
+    assert (
+        unused(sources, frozenset({*filters, *DOTTED_PATH.findall((ROOT / "pyproject.toml").read_text())})) == NOT_READ
+    )
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        pytest.param('"""The qualified name."""  # qualified', id="prose"),
+        pytest.param('from a import qualified\n__all__ = ["qualified"]', id="re-export"),
+        pytest.param("def __call__(qualified):\n    return qualified", id="local variable"),
+    ],
+)
+def test_dead_name_is_not_hidden_by(other):
+    assert unused({"a.py": "def qualified(): ...", "b.py": other}) == {"a.py: qualified"}
+
+
+@pytest.mark.parametrize("other", ["from a import f as g\ng()", "import a\na.f()", '"core.a.f"'])
+def test_name_that_another_module_reads_is_used(other):
+    assert not unused({"a.py": "def f(): ...", "b.py": other})
 
 
 def imported(path):

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from core.kube.errors import BadRequest
+from core.kube.errors import BadRequest, qualified
 from core.kube.objects import Key, Obj, key_of
 from core.kube.resources import REGISTRY, Resource
 from core.language import marked, tr
@@ -58,7 +58,7 @@ class Target(NamedTuple):
 
 def called(row: Resource) -> str:
     """A kind as kubectl's answers name it."""
-    return f"{row.singular}.{row.group}" if row.group else row.singular
+    return qualified(row.singular, row.group)
 
 
 PANELS = {

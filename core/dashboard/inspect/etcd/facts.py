@@ -5,8 +5,6 @@ from dataclasses import dataclass
 from core.dashboard.inspect.moment import Moment
 from core.language import retold
 
-FIRST = "etcd-0"
-
 
 @dataclass(frozen=True, slots=True)
 class Member:
