@@ -1,14 +1,14 @@
 """Numbers that a client may store, through a whole life: created, changed, deleted, and an hour of the cluster's time."""
 
+from itertools import count
 from typing import Any
 
 import pytest
 
-from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import PatchType
 from tests.hostile.fields import fields, placed
-from tests.hostile.lives import EXTREMES, Failed, ask, listening, place_of, start
+from tests.hostile.lives import EXTREMES, Failed, ask, batches, create_all, delete_all, listening, start
 from tests.hostile.samples import CONTAINER, NAMESPACE, POD, STORED, sample
 from tests.world import World
 
@@ -69,22 +69,15 @@ def world() -> World:
     return start("hostile")
 
 
-def live(world: World, resource: str, obj: Obj, seconds: float = 1.0) -> None:
-    """Make it, report its status, change it, delete it twice; Failed if the API or a loop could not bear it."""
-    row = STORED[resource]
-    status = obj.pop("status", None)
+def live(world: World, resource: str, *objects: Obj, seconds: float = 1.0) -> None:
+    """Create the objects, report their status, change them and delete them; raise Failed if the API or a loop fails."""
     with listening() as errors:
-        made = ask(world, "create", resource, NAMESPACE if row.namespaced else "", body=obj)
-        if isinstance(made, ApiError):
-            return
-        place = place_of(row, made)
-        if status is not None and "status" in row.subresources:
-            ask(world, "update", *place, made | {"status": status}, subresource="status")
-        world.run(seconds)
-        ask(world, "patch", *place, {"metadata": {"labels": {"x": "y"}}}, patch_type=PatchType.MERGE)
-        ask(world, "delete", *place)
-        world.run(seconds)
-        ask(world, "delete", *place, options={"gracePeriodSeconds": 0})
+        for batch in batches(resource, [(obj, obj.pop("status", {})) for obj in objects]):
+            if places := create_all(world, resource, batch):
+                world.run(seconds)
+                for place in places:
+                    ask(world, "patch", *place, {"metadata": {"labels": {"x": "y"}}}, patch_type=PatchType.MERGE)
+                delete_all(world, places, seconds)
     if errors:
         raise Failed(errors[0])
 
@@ -122,19 +115,19 @@ def test_grace_that_no_time_can_say_is_kept_as_it_was_given(world: World) -> Non
 def test_owners_with_counters_at_their_ends_go_on(world: World) -> None:
     for number, (resource, status) in enumerate(
         [
-            (kind, {"collisionCount": count})
+            (kind, {"collisionCount": collisions})
             for kind in ("deployments.apps", "daemonsets.apps")
-            for count in (-1, 2**31 - 1)
+            for collisions in (-1, 2**31 - 1)
         ]
     ):
-        live(world, resource, sample(resource, f"a{number}") | {"status": status}, 5)
+        live(world, resource, sample(resource, f"a{number}") | {"status": status}, seconds=5)
     odd = sample("deployments.apps", "odd")
     odd["metadata"]["annotations"] = {"deployment.kubernetes.io/revision": "²"}
-    live(world, "deployments.apps", odd, 5)
+    live(world, "deployments.apps", odd, seconds=5)
     for every in ("@every 99999999999999999999999h", "@every 2562047h", "@every 0.1ns"):
         timer = sample("cronjobs.batch", "timer")
         timer["spec"] = timer["spec"] | {"schedule": every}
-        live(world, "cronjobs.batch", timer, 5)
+        live(world, "cronjobs.batch", timer, seconds=5)
 
 
 NUMERIC = ("integer", "number", "quantity", "integer or text", "time")
@@ -145,20 +138,21 @@ def is_in_template(path: tuple[str, ...]) -> bool:
     return "template" in path and "spec" in path[path.index("template") :]
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("resource", STORED)
-def test_every_numeric_field_may_hold_its_extremes(world: World, resource: str) -> None:
-    row, number = STORED[resource], 0
-    for path, kind in fields(row):
-        if kind not in NUMERIC or path[0] == "metadata" or (resource != "pods" and is_in_template(path)):
-            continue
-        for value in EXTREMES[kind]:
-            number += 1
-            obj = placed(row, sample(resource, f"a{number}"), path, value)
+GROUPS = 5  # the resources of a group share a cluster, and the idle hour at the end
+
+
+@pytest.mark.parametrize("group", range(GROUPS))
+def test_every_numeric_field_may_hold_its_extremes(world: World, group: int) -> None:
+    names = (f"a{number}" for number in count())
+    for resource, row in list(STORED.items())[group::GROUPS]:
+        for path, kind in fields(row):
+            if kind not in NUMERIC or path[0] == "metadata" or (resource != "pods" and is_in_template(path)):
+                continue
+            objects = [placed(row, sample(resource, next(names)), path, value) for value in EXTREMES[kind]]
             try:
-                live(world, resource, obj)
+                live(world, resource, *objects)
             except Exception as error:
-                raise Failed(f"{'.'.join(path)} = {value!r:.40}: {error}") from error
+                raise Failed(f"{resource}: {'.'.join(path)}: {error}") from error
     with listening() as errors:
         world.run(3600)
     assert errors == []

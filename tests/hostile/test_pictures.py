@@ -3,17 +3,15 @@
 from typing import Any
 
 import pytest
-from hypothesis import HealthCheck, given, settings
-from hypothesis import strategies as st
 
 from core.dashboard.feed import broadcast
 from core.engine import servers
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
-from tests.hostile.lives import ask, listening, place_of, start
+from tests.hostile.generators import stored_objects
+from tests.hostile.lives import ask, batches, create_all, delete_all, listening, place_of, start
 from tests.hostile.pictures import panels, picture, position
-from tests.hostile.samples import CONTAINER, NAMES, NAMESPACE, POD, STORED, sample
-from tests.hostile.strategies import stored_objects
+from tests.hostile.samples import CONTAINER, POD, STORED, sample
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -172,33 +170,18 @@ def test_odd_objects_are_drawn_told_and_listed() -> None:
     assert errors == []
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("resource", STORED)
 def test_any_object_is_drawn_told_and_listed(resource: str) -> None:
-    world, row, names = start("any"), STORED[resource], iter(range(1, 10_000))
-
-    @settings(max_examples=12, deadline=None, database=None, derandomize=True, suppress_health_check=list(HealthCheck))
-    @given(st.sampled_from(["", "status"]).flatmap(lambda only: stored_objects(resource, only=only)))
-    def lives(drawn: tuple[Obj, Obj]) -> None:
-        obj, status = drawn
-        if resource not in NAMES:
-            obj["metadata"]["name"] = f"a{next(names)}"
-        since = position(world)
-        with listening() as errors:
-            made = ask(world, "create", resource, NAMESPACE if row.namespaced else "", body=obj)
-            if isinstance(made, ApiError):
-                return
-            place = place_of(row, made)
-            if status and "status" in row.subresources:
-                ask(world, "update", *place, made | {"status": status}, subresource="status")
+    world = start("any")
+    with listening() as errors:
+        for batch in batches(resource, stored_objects(resource, 12, ("", "status"))):
+            since = position(world)
+            places = create_all(world, resource, batch)
             world.run(3)
             picture(world, since)
-            found = ask(world, "get", *place)
-            if not isinstance(found, ApiError):
-                panels(world, resource, found)
-            ask(world, "delete", *place)
-            world.run(3)
-            ask(world, "delete", *place, options={"gracePeriodSeconds": 0})
-        assert errors == []
-
-    lives()
+            for place in places:
+                found = ask(world, "get", *place)
+                if not isinstance(found, ApiError):
+                    panels(world, resource, found)
+            delete_all(world, places, 3)
+    assert errors == []

@@ -1,7 +1,6 @@
 """No rule raises: whatever conforms to its kind's schema is told what is wrong with it, or nothing."""
 
 import pytest
-from hypothesis import HealthCheck, given, settings
 
 from core.apimachinery.decode import check
 from core.apimachinery.defaults import apply_defaults
@@ -9,9 +8,8 @@ from core.apimachinery.schema import conform
 from core.apimachinery.structs import completed
 from core.apimachinery.validation import PARTS, validate_create, validate_update
 from core.kube.errors import ApiError
-from core.kube.objects import clone
+from tests.hostile.generators import stored_objects
 from tests.hostile.samples import STORED, sample
-from tests.hostile.strategies import stored_objects
 
 pytestmark = pytest.mark.long
 
@@ -23,23 +21,17 @@ def test_rules_answer_whatever_conforms(resource: str) -> None:
     apply_defaults(row, old)
     old = completed(row, old)
     parts = ["", *(part for name, part in PARTS if name == resource)]
-
-    @settings(max_examples=60, deadline=None, database=None, derandomize=True, suppress_health_check=list(HealthCheck))
-    @given(drawn=stored_objects(resource))
-    def answered(drawn: tuple) -> None:
-        if check(list(drawn)):
-            return  # the decoder takes no such number or text
-        obj, status = clone(drawn[0]), drawn[1]
+    for obj, status in stored_objects(resource, 60):
+        if check([obj, status]):
+            continue  # the decoder takes no such number or text
         if status:
             obj["status"] = status
         try:
             conform(row, obj)
         except ApiError:
-            return
+            continue
         apply_defaults(row, obj)
         validate_create(row, obj)
         for part in parts:
             validate_update(row, obj, old, part, completed(row, obj))
             validate_update(row, old, completed(row, obj), part, old)
-
-    answered()
