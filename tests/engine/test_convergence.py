@@ -18,6 +18,7 @@ from core.kubelet.serving import container_id
 from core.models import Fault, Revision
 from core.runtime.logs import logs
 from tests.engine.test_determinism import deployment
+from tests.soak import cases
 from tests.volumes import ATTACHMENTS, make_claim
 from tests.world import World
 
@@ -198,7 +199,7 @@ def writes_since(world: World, revision: int) -> Counter[str]:
     )
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", cases(3, 100))
 def test_a_broken_and_healed_cluster_converges(seed: int):
     world, draw = World(f"seed-{seed}", workers=4, profile="realistic", seed=seed), random.Random(seed)
     world.run(20)

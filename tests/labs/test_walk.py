@@ -1,45 +1,70 @@
-"""Every lab in a real browser, from the home page to its last step, by what its `solution.txt` says."""
+"""Labs in a real browser, from the home page to the last step, following each lab's `solution.txt`.
 
-from collections.abc import Iterator
+`test_catalogue.py` plays all labs in virtual time. A browser adds the widgets and input devices, so `make test` walks only
+the labs that are needed to use each of them. `make soak` walks all.
+"""
+
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, expect
 
+from core.faults import VERBS
+from core.labs.reading import read_lab
 from tests.dashboard.staging import scripts_held
 from tests.labs.hands import Finger, Keys, Mouse
 from tests.labs.player import Player
 from tests.labs.test_catalogue import CATALOGUE
 from tests.machine import Machine
+from tests.scenarios import transcript
+from tests.soak import IS_SOAK
 
 pytestmark = pytest.mark.slow
 
 LABS = sorted(CATALOGUE.glob("[0-9]*"))
-HANDS = {"02-why-three": Finger, "06-five-wanted": Keys}
-"""Who has no mouse."""
-OWN_KUBECTL = {"07-a-rollout-gone-wrong"}
+WALKED = {
+    # lab → the input device
+    "03-elections-and-terms": Finger,
+    "04-nobody-overwrites-me": Mouse,
+    "05-the-gatekeepers": Mouse,
+    "06-five-wanted": Keys,
+    "12-blind-drill": Mouse,
+}
+OWN_KUBECTL = {"05-the-gatekeepers"}
+CHOSEN = [folder for folder in LABS if folder.name in WALKED or IS_SOAK]
 
 
-@pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine("--no-demo") as started:
-        yield started
+def features(folder: Path) -> set[str]:
+    """Return the step kinds, answer widgets and script commands that a lab uses. All faults use the same button."""
+    steps = read_lab(folder).steps
+    script = transcript.parse((folder / "solution.txt").read_text())
+    commands = {exchange.command.split()[0] for exchange in script if exchange.command}
+    return {
+        *(f"step {step.kind}" for step in steps),
+        *(f"widget {step.question.answer.word}" for step in steps if getattr(step, "question", None)),
+        *("fault" if command in VERBS else command for command in commands),
+    }
 
 
-@pytest.mark.parametrize("folder", LABS, ids=lambda folder: folder.name)
-def test_lab_is_walked_from_first_to_last_step(machine: Machine, browser: Browser, folder: Path) -> None:
-    kind = HANDS.get(folder.name, Mouse)
+def test_walked_labs_use_every_feature_of_the_catalogue() -> None:
+    assert {each for name in WALKED for each in features(CATALOGUE / name)} == set().union(*map(features, LABS))
+    assert set(WALKED.values()) == {Finger, Keys, Mouse}
+
+
+@pytest.mark.parametrize("folder", CHOSEN, ids=lambda folder: folder.name)
+def test_lab_is_walked_from_first_to_last_step(empty_machine: Machine, browser: Browser, folder: Path) -> None:
+    kind = WALKED.get(folder.name, Mouse)
     context = browser.new_context(**kind.context)
     page, problems = context.new_page(), []
     page.on("pageerror", lambda error: problems.append(str(error)))
-    Player(machine, kind(page), folder, own=folder.name in OWN_KUBECTL).play()
+    Player(empty_machine, kind(page), folder, own=folder.name in OWN_KUBECTL).play()
     context.close()
-    assert not problems, f"{problems}\n{machine.log()[-4000:]}"
+    assert not problems, f"{problems}\n{empty_machine.log()[-4000:]}"
 
 
-def test_go_on_counts_before_the_scripts_of_the_page_are_there(machine: Machine, browser: Browser) -> None:
+def test_go_on_counts_before_the_scripts_of_the_page_are_there(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page()
-    player = Player(machine, Mouse(page), LABS[0])
+    player = Player(empty_machine, Mouse(page), LABS[0])
     first, second = (step.title for step in player.lab.steps[:2])
     player.begin([], [], [first])
     with scripts_held(page):

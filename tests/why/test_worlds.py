@@ -20,6 +20,7 @@ from tests.builders import make_pod, make_service
 from tests.controllers.workloads.test_autoscaler import MODEST, make_deployment, make_hpa
 from tests.dashboard.demo import moment_of, working_world
 from tests.engine.test_convergence import break_something
+from tests.soak import cases
 from tests.volumes import make_claim, make_class
 from tests.why.asked import told
 from tests.world import World
@@ -325,7 +326,7 @@ def test_every_link_of_a_broken_cluster_opens_a_panel(client: Client) -> None:
         links |= {html.unescape(found).partition("#")[2] for found in LINK.findall(page)}
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", cases(2, 20))
 def test_whatever_breaks_can_be_asked_about(seed: int) -> None:
     draw, world = random.Random(seed), working_world(members=3, workers=3)
     broken(world)

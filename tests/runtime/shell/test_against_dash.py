@@ -20,6 +20,7 @@ import pytest
 from core.runtime.images import resolve
 from core.runtime.shell import run
 from core.runtime.world import DEBIAN, Kind, NotUnderstood, World
+from tests.soak import cases
 
 DASH = shutil.which("dash")
 NOBODY = 65534
@@ -384,7 +385,7 @@ def test_random_scripts_are_answered_as_a_real_shell_does(work: Path) -> None:
 @pytest.mark.long
 def test_many_random_scripts_are_answered_as_a_real_shell_does(work: Path) -> None:
     start = int(os.environ.get("SEED", "1000"))
-    wrong, _ = differences(range(start, start + 1000), work)
+    wrong, _ = differences(range(start, start + len(cases(300, 5000))), work)
     assert wrong == []
 
 
@@ -392,5 +393,5 @@ def test_many_random_scripts_are_answered_as_a_real_shell_does(work: Path) -> No
 def test_no_text_at_all_makes_the_shell_fail_otherwise(work: Path) -> None:
     draw = random.Random(7)
     alphabet = "ab $\"'\\(){}[]<>|&;#!*?~=+-/\n\t0189éX$$((;;" + "\x00\u2028"
-    for _ in range(20_000):
+    for _ in cases(5_000, 50_000):
         ours("".join(draw.choice(alphabet) for _ in range(draw.randrange(1, 25))), work)
