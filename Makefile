@@ -30,8 +30,7 @@ check-wheels: setup ## check that every run-time dependency has a wheel for each
 
 test: setup ## run every test, installing what they need (Debian: chromium, iptables, postgresql)
 	@tests/prepare
-	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow"
-	@$(PY) -m pytest -q -n 2 --dist loadfile -m slow
+	@$(PY) -m pytest -q -n 3 --dist loadfile --no-loadscope-reorder
 
 test-fast: setup ## run the tests that answer within a moment: no processes, browsers or kernels, no whole stories, no search at random
 	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long"
@@ -39,8 +38,10 @@ test-fast: setup ## run the tests that answer within a moment: no processes, bro
 scenarios: setup ## run the scenario transcripts; REWRITE=1 writes the new output into them
 	@$(PY) -m pytest -q tests/scenarios tests/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
 
-soak: setup ## the deterministic simulations for longer than in `make test`: SEEDS=20000
-	@SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py
+soak: setup ## search longer than `make test` does (SEEDS=20000), and walk every lab in a browser
+	@tests/prepare
+	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py \
+	  $$(grep -rl '^from tests.soak import' tests --include='test_*.py')
 
 lint: setup ## ruff, mypy, import contracts, templates
 	@$(VENV)/bin/ruff check .

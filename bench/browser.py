@@ -13,7 +13,7 @@ from typing import Any
 from playwright.sync_api import Page
 
 from bench.manifests import deployment
-from tests.chromium import chromium
+from tests.chromium import BROWSER, chromium
 from tests.machine import ClusterClient, Machine, eventually, is_ready
 
 CHANGES = 120  # pods made and taken away again
@@ -81,7 +81,7 @@ def opened(
 ) -> Iterator[Page]:
     """The stage of a cluster in a browser that was never there, `prepare`d before it asks. Where it is to be `still` nothing
     flies, so the picture waits for no dot."""
-    with chromium() as browser:
+    with chromium(BROWSER) as browser:
         page = browser.new_page(
             viewport={"width": 1440, "height": 900}, reduced_motion="reduce" if still else "no-preference"
         )

@@ -1,13 +1,18 @@
-"""Options of the test run."""
+"""Options and order of the test run, and the running instance that the slow tests share."""
 
 import gc
+from collections.abc import Iterator
 
 import pytest
 from django.db.models.signals import post_migrate
 from hypothesis import settings
 from playwright.sync_api import expect
 
-settings.register_profile("shared", deadline=None)  # how long one example takes says how busy the machine is
+from tests.machine import Machine
+from tests.system import recordings
+
+# Every run tries the same examples. How long one takes only shows how busy the machine is.
+settings.register_profile("shared", deadline=None, derandomize=True, database=None)
 settings.load_profile("shared")
 
 PATIENCE = 30_000  # milliseconds, as long as a click waits; a test of a promised time names its own
@@ -18,6 +23,14 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--rewrite", action="store_true", help="write the real output into the scenario transcripts")
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Start with the files that take longest, so that no worker is left alone with one at the end."""
+    ranks = {item.path: 1 for item in items if item.get_closest_marker("long")}
+    ranks |= {item.path: 0 for item in items if item.get_closest_marker("slow")}
+    items.sort(key=lambda item: (ranks.get(item.path, 2), item.path))
+
+
 def pytest_collection_finish() -> None:
     """Look for garbage as rarely as the workers do: what was imported is looked at no more."""
     from core.processes.worker import GC_THRESHOLDS
@@ -25,6 +38,13 @@ def pytest_collection_finish() -> None:
     gc.collect()
     gc.freeze()
     gc.set_threshold(*GC_THRESHOLDS)
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Report the one comparison that a plain clone cannot run, so that a passing run does not seem to include it."""
+    if not recordings.are_there():
+        terminalreporter.write_sep("!", "NOT RUN: tests/system/replay.py", yellow=True)
+        terminalreporter.write_line("It needs recordings of a real API server: see docs/contributing.md.")
 
 
 @pytest.fixture
@@ -37,3 +57,24 @@ def django_db_setup(django_db_setup: None) -> None:
     """Emptying the tables after a test would make Django write all its permissions anew: a quarter of a test's time."""
     post_migrate.receivers.clear()
     post_migrate.sender_receivers_cache.clear()
+
+
+@pytest.fixture(scope="session")
+def instance() -> Iterator[Machine]:
+    """One running instance for each test worker. Tests use it through `machine` or `empty_machine`."""
+    with Machine("--no-demo") as started:
+        yield started
+
+
+@pytest.fixture(scope="module")
+def empty_machine(instance: Machine) -> Iterator[Machine]:
+    """The shared instance without clusters. The clusters that a file's tests create are deleted afterwards."""
+    yield instance
+    instance.delete_clusters()
+
+
+@pytest.fixture(scope="module")
+def machine(empty_machine: Machine) -> Machine:
+    """The shared instance with a new cluster `demo`."""
+    empty_machine.manage("demo")
+    return empty_machine

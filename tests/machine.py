@@ -143,6 +143,24 @@ class Machine:
         os.kill(pid, signal.SIGKILL)
         return pid
 
+    def control(self, method: str, path: str = "", **body: Any) -> dict[str, Any]:
+        """Call the control API below `/api/clusters`. Use it for set-up: a command takes seconds to start."""
+        address = f"http://127.0.0.1:{self.port}/api/clusters{path}"
+        response = requests.request(method, address, json=body or None, timeout=60)
+        assert response.ok, response.text
+        result: dict[str, Any] = response.json()
+        return result
+
+    def create_cluster(self, name: str, **options: Any) -> "ClusterClient":
+        self.control("POST", name=name, **options)
+        return self.cluster(name)
+
+    def delete_clusters(self) -> None:
+        """Delete every cluster, after waiting for a web process that a test may just have killed."""
+        eventually(self.answers)
+        for cluster in self.control("GET")["clusters"]:
+            self.control("DELETE", f"/{cluster['name']}")
+
     def cluster(self, name: str) -> "ClusterClient":
         return ClusterClient(self, name)
 
@@ -190,6 +208,12 @@ class ClusterClient:
             f"http://127.0.0.1:{self.machine.port}/api/clusters/{self.name}/status", timeout=10
         ).json()
         return found
+
+    def fault(self, verb: str, target: str) -> None:
+        self.machine.control("POST", f"/{self.name}/faults", verb=verb, target=target)
+
+    def delete(self) -> None:
+        self.machine.control("DELETE", f"/{self.name}")
 
     def kubectl(self, *arguments: str, check: bool = True, input: str | None = None, timeout: float = 60) -> str:
         done = subprocess.run(

@@ -15,6 +15,11 @@ from tests.volumes import make_claim
 pytestmark = pytest.mark.slow
 
 
+@pytest.fixture
+def page(open_page: Page) -> Page:
+    return open_page
+
+
 def test_killed_leader_is_seen_to_be_replaced(page: Page) -> None:
     leader = page.locator("#picture .member.leader")
     expect(leader).to_have_count(1)
@@ -199,7 +204,7 @@ def test_machine_that_is_terminated_at_the_cloud_takes_its_node_with_it(machine:
     room.first.click()
     page.locator("#inspector").get_by_role("button", name="Terminate at the cloud").click()
     expect(page.locator("#picture")).to_contain_text("no machine")
-    machine.manage("cluster", "speed", "demo", "10")
+    machine.control("POST", "/demo/clock/speed", speed=10)
     expect(room).to_have_count(0, timeout=60_000)
     expect(page.locator("#story-list")).to_contain_text("does not exist in the cloud provider")
 

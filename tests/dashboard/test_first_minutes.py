@@ -34,13 +34,6 @@ class Hand:
         self.click(self.page.get_by_role("button", name=name, exact=True).first)
 
 
-@pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine() as started:
-        eventually(lambda: "demo" in started.manage("cluster", "list"), 60)
-        yield started
-
-
 @pytest.fixture
 def hand(machine: Machine, browser: Browser) -> Iterator[Hand]:
     page = browser.new_page(viewport={"width": 1440, "height": 900})
@@ -91,7 +84,7 @@ def past(hand: Hand, machine: Machine) -> None:
 def fork(hand: Hand, machine: Machine) -> None:
     hand.press("Moments")
     hand.press("Another ending from now")
-    eventually(lambda: machine.manage("cluster", "list").count("demo") > 1, 30)
+    eventually(lambda: len(machine.control("GET")["clusters"]) > 1, 30)
 
 
 def applied(hand: Hand, machine: Machine) -> None:

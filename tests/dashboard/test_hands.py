@@ -1,32 +1,16 @@
 """A person who changes the cluster from its page: applies, scales, edits, and types commands."""
 
 import shutil
-from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
-from tests.dashboard.staging import stage
-from tests.machine import Machine, eventually
+from tests.machine import Machine
 
 pytestmark = pytest.mark.slow
 
 WEB = "/apis/apps/v1/namespaces/default/deployments/web"
 MERGE = {"Content-Type": "application/merge-patch+json"}
-
-
-@pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine() as started:
-        eventually(lambda: "demo" in started.manage("cluster", "list"), 60)
-        yield started
-
-
-@pytest.fixture
-def page(machine: Machine, browser: Browser) -> Iterator[Page]:
-    with stage(machine, browser) as (page, problems):
-        yield page
-        assert not problems, f"{problems}\n{machine.log()[-4000:]}"
 
 
 def write_over(page: Page, line: str, text: str) -> None:

@@ -1,7 +1,6 @@
 """A person who looks at the stage: closer, from afar, on a projector, on a phone."""
 
 import re
-from collections.abc import Iterator
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -18,11 +17,9 @@ TOO_WIDE = "() => document.documentElement.scrollWidth - innerWidth"
 
 
 @pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine() as started:
-        eventually(lambda: "demo" in started.manage("cluster", "list"), 60)
-        eventually(lambda: len(started.cluster("demo").ready_pods()) == 4, 60)
-        yield started
+def machine(machine: Machine) -> Machine:
+    eventually(lambda: len(machine.cluster("demo").ready_pods()) == 4, 60)
+    return machine
 
 
 def look(machine: Machine, browser: Browser, path: str = "", width: int = 1280, height: int = 800) -> Page:

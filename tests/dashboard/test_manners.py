@@ -111,7 +111,6 @@ def test_nothing_is_claimed_before_something_is_known(page: Page) -> None:
 
 
 def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: Browser) -> None:
-    machine.manage("fault", "demo", "restart", "scheduler", check=False)  # the machine is shared: begin with all well
     with stage(machine, browser) as (page, _):
         os.kill(machine.children()["web"], signal.SIGKILL)
         expect(page.locator("body")).to_have_attribute("data-link", "lost")
@@ -121,12 +120,12 @@ def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: 
         expect(page.locator("#timeline")).to_contain_text("LIVE")
         machine.manage("fault", "demo", "kill", "scheduler")
         expect(page.locator("#faults")).to_contain_text("Broken · 1")
-        machine.manage("fault", "demo", "restart", "scheduler")
+        machine.cluster("demo").fault("restart", "scheduler")
         expect(page.locator("#faults")).to_contain_text("All well")
 
 
 def test_cluster_is_deleted_only_after_a_question(machine: Machine, page: Page) -> None:
-    machine.manage("cluster", "create", "lab", "--workers", "0", "--profile", "instant")
+    machine.create_cluster("lab", workers=0, profile="instant")
     page.goto(f"http://127.0.0.1:{machine.port}/")
     page.get_by_role("button", name="Delete cluster lab").click()
     expect(page.get_by_role("dialog")).to_contain_text("Delete lab?")

@@ -6,7 +6,6 @@ import signal
 import subprocess
 import time
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -21,10 +20,9 @@ NAME = "moments"
 
 
 @pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine("--no-demo") as started:
-        started.manage("cluster", "create", NAME, "--members", "3", "--workers", "2")
-        yield started
+def machine(empty_machine: Machine) -> Machine:
+    empty_machine.create_cluster(NAME, members=3, workers=2)
+    return empty_machine
 
 
 @pytest.fixture
@@ -79,10 +77,7 @@ def test_a_quorum_lost_while_an_election_is_told_is_seen_to_be_lost(machine: Mac
     expect(page.locator("#picture")).to_contain_text("majority: time-outs rest")  # nobody can win
 
 
-def test_one_write_that_waits_is_one_open_row_and_is_answered_once(
-    machine: Machine, page: Page, tmp_path: Path
-) -> None:
-    machine.manage("kubeconfig", NAME, "--output", str(tmp_path / "config"))
+def test_one_write_that_waits_is_one_open_row_and_is_answered_once(machine: Machine, page: Page) -> None:
     for member in ("etcd-0", "etcd-1"):
         fault(machine, "kill", member)
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("writes stop"))
@@ -90,7 +85,7 @@ def test_one_write_that_waits_is_one_open_row_and_is_answered_once(
     command = [
         "kubectl",
         "--kubeconfig",
-        str(tmp_path / "config"),
+        str(machine.cluster(NAME).kubeconfig),
         "create",
         "configmap",
         "waits",

@@ -10,27 +10,26 @@ pytestmark = pytest.mark.slow
 PATIENCE = 60_000  # milliseconds: the first act waits until four pods run
 
 
-def test_story_goes_on_and_back_by_the_keys_of_a_remote(browser: Browser) -> None:
-    with Machine("--no-demo") as machine:
-        page = browser.new_page(viewport={"width": 1280, "height": 800})
-        page.goto(f"http://127.0.0.1:{machine.port}/")
-        page.get_by_role("button", name="Show Quorum lost").click()
-        caption = page.locator("#caption")
-        expect(page.locator("body")).to_have_attribute("data-big", "true", timeout=PATIENCE)
-        expect(caption).to_contain_text("three members know", timeout=PATIENCE)
-        expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
-        page.keyboard.press("PageDown")
-        expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
-        cluster = machine.cluster("quorum")
-        path = "/api/v1/namespaces/default/configmaps/one"
-        assert cluster.get(path)["metadata"]["name"] == "one"
-        page.reload()
-        expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
-        page.keyboard.press("Space")
-        expect(caption).to_contain_text("will die", timeout=PATIENCE)
-        page.keyboard.press("ArrowLeft")
-        expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
-        page.keyboard.press("PageUp")
-        expect(caption).to_contain_text("three members know", timeout=PATIENCE)
-        eventually(lambda: cluster.get(path).get("code") == 404)
-        page.close()
+def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, browser: Browser) -> None:
+    page = browser.new_page(viewport={"width": 1280, "height": 800})
+    page.goto(f"http://127.0.0.1:{empty_machine.port}/")
+    page.get_by_role("button", name="Show Quorum lost").click()
+    caption = page.locator("#caption")
+    expect(page.locator("body")).to_have_attribute("data-big", "true", timeout=PATIENCE)
+    expect(caption).to_contain_text("three members know", timeout=PATIENCE)
+    expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
+    page.keyboard.press("PageDown")
+    expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
+    cluster = empty_machine.cluster("quorum")
+    path = "/api/v1/namespaces/default/configmaps/one"
+    assert cluster.get(path)["metadata"]["name"] == "one"
+    page.reload()
+    expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
+    page.keyboard.press("Space")
+    expect(caption).to_contain_text("will die", timeout=PATIENCE)
+    page.keyboard.press("ArrowLeft")
+    expect(caption).to_contain_text("configmap/one created", timeout=PATIENCE)
+    page.keyboard.press("PageUp")
+    expect(caption).to_contain_text("three members know", timeout=PATIENCE)
+    eventually(lambda: cluster.get(path).get("code") == 404)
+    page.close()

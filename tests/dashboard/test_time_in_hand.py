@@ -121,7 +121,7 @@ def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine:
     leader = page.locator("#picture .member.leader")
     old = leader.get_attribute("data-inspect")
     assert old
-    machine.manage("fault", "demo", "kill", old.removeprefix("member/"))
+    machine.cluster("demo").fault("kill", old.removeprefix("member/"))
     expect(page.locator(f'#picture .member.leader:not([data-inspect="{old}"])')).to_have_count(1)
     page.locator("#timeline .marks button").last.focus()
     hand, bar = page.get_by_role("slider"), page.locator("#timeline").bounding_box()
@@ -145,7 +145,7 @@ def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine:
     page.get_by_role("button", name="Live", exact=True).click()
     expect(page.locator(f'#picture [data-inspect="{old}"]')).to_have_class(re.compile("down"))
     expect(page.locator("#pace")).to_be_visible()
-    machine.manage("fault", "demo", "restart", old.removeprefix("member/"))
+    machine.cluster("demo").fault("restart", old.removeprefix("member/"))
     page.go_back()
     expect(page.locator("body")).to_have_attribute("data-was", "true")
 

@@ -1,6 +1,5 @@
 """A desk can be read by whoever sees little or nothing: axe-core finds nothing wrong with it, in any kind of step."""
 
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -32,16 +31,10 @@ def first_of_each_kind() -> dict[Path, list[str]]:
 FIRST = first_of_each_kind()
 
 
-@pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine("--no-demo") as started:
-        yield started
-
-
 @pytest.mark.parametrize("folder", FIRST, ids=lambda folder: folder.name)
-def test_axe_finds_nothing_on_the_desk(machine: Machine, browser: Browser, folder: Path) -> None:
+def test_axe_finds_nothing_on_the_desk(empty_machine: Machine, browser: Browser, folder: Path) -> None:
     page = browser.new_page(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
-    player = Player(machine, Mouse(page), folder)
+    player = Player(empty_machine, Mouse(page), folder)
     player.begin([], [], [player.lab.steps[0].title])
     for title in [step.title for step in player.lab.steps]:
         expect(player.article.locator("h3")).to_have_text(title)

@@ -1,21 +1,12 @@
 """A program, typed into the page: kept with every pause, run in its worlds, and handed in with the rest."""
 
-from collections.abc import Iterator
-
 import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.labs.worlds.test_playing import GOOD, POD
-from tests.machine import Machine, eventually
+from tests.machine import Machine
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine() as started:
-        eventually(lambda: "demo" in started.manage("cluster", "list"), 60)
-        yield started
 
 
 def test_program_is_typed_kept_and_run(machine: Machine, browser: Browser) -> None:

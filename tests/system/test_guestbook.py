@@ -9,10 +9,10 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
 
 
 @pytest.fixture
-def cluster(machine: Machine):
-    machine.manage("cluster", "create", "guest", "--workers", "3")
-    yield machine.cluster("guest")
-    machine.manage("cluster", "delete", "guest")
+def cluster(empty_machine: Machine):
+    cluster = empty_machine.create_cluster("guest", workers=3)
+    yield cluster
+    cluster.delete()
 
 
 def test_guestbook_runs_and_leaves_nothing_behind(cluster: ClusterClient):
@@ -21,29 +21,29 @@ def test_guestbook_runs_and_leaves_nothing_behind(cluster: ClusterClient):
     guestbook.delete(cluster)
 
 
-def test_guestbook_survives_a_killed_member_and_a_killed_node(cluster: ClusterClient, machine: Machine):
+def test_guestbook_survives_a_killed_member_and_a_killed_node(cluster: ClusterClient):
     guestbook.apply(cluster)
     eventually(lambda: guestbook.is_running(cluster), 60)
     leader = cluster.status()["etcd"]["leader"]
-    machine.manage("fault", "guest", "kill", leader)
+    cluster.fault("kill", leader)
     cluster.kubectl("create", "configmap", "after-election", "--from-literal=a=b")
     assert cluster.status()["etcd"]["leader"] not in (leader, None)
-    machine.manage("fault", "guest", "kill", "node/worker-1")
-    machine.manage("cluster", "speed", "guest", "40")
+    cluster.fault("kill", "node/worker-1")
+    cluster.machine.control("POST", "/guest/clock/speed", speed=40)
     moved = eventually(lambda: [pod for pod in cluster.ready_pods() if pod["spec"]["nodeName"] != "worker-1"][5:], 60)
     assert moved
     assert "NotReady" in cluster.kubectl("get", "nodes")
 
 
-def test_lost_quorum_stops_writes_and_one_restart_resumes_them(cluster: ClusterClient, machine: Machine):
+def test_lost_quorum_stops_writes_and_one_restart_resumes_them(cluster: ClusterClient):
     cluster.kubectl("create", "configmap", "acknowledged", "--from-literal=a=b")
     for member in ("etcd-0", "etcd-1"):
-        machine.manage("fault", "guest", "kill", member)
+        cluster.fault("kill", member)
     body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "refused"}}
     answer = cluster.post("/api/v1/namespaces/default/configmaps", body)
     assert (answer.status_code, answer.json()["message"]) == (500, "etcdserver: request timed out")
     assert answer.elapsed.total_seconds() < 10
-    machine.manage("fault", "guest", "restart", "etcd-0")
+    cluster.fault("restart", "etcd-0")
     eventually(
         lambda: (
             cluster.post("/api/v1/namespaces/default/configmaps", {**body, "metadata": {"name": "back"}}).status_code

@@ -24,25 +24,22 @@ def deployment(replicas: int) -> dict:
 
 
 @pytest.mark.parametrize("victim", ["control-plane", "nodes", "redis", "beat", "web"])
-def test_rollout_finishes_after_kill_of(victim: str, machine: Machine):
-    name = f"kill-{victim}"
-    machine.manage("cluster", "create", name, "--workers", "4", "--profile", "instant")
-    cluster = machine.cluster(name)
+def test_rollout_finishes_after_kill_of(victim: str, empty_machine: Machine):
+    cluster = empty_machine.create_cluster(f"kill-{victim}", workers=4, profile="instant")
     eventually(lambda: len(cluster.get("/api/v1/nodes")["items"]) == 4, 60)
     acknowledged = cluster.post("/apis/apps/v1/namespaces/default/deployments", deployment(120))
     assert acknowledged.status_code == 201
     eventually(lambda: cluster.pods(), 30, 0.02)
-    machine.kill(victim)
-    eventually(machine.answers, 30)
+    empty_machine.kill(victim)
+    eventually(empty_machine.answers, 30)
     eventually(lambda: len(cluster.ready_pods()) == 120, 60, 0.3)
     assert len(cluster.pods()) == 120, "no duplicate pods"
-    machine.manage("cluster", "delete", name)
+    cluster.delete()
 
 
 def test_acknowledged_writes_survive_killing_everything():
     with Machine("--no-demo") as machine:
-        machine.manage("cluster", "create", "all", "--workers", "1", "--profile", "instant")
-        cluster = machine.cluster("all")
+        cluster = machine.create_cluster("all", workers=1, profile="instant")
         for number in range(50):
             assert (
                 cluster.post("/api/v1/namespaces/default/configmaps", config_map(f"kept-{number}")).status_code == 201
