@@ -15,7 +15,6 @@ from core.dashboard.kubectl.target import Target
 from core.dashboard.terminal.grammar import understand
 from core.dashboard.terminal.verbs.table import perform
 from core.engine import control, copies, keeping, sleeping
-from core.engine.clock import WallClock
 from core.kube.requests import PatchType
 from core.kube.times import parse_timestamp, timestamp
 from core.models import Cluster
@@ -76,9 +75,8 @@ def test_a_client_computes_the_age_that_the_cluster_has_counted(world, wall):
     assert age(copies.unpack(BytesIO(file), "imported")) == 60
     copies.reset(Cluster.read(cluster.pk), checkpoint)
     assert age(cluster) == 60
-    wall.now += 5000
-    sleeping.go_on_from(wall.now - 4990)
-    assert WallClock().offset(Cluster.read(cluster.pk)) == wall.now - (START + 70)
+    wall.now += 5000  # No worker runs, as while the instance is stopped, so the clock waits at its limit.
+    assert age(cluster) == Cluster.read(cluster.pk).clock_limit - START < 100
 
 
 def test_panels_and_terminal_show_the_timestamps_of_the_api(world, wall):
