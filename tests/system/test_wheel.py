@@ -56,7 +56,8 @@ def installed_machine(prefix: Path, packages: Path) -> Machine:
 
 
 def files_in(folder: Path) -> dict[Path, int]:
-    return {path: path.stat().st_mtime_ns for path in folder.rglob("*") if "__pycache__" not in path.parts}
+    """Modification times. Python writes byte code only where it may."""
+    return {path: path.stat().st_mtime_ns for path in folder.rglob("*") if path.is_file() and path.suffix != ".pyc"}
 
 
 def processes_in(sessions: set[int]) -> list[str]:
@@ -105,7 +106,7 @@ def test_installed_command_serves_everything_and_leaves_nothing_behind(tmp_path:
         eventually(demo.ready_pods)
         assert demo.kubectl("get", "nodes").count(" Ready ") == 3
         check_pages(machine)
-        assert "etcd-0" in machine.manage("fault", "demo", "kill", "etcd-0", "--predict")
+        assert "an estimate from a copy" in machine.manage("fault", "demo", "kill", "etcd-0", "--predict")
         assert "Traceback" not in machine.log()
 
         killed = machine.kill("beat")
