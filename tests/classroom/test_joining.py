@@ -11,6 +11,8 @@ from django.test import Client
 from core.classroom import pace, roster, words
 from core.classroom.sockets import admitted
 from core.engine import checkpoint, copies
+from core.hosting import limits
+from core.hosting.bodies import limit_of
 from core.journal.events import Continued
 from core.labs.shelf import lab_named
 from core.models import Classroom, Cluster, LabRun, Student
@@ -155,6 +157,9 @@ def test_one_browser_is_in_several_classes(room):
     assert browser.get(f"/me/?class={room.code}&as=json").json()["name"] == "Ada"
     cookies = {name: cookie.value for name, cookie in browser.cookies.items()}
     assert admitted({"path": f"/ws/clusters/{first.cluster.name}/", "cookies": cookies}).student == first
+    cookie = f"sessionid={cookies['sessionid']}".encode()
+    scope = {"method": "POST", "path": f"/clusters/{first.cluster.name}/do/apply", "headers": [(b"cookie", cookie)]}
+    assert limit_of(scope).size > limits.ANONYMOUS.size
     assert browser.get(f"/clusters/{roster.join(room, 'Bob').cluster.name}/lab/").status_code == 403
     browser.post(f"/me/?class={later.code}", {"deed": "forget"})
     assert browser.get("/").headers["Location"] == pages[0]
