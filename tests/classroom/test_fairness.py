@@ -4,6 +4,7 @@ import io
 from dataclasses import replace
 
 import pytest
+from django.core.management import call_command
 from django.test import Client
 
 from core.classroom import answers, roster
@@ -62,13 +63,16 @@ def assert_locked(desk):
 
 
 @pytest.mark.parametrize(
-    "route", ["back", "over here", "over there", "/clusters/test/do/reset", "/api/clusters/test/reset"]
+    "route", ["back", "over here", "over there", "command line", "/clusters/test/do/reset", "/api/clusters/test/reset"]
 )
 def test_wrong_guess_stays_wrong(client, route):
     desk = begun(2, "next", "answer lost", "next", *SOLVE)  # no page has looked since
     Cluster.objects.update(clock_base=desk.on.now, paused=True)
     if route.startswith("/"):
         assert client.post(route, content_type="application/json").status_code in (200, 204)
+        desk.at.run.refresh_from_db()
+    elif route == "command line":
+        call_command("cluster", "reset", "test")
         desk.at.run.refresh_from_db()
     elif route != "back":
         desk.at.go_to(1 if route == "over here" else 2)

@@ -108,7 +108,11 @@ class Command(ClusterCommand):
         return f"cluster {copy.name} goes on from where {options['name']} is now\nopen:    {web_url()}/clusters/{copy.name}/"
 
     def reset(self, options: dict[str, Any]) -> str:
-        copies.go_back(named(options["name"]))
+        from core.labs.views import lock_predictions  # slow to import, and no other verb needs it
+
+        cluster = named(options["name"])
+        lock_predictions(cluster.name)
+        copies.go_back(cluster)
         return f"cluster {options['name']} is back where it began"
 
     def export(self, options: dict[str, Any]) -> str:
