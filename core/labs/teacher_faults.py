@@ -3,7 +3,7 @@
 The journal names who injected a fault, but not which later events it caused. These rules attribute them:
 
 - A component, member or link has the state that the student last gave it.
-- Raft and quorum events belong to whoever last acted on etcd.
+- Raft and quorum events belong to the teacher if the teacher injected the last etcd fault.
 - What components write after a teacher's node fault or repair belongs to the teacher, until the student acts again.
 - An invariant ignores what etcd or the components do during a teacher's outage, and while they recover from it.
 
