@@ -5,6 +5,7 @@ command is none. The file may be anybody's: a translation that does not fit its 
 """
 
 import re
+import unicodedata
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -154,5 +155,5 @@ def _faults(text: str, translation: str) -> Iterator[str]:
 
 
 def _line(text: str) -> str:
-    """By this a message is known, wherever its lines end."""
-    return " ".join(text.split())
+    """By this a message is known, wherever its lines end and however its accents are composed."""
+    return unicodedata.normalize("NFC", " ".join(text.split()))

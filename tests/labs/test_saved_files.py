@@ -58,6 +58,12 @@ def test_layout_makes_no_difference(tmp_path, clean, files):
     assert replace(read_lab(write_lab(tmp_path / "mine", files)), edition=clean.edition) == clean
 
 
+def test_a_translation_matches_text_in_another_unicode_form(tmp_path):
+    text = unicodedata.normalize("NFD", "Café.")
+    files = FILES | {"lesson.md": LESSON.replace("Text.", text), "de.po": 'msgid "Café."\nmsgstr "Kaffee."\n'}
+    assert read_lab(write_lab(tmp_path / "mine", files)).translations.texts["de"][text] == "Kaffee."
+
+
 def test_a_folder_of_labs_may_have_names_in_any_case(tmp_path, settings, clean):
     write_lab(tmp_path / "own" / "01 Mine", {name.upper(): text for name, text in FILES.items()})
     settings.LABS = [tmp_path / "own"]
@@ -129,6 +135,16 @@ def test_a_name_in_utf8_without_the_flag_is_decoded(tmp_path, form):
     file = packed(inside(f"{placeholder.decode()}/"))
     file = type(file)(file.getvalue().replace(placeholder, name))
     assert [lab.name for lab in unpack(file, tmp_path / "pack")] == ["ubung"]
+
+
+@pytest.mark.django_db
+def test_an_uploaded_zip_without_a_folder_names_its_lab(client):
+    file = SimpleUploadedFile("Meine Übung.zip", packed(inside("")).read())
+    try:
+        assert client.post("/own-labs/", {"labs": file}).status_code == 302
+        assert lab_named("meine-ubung").title == "Mine"
+    finally:
+        remove("meine-bung")
 
 
 def compressed_with_bzip2(info):
