@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { isHidden, warnings } from '../../../static/js/model/health.js';
 import { changed } from '../../../static/js/model/regions.js';
 import { fromSnapshot, reduce } from '../../../static/js/model/state.js';
-import { healthLabel } from '../../../static/js/topbar.js';
+import { healthLabel, TopBar } from '../../../static/js/topbar.js';
 import { node, pod, snapshot } from './pictures.mjs';
 
 const SLICES = 'endpointslices.discovery.k8s.io';
@@ -50,4 +50,19 @@ test('fog and a blind drill hide the health of the cluster', () => {
 test('the label names faults before warnings, and warnings before hidden state', () => {
   const labels = [[1, 2, true], [0, 2, true], [0, 0, true], [0, 0, false]].map((counts) => healthLabel(...counts).text);
   assert.deepEqual(labels, ['Broken · 1', 'Warnings · 2', 'Health unknown', 'All well']);
+});
+
+test('the menu follows a status that brings fog', () => {
+  const label = { textContent: '' };
+  const faults = { firstElementChild: label, dataset: {}, get textContent() { return label.textContent; } };
+  const items = [];
+  const list = { childNodes: [], replaceChildren() {}, append: (...added) => items.push(...added) };
+  Object.assign(globalThis, { window: {}, document: { createElement: () => ({}) } });
+  const bar = new TopBar({ getElementById: (id) => ({ faults, 'fault-list': list })[id] }, '');
+  bar.drawHealth(healthy);
+  assert.equal(label.textContent, 'All well');
+  const components = snapshot().status.components.map((row) => (row.name === 'scheduler' ? { ...row, fog: 'under fog' } : row));
+  bar.drawHealth(reduce(healthy, { status: { components }, status_at: [11, 6] }));
+  assert.equal(label.textContent, 'Health unknown');
+  assert.match(items.at(-1).textContent, /^An exercise hides/);
 });
