@@ -21,7 +21,7 @@ from core.labs import fog
 from core.labs.fields import BadLab, Fields, read_fields, text_of
 from core.labs.lab import Beginning, Lab, Misconception
 from core.labs.sections import split_card, split_lesson
-from core.labs.steps import KINDS, Broken, Diagnose, Step
+from core.labs.steps import KINDS, Act, Broken, Diagnose, Step
 from core.labs.text import misfits
 from core.labs.translations import read_translations
 from core.labs.wording import texts_of
@@ -77,6 +77,9 @@ def read_steps(text: str, *, is_strict: bool = True) -> tuple[Step, ...]:
     titles = [step.title for step in steps]
     if twice := [title for title in titles if titles.count(title) > 1]:
         raise BadLab(LESSON, 1, f"two steps are called {twice[0]!r}")
+    for place, step in enumerate(steps):
+        if is_strict and isinstance(step, Act) and step.after and step.after not in titles[:place]:
+            raise BadLab(LESSON, 1, f"'after' of {step.title!r} names {step.after!r}, which is not an earlier step")
     if len(steps) > STEPS_MAX:
         raise BadLab(LESSON, 1, TOO_MANY)
     return tuple(steps)

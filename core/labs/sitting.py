@@ -23,7 +23,7 @@ from core.labs.lab import Lab
 from core.labs.questions import BadAnswer
 from core.labs.records import Fact, Record, hidden_parts, record_of
 from core.labs.step import Standing, Verdict
-from core.labs.steps import Diagnose, Predict, Step
+from core.labs.steps import Act, Diagnose, Predict, Step
 from core.labs.steps.broken import useless
 from core.labs.teacher_faults import TeacherFaults
 from core.labs.view import Mark, View, mark
@@ -78,6 +78,9 @@ class Sitting:
     def judge(self) -> Verdict:
         """How the step stands now; that it was passed is kept."""
         record = self._own()
+        if isinstance(self.step, Act) and record.passed is None and self._is_pending(self.step.after):
+            self._veil()
+            return self.step.blocked()
         view = self.view(self.run.step, self.moment)
         try:
             verdict = self.step.judge(view, record.given)
@@ -206,6 +209,10 @@ class Sitting:
     def teacher_faults(self, moment: Moment) -> TeacherFaults:
         """What the teacher has done to the cluster up to `moment`."""
         return attribution.teacher_faults(moment) if self.run.has_teacher_faults else TeacherFaults()
+
+    def _is_pending(self, title: str) -> bool:
+        """Whether the student has opened the step with this title and has not passed it."""
+        return title in self.run.steps and self.run.steps[title]["passed"] is None
 
     def _own(self) -> Record:
         record = self.record(self.step)

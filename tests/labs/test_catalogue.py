@@ -24,7 +24,14 @@ FACT = re.compile(r"^(\w+): (?:right|wrong): said .*; was (.*)$", re.MULTILINE)
 def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     desk = words.Desk(path.parent)
     onlooker = Onlooker(desk, monkeypatch)
-    transcript.run(path, onlooker.execute, rewrite=rewrite)
+
+    def execute(command: list[str], given: str) -> str:
+        output = onlooker.execute(command, given)
+        if path.stem == "solution" and command[0] in ("begin", "next") and output != "the end":
+            assert_nothing_is_ticked(desk)
+        return output
+
+    transcript.run(path, execute, rewrite=rewrite)
     truths = dict(FACT.findall(path.with_stem("solution").read_text()))
     assert onlooker.truths == {name: {truths[name]} for name in onlooker.truths}, "whenever one looks, on any way"
     outputs = [exchange.expected for exchange in transcript.parse(path.read_text()) if exchange.command]
@@ -33,6 +40,22 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
         assert_graded_alike(desk)
     else:
         assert any(line.startswith("  wrong: ") for output in outputs for line in output), "a wrong way is named as one"
+
+
+def assert_nothing_is_ticked(desk: words.Desk) -> None:
+    """The student has just opened the step."""
+    step, verdict = desk.at.step, desk.at.judge()
+    assert [finding.say for finding in verdict.findings if finding.standing == "passed"] == [], step.title
+    assert verdict.standing == ("passed" if step.kind == "explain" else "open"), step.title
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("folder", sorted(CATALOGUE.glob("[0-9]*")), ids=lambda folder: folder.name)
+def test_skipping_steps_ticks_no_goal(folder: Path) -> None:
+    desk = words.Desk(folder)
+    words.begin(desk, [], "")
+    while desk.at.go_on():
+        assert_nothing_is_ticked(desk)
 
 
 def assert_graded_alike(desk: words.Desk) -> None:

@@ -13,7 +13,7 @@ PREDICTION = {None: "", True: ", right", False: ", wrong"}
 
 
 @pytest.mark.long
-@pytest.mark.django_db
+@pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("name", GRADES)
 def test_submission_gets_the_same_grade(name):
     with (FOLDER / f"{name}.cvz").open("rb") as file:

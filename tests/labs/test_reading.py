@@ -48,6 +48,7 @@ WRONG = {
     "an unknown kind": (("kind: act", "kind: dance"), "lesson.md:2: there is no kind 'dance'"),
     "no title": (("title: Do it\n", ""), "lesson.md:2: 'title' is missing"),
     "a field that nobody reads": (("title: Do it", "title: Do it\ntip: x"), "lesson.md:4: nobody knows a field 'tip'"),
+    "after an unknown step": (("title: Do it", "title: Do it\nafter: Other"), "'Other', which is not an earlier step"),
     "no YAML": (("wants:", "wants: ["), "lesson.md:5: this is no YAML"),
     "an expression": (("size() == 1", "size( == 1"), "lesson.md:4: 'that': column"),
     "a resource": (("objects.pods", "objects.pots"), "there is no resource 'pots'"),

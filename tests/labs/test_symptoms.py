@@ -4,11 +4,15 @@ import re
 
 import pytest
 
+from core.apiserver.http.directory import Directory
+from core.dashboard.terminal.asked import told
+from core.kube.errors import Unavailable
 from core.kube.objects import condition
+from core.kube.resources import LEASES
 from core.labs.shelf import CATALOGUE
 from tests.labs import words
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 CODE_BLOCK = re.compile(r"```\n(.*?)\n```", re.DOTALL)
 
@@ -33,6 +37,22 @@ class Student:
     def type_block(self, number):
         """Runs one of the step's code blocks."""
         return words.typed(self.desk, [CODE_BLOCK.findall(self.desk.at.step.text)[number].removeprefix("kubectl ")], "")
+
+
+def test_the_terminal_reports_a_dead_api_server_as_the_lesson_quotes_it():
+    student = Student("who-talks-to-etcd", "Kill it, and ask")
+    student("kill apiserver")
+    with pytest.raises(Unavailable) as raised:
+        Directory(lambda name: student.world.host.server).find(student.world.cluster.name)
+    assert f"`{told(raised.value).partition(':')[0]}`" in student.text
+
+
+def test_without_the_api_server_the_leaders_restart_and_then_carry_on():
+    student = Student("who-talks-to-etcd", "Kill it, and ask")
+    student("kill apiserver", "run 25s", "restart apiserver", "run 20s")
+    assert "they exit, restart and wait for the API server" in student.text
+    for name in ("kube-controller-manager", "kube-scheduler"):
+        assert student.world.get(LEASES, "kube-system", name)["spec"]["leaseTransitions"] == 1
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from core.labs.steps.observe import Observe
 from core.labs.steps.order import Arrange
 from core.labs.steps.predict import Predict
 
-__all__ = ["KINDS", "Broken", "Diagnose", "Predict", "Step"]
+__all__ = ["KINDS", "Act", "Broken", "Diagnose", "Predict", "Step"]
 
 KINDS: dict[str, type[Step]] = {
     kind.kind: kind for kind in (Explain, Predict, Act, Make, Observe, Arrange, Diagnose, Build)

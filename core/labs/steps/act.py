@@ -1,32 +1,53 @@
 """act and make: something to do, by kubectl, by click or by a manifest. What counts is what the cluster then is."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
-from core.labs.clauses import Clause, read_clause
+from core.labs.clauses import Clause, Must, read_clause
 from core.labs.fields import Fields
-from core.labs.step import Step, Verdict
+from core.labs.step import Finding, Standing, Step, Verdict
 from core.labs.view import View
-from core.language import phrase
+from core.language import Quote, phrase
+
+PREREQUISITE = phrase("Go back and pass “{title}” first.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Act(Step):
-    """Passed when every clause holds."""
+    """Passed when every clause holds.
+
+    after  the title of an earlier step that this one undoes. Without that step its goals would hold from the start, so
+           they do not count until it is passed
+    """
 
     kind: ClassVar[str] = "act"
     word: ClassVar[str] = phrase("do it")
 
     wants: tuple[Clause, ...]
+    after: str = ""
 
     @classmethod
     def own(cls, fields: Fields) -> dict[str, Any]:
-        """The clauses."""
-        return {"wants": _clauses(fields)}
+        """The clauses, and the step that must come first."""
+        return _goals(fields)
 
     def judge(self, view: View, given: Any) -> Verdict:
-        """Clause by clause."""
-        return Verdict.over(tuple(clause.check(view) for clause in self.wants))
+        """Clause by clause. An unbroken `never` stays open until the goals are reached, because it can still break."""
+        checked = [(isinstance(clause, Must), clause.check(view)) for clause in self.wants]
+        is_reached = all(finding.standing == Standing.PASSED for is_goal, finding in checked if is_goal)
+        return Verdict.over(
+            tuple(
+                finding
+                if is_goal or is_reached or finding.standing == Standing.WRONG
+                else replace(finding, standing=Standing.OPEN)
+                for is_goal, finding in checked
+            )
+        )
+
+    def blocked(self) -> Verdict:
+        """The verdict while the step named by `after` is not passed."""
+        texts = (PREREQUISITE.format(title=Quote(self.after)), *(clause.say for clause in self.wants))
+        return Verdict.over(tuple(Finding(text, Standing.OPEN) for text in texts))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,8 +62,9 @@ class Make(Act):
     @classmethod
     def own(cls, fields: Fields) -> dict[str, Any]:
         """The text of the editor, and the clauses."""
-        return {"manifest": fields.take("manifest", str, ""), "wants": _clauses(fields)}
+        return {"manifest": fields.take("manifest", str, ""), **_goals(fields)}
 
 
-def _clauses(fields: Fields) -> tuple[Clause, ...]:
-    return tuple(read_clause(clause) for clause in fields.inner("wants"))
+def _goals(fields: Fields) -> dict[str, Any]:
+    wants = tuple(read_clause(clause) for clause in fields.inner("wants"))
+    return {"wants": wants, "after": fields.take("after", str, "")}
