@@ -11,6 +11,8 @@ from celery.beat import ScheduleEntry
 from cluster_viz import beat
 from cluster_viz.celery import verify_broker
 from core.processes.wakeups import Wakeups
+from tests.machine import eventually
+from tests.processes.test_wakeups import answers
 from tests.scaleout import redis_server
 
 
@@ -49,6 +51,8 @@ def test_the_other_clients_verify_certificate_and_host_name_by_default():
 @pytest.mark.slow
 def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monkeypatch, tmp_path):
     with redis_server() as url, Celery(broker=url, set_as_current=False, fixups=[]) as app:
+        line = Wakeups(url)
+        eventually(lambda: answers(line))
         monkeypatch.setattr(beat.settings, "REDIS_URL", url)
         scheduler = beat.SweepScheduler(app, lazy=True, schedule_filename=str(tmp_path / "beat"))
         entry = ScheduleEntry(name="sweep", app=app, **beat.app.conf.beat_schedule["sweep"])
@@ -57,6 +61,6 @@ def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monk
             scheduler.apply_entry(entry)
         (message,) = scheduler.server.lrange("control-plane", 0, -1)
         assert b'"expires": null' in message
-        Wakeups(url).note_sweep(0.0)
+        line.note_sweep(0.0)
         scheduler.apply_entry(entry)
         assert scheduler.server.llen("control-plane") == 2
