@@ -34,7 +34,7 @@ class View:
 
     @property
     def is_rolling(self) -> bool:
-        """Else pods keep their template until somebody deletes them (OnDelete)."""
+        """Else pods keep their template until you delete them (OnDelete)."""
         strategy = self.spec.get("updateStrategy") or {}
         return bool(strategy.get("type", "RollingUpdate") == "RollingUpdate")
 
