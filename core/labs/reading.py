@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import lru_cache
 from hashlib import sha256
 from pathlib import Path
+from unicodedata import normalize
 
 from django.utils.text import slugify
 
@@ -106,7 +107,9 @@ def _step(head: str, line: int, body: list[str], below: int) -> Step:
 
 
 def _misconception(fields: Fields, steps: tuple[Step, ...]) -> Misconception:
-    found = Misconception(fields.take("belief", str), fields.take("step", str))
+    belief, title = fields.take("belief", str), fields.take("step", str)
+    titles = {normalize("NFC", step.title): step.title for step in steps}  # two editors may compose accents differently
+    found = Misconception(belief, titles.get(normalize("NFC", title), title))
     fields.end()
     if found.step not in {step.title for step in steps} and not any(isinstance(step, Broken) for step in steps):
         raise fields.wrong(f"there is no step {found.step!r} in {LESSON}")

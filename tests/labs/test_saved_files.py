@@ -64,6 +64,13 @@ def test_a_translation_matches_text_in_another_unicode_form(tmp_path):
     assert read_lab(write_lab(tmp_path / "mine", files)).translations.texts["de"][text] == "Kaffee."
 
 
+def test_a_misconception_names_its_step_in_another_unicode_form(tmp_path):
+    title = unicodedata.normalize("NFD", "Café")
+    card = CARD.replace("misconceptions: []", "misconceptions: [{belief: Wrong., step: Café}]")
+    lab = read_lab(write_lab(tmp_path / "mine", {"lab.yaml": card, "lesson.md": LESSON.replace("Hello", title)}))
+    assert lab.misconceptions[0].step == lab.steps[0].title == title
+
+
 def test_a_folder_of_labs_may_have_names_in_any_case(tmp_path, settings, clean):
     write_lab(tmp_path / "own" / "01 Mine", {name.upper(): text for name, text in FILES.items()})
     settings.LABS = [tmp_path / "own"]
