@@ -1,30 +1,30 @@
-// Scale a picture down, and say how much of it is other than the one that is known; 1 where none is, or one of another size.
-async ([seen, known, small, tolerance]) => {
-  const open = async (url) => { const image = new Image(); image.src = url; await image.decode(); return image; };
+// Shrinks the image `seen` by the factor `scale` and compares it with `known`. Returns the share of pixels that differ (1 if
+// there is no known image of that size) and, if `keep` is set, the small image as lossless WebP.
+async ({ seen, known, scale, keep }) => {
+  const THRESHOLD = 32; // of 255, in any colour channel
+  const open = async (url) => {
+    const image = new Image();
+    image.src = url;
+    await image.decode();
+    return image;
+  };
   const draw = (image, width, height) => {
-    const context = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true });
+    const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true });
     context.imageSmoothingQuality = 'high';
     context.drawImage(image, 0, 0, width, height);
     return context;
   };
   const image = await open(seen);
-  const size = [Math.round(image.width / small), Math.round(image.height / small)];
+  const size = [Math.round(image.width / scale), Math.round(image.height / scale)];
   const now = draw(image, ...size);
-  const written = async () => {
-    const blob = await now.canvas.convertToBlob({ type: 'image/webp', quality: 0.8 });
-    return new Promise((done) => {
-      const reader = new FileReader();
-      reader.onload = () => done(reader.result);
-      reader.readAsDataURL(blob);
-    });
-  };
+  const scaled = keep ? now.canvas.toDataURL('image/webp', 1) : '';
   const before = known && await open(known);
-  if (!before || before.width !== size[0] || before.height !== size[1]) return [1, await written()];
+  if (!before || before.width !== size[0] || before.height !== size[1]) return [1, scaled];
   const [a, b] = [now, draw(before, ...size)].map((context) => context.getImageData(0, 0, ...size).data);
-  let others = 0;
+  let differing = 0;
   for (let at = 0; at < a.length; at += 4) {
-    if (Math.max(Math.abs(a[at] - b[at]), Math.abs(a[at + 1] - b[at + 1]), Math.abs(a[at + 2] - b[at + 2])) > 48) others += 1;
+    const distance = Math.max(Math.abs(a[at] - b[at]), Math.abs(a[at + 1] - b[at + 1]), Math.abs(a[at + 2] - b[at + 2]));
+    if (distance > THRESHOLD) differing += 1;
   }
-  const share = others / (a.length / 4);
-  return [share, share > tolerance ? await written() : ''];
+  return [differing / (a.length / 4), scaled];
 }

@@ -15,13 +15,26 @@ from tests.world import World
 Story = Callable[[], World]
 
 
+SIZES = {
+    # name → width, height, colour scheme
+    "laptop": (1280, 800, "light"),
+    "screen": (1920, 1080, "dark"),
+    "projector": (3840, 2160, "light"),
+    "phone": (390, 844, "dark"),
+}
+
+
 @dataclass(frozen=True, slots=True)
 class State:
-    """A page at the `address`, where {} is the cluster that `story` made; there once `sign` is to be seen."""
+    """The page at `address`, where {} is the cluster that `story` made, in a window of one of the SIZES.
+
+    `shows` maps a selector to the number of its matches, or to text in its first match.
+    """
 
     story: Story
     address: str
-    sign: str = "#picture .hit"
+    size: str
+    shows: dict[str, int | str]
 
 
 def at_rest() -> World:
@@ -100,28 +113,32 @@ def crowded() -> World:
     return world
 
 
-STAGE, PANEL = "clusters/{}/", "#inspector h2"
+STAGE, TITLE, WHY = "clusters/{}/", "#inspector h2", "#inspector .why"
+LEADERS, MEMBERS_DOWN, READY_PODS = "#picture .member.leader", "#picture .member.down", "#picture .pod.ok"
+NOT_READY = "#picture [data-inspect^='node/'][aria-label*=NotReady]"
+HEALTHY = {LEADERS: 1, MEMBERS_DOWN: 0, NOT_READY: 0, READY_PODS: 5}
+WEB = "deployments.apps/default/web"
 STATES = {
-    "at rest": State(at_rest, STAGE),
-    "without a quorum": State(without_quorum, STAGE),
-    "cut apart": State(cut_apart, STAGE),
-    "a node lost": State(node_lost, STAGE),
-    "rolling out": State(rolling, STAGE),
-    "in trouble": State(in_trouble, STAGE),
-    "a hundred nodes": State(crowded, STAGE),
-    "as it was": State(node_lost, f"{STAGE}?at=118", "#was"),
-    "a member": State(without_quorum, f"{STAGE}#member/etcd-2", PANEL),
-    "the API server": State(at_rest, f"{STAGE}#apiserver/", PANEL),
-    "a controller": State(rolling, f"{STAGE}#controller/replicaset", PANEL),
-    "the scheduler": State(in_trouble, f"{STAGE}#scheduler/", PANEL),
-    "a node": State(node_lost, f"{STAGE}#node/worker-1", PANEL),
-    "a pod": State(at_rest, f"{STAGE}#pod/default/lone", PANEL),
-    "a pod that waits": State(in_trouble, f"{STAGE}#pod/default/big", PANEL),
-    "a service": State(at_rest, f"{STAGE}#service/default/web", PANEL),
-    "an object": State(rolling, f"{STAGE}#object/deployments.apps/default/web", PANEL),
-    "a packet": State(at_rest, f"{STAGE}#packet/,service/default/web,,1", PANEL),
-    "as text": State(node_lost, f"{STAGE}text/", "table"),
-    "the labs": State(at_rest, "labs/", "h1"),
+    "at rest": State(at_rest, STAGE, "laptop", HEALTHY | {"#faults": "All well"}),
+    "without a quorum": State(without_quorum, STAGE, "laptop", {LEADERS: 0, MEMBERS_DOWN: 2, "#faults": "Broken · 2"}),
+    "cut apart": State(cut_apart, STAGE, "laptop", HEALTHY | {"#faults": "Broken · 2"}),
+    "a node lost": State(node_lost, STAGE, "laptop", {LEADERS: 1, NOT_READY: 1, "#faults": "Broken · 1"}),
+    "rolling out": State(rolling, STAGE, "laptop", {NOT_READY: 0, READY_PODS: 4, "#picture .pod.make": 2}),
+    "in trouble": State(in_trouble, STAGE, "phone", {READY_PODS: 5, "#picture [data-inspect='pod/default/big']": 1}),
+    "a hundred nodes": State(crowded, STAGE, "screen", {"#picture [data-inspect^='node/']": 100, NOT_READY: 0}),
+    "as it was": State(node_lost, f"{STAGE}?at=118", "projector", HEALTHY | {"#was": "AS IT WAS"}),
+    "a member": State(without_quorum, f"{STAGE}#member/etcd-2", "screen", {TITLE: "etcd-2", MEMBERS_DOWN: 2}),
+    "the API server": State(at_rest, f"{STAGE}#apiserver/", "screen", {TITLE: "apiserver", "#inspector": "Admission"}),
+    "a controller": State(rolling, f"{STAGE}#controller/replicaset", "laptop", {TITLE: "replicaset"}),
+    "the scheduler": State(in_trouble, f"{STAGE}#scheduler/", "screen", {TITLE: "scheduler", "#inspector": "big"}),
+    "a node": State(node_lost, f"{STAGE}#node/worker-1", "laptop", {TITLE: "worker-1", WHY: "Why is it not ready?"}),
+    "a pod": State(at_rest, f"{STAGE}#pod/default/lone", "phone", {TITLE: "lone", "#inspector": "worker-2"}),
+    "a pod that waits": State(in_trouble, f"{STAGE}#pod/default/big", "laptop", {TITLE: "big", WHY: "64 CPU"}),
+    "a service": State(at_rest, f"{STAGE}#service/default/web", "phone", {TITLE: "web", ".chains li": 5}),
+    "an object": State(rolling, f"{STAGE}#object/{WEB}", "screen", {TITLE: "web", "#inspector": "nginx:1.28"}),
+    "a packet": State(at_rest, f"{STAGE}#packet/,service/default/web,,1", "laptop", {WHY: "answered by default/web"}),
+    "as text": State(node_lost, f"{STAGE}text/", "phone", {"#twin": "NotReady"}),
+    "the labs": State(at_rest, "labs/", "screen", {"button[aria-label^=Begin]": 12}),
 }
 
 

@@ -1,36 +1,25 @@
-"""Twenty states of the pages at four sizes, held against how each was when somebody last looked at it.
+"""Twenty states of the pages. Each is checked in the DOM, against a stored screenshot, and by axe-core.
 
-What is kept is small: enough to see that something moved, vanished or changed its colour, and too little for a browser's
-next version to matter. `pytest tests/dashboard/pictures --rewrite` writes those that differ: look at each.
-At one of the sizes, in turn, axe-core judges the page, too.
+Screenshots are stored at a third of their size, so the antialiasing of another browser version does not matter.
+`pytest tests/dashboard/pictures --rewrite` stores those that differ: look at each before you commit it.
 """
 
 import base64
-from itertools import cycle
+from itertools import combinations
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.axe import violations
-from tests.dashboard.pictures.states import STATES, Story, slug
+from tests.dashboard.pictures.states import SIZES, STATES, Story, slug
 
 pytestmark = pytest.mark.slow
 
 KNOWN = Path(__file__).parent / "known"
-SIZES = {
-    # name → width, height, scheme
-    "laptop": (1280, 800, "light"),
-    "screen": (1920, 1080, "dark"),
-    "projector": (3840, 2160, "light"),
-    "phone": (390, 844, "dark"),
-}
-JUDGED = dict(zip(STATES, cycle(("laptop", "screen", "phone"))))
-SMALL = 3  # pixels become one
-REST = "() => new Promise((done) => setTimeout(done, 500))"  # a heavy picture is drawn anew four times a second
-LOOKS = 4  # on a busy machine the first may still be of the size before
-TOLERANCE = 0.03  # of a picture may be others: letters of another version, a line more of the story
-
+SCALE = 3
+TOLERANCE = 0.002  # the share of pixels that may differ: a few words
+ATTEMPTS = 8  # the diagram is redrawn up to four times a second until it has settled
 COMPARE = (Path(__file__).parent / "compare.js").read_text()
 
 
@@ -40,60 +29,76 @@ def stories() -> dict[str, Story]:
 
 
 @pytest.fixture(scope="module")
-def judge(browser: Browser) -> Page:
-    """An empty page in which pictures are compared."""
+def canvas(browser: Browser) -> Page:
+    """An empty page that compares images."""
     return browser.new_page()
 
 
+def stored(name: str) -> str:
+    """Return the stored screenshot of a state as a data URL, or an empty string if there is none."""
+    file = KNOWN / f"{slug(name)}.webp"
+    return f"data:image/webp;base64,{base64.b64encode(file.read_bytes()).decode()}" if file.exists() else ""
+
+
+def screenshot(page: Page) -> str:
+    options = {"format": "png", "optimizeForSpeed": True}
+    return "data:image/png;base64," + page.context.new_cdp_session(page).send("Page.captureScreenshot", options)["data"]
+
+
 @pytest.mark.parametrize("name", STATES)
-def test_looks_as_it_did(
-    name: str, album: str, files: dict[Story, Path], browser: Browser, judge: Page, rewrite: bool, tmp_path: Path
+def test_state_is_shown(
+    name: str, album: str, files: dict[Story, Path], browser: Browser, canvas: Page, rewrite: bool, tmp_path: Path
 ) -> None:
     state = STATES[name]
-    page = browser.new_page(reduced_motion="reduce")
-    page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
-    problems: list[str] = []
-    page.on("pageerror", lambda error: problems.append(str(error)))
-    page.goto(album + state.address.format(files[state.story].stem))
-    expect(page.locator(state.sign).first).to_be_visible()
-    page.wait_for_load_state("networkidle")
-    changed, camera = {}, page.context.new_cdp_session(page)
-    for size in SIZES:
-        show(page, size)
-        file = KNOWN / slug(name) / f"{size}.webp"
-        known = url("webp", file.read_bytes()) if file.exists() else ""
-        for _ in range(LOOKS):
-            seen = camera.send("Page.captureScreenshot", {"format": "jpeg", "quality": 90})["data"]  # PNG takes seconds
-            others, small = judge.evaluate(COMPARE, [f"data:image/jpeg;base64,{seen}", known, SMALL, TOLERANCE])
-            if others <= TOLERANCE:
+    width, height, scheme = SIZES[state.size]
+    with browser.new_page(
+        viewport={"width": width, "height": height}, color_scheme=scheme, reduced_motion="reduce"
+    ) as page:
+        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
+        problems: list[str] = []
+        page.on("pageerror", lambda error: problems.append(str(error)))
+        page.goto(album + state.address.format(files[state.story].stem))
+        for selector, expected in state.shows.items():
+            if isinstance(expected, int):
+                expect(page.locator(selector)).to_have_count(expected)
+            else:
+                expect(page.locator(selector).first).to_contain_text(expected)
+        for _ in range(ATTEMPTS):
+            images = {"seen": screenshot(page), "known": stored(name), "scale": SCALE}
+            difference, _ = canvas.evaluate(COMPARE, images)
+            if difference <= TOLERANCE:
                 break
-            page.evaluate(REST)
-        if others > TOLERANCE:
-            file = file if rewrite else tmp_path / f"{size}.webp"
-            file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_bytes(base64.b64decode(small.partition(",")[2]))
-            changed[str(file)] = f"{others:.1%}"
-    show(page, JUDGED[name])  # last: axe holds the page up, which then takes its server for silent
-    problems += violations(page)
-    page.close()
+            page.wait_for_timeout(300)
+        else:
+            file = (KNOWN if rewrite else tmp_path) / f"{slug(name)}.webp"
+            file.parent.mkdir(exist_ok=True)
+            file.write_bytes(base64.b64decode(canvas.evaluate(COMPARE, images | {"keep": True})[1].partition(",")[2]))
+            assert rewrite, f"{difference:.2%} of the pixels differ from the stored screenshot: see {file}"
+        problems += violations(page)
     assert not problems, "\n".join(problems)
-    assert rewrite or not changed, f"other than it was; now {changed}"
 
 
-def show(page: Page, size: str) -> None:
-    """At one of SIZES, and at rest."""
+def test_no_state_can_pass_for_another(canvas: Page) -> None:
+    """Twice the tolerance, because a page that lies between two screenshots would otherwise match both."""
+    distances = {
+        (one, other): canvas.evaluate(COMPARE, {"seen": stored(one), "known": stored(other), "scale": 1})[0]
+        for one, other in combinations(STATES, 2)
+        if STATES[one].size == STATES[other].size
+    }
+    assert distances["at rest", "a node lost"] < 1
+    assert {pair: distance for pair, distance in distances.items() if distance <= 2 * TOLERANCE} == {}
+
+
+@pytest.mark.parametrize("size", SIZES)
+def test_blank_page_passes_for_no_state(size: str, album: str, browser: Browser, canvas: Page) -> None:
     width, height, scheme = SIZES[size]
-    page.emulate_media(color_scheme="dark" if scheme == "dark" else "light", reduced_motion="reduce")
-    page.set_viewport_size({"width": width, "height": height})
-    page.evaluate(REST)
-    expect(page.get_by_text("server is silent").first).to_be_hidden()
+    with browser.new_page(viewport={"width": width, "height": height}, color_scheme=scheme) as page:
+        page.goto(f"{album}labs/")
+        page.evaluate("document.body.replaceChildren()")
+        blank = screenshot(page)
+    for name in (name for name, state in STATES.items() if state.size == size):
+        assert 2 * TOLERANCE < canvas.evaluate(COMPARE, {"seen": blank, "known": stored(name), "scale": SCALE})[0] < 1
 
 
-def url(kind: str, picture: bytes) -> str:
-    """A picture as an address that a page can open."""
-    return f"data:image/{kind};base64,{base64.b64encode(picture).decode()}"
-
-
-def test_no_picture_is_kept_of_what_nobody_looks_at() -> None:
-    assert {path.name for path in KNOWN.iterdir()} == set(map(slug, STATES))
-    assert {path.name for path in KNOWN.glob("*/*")} == {f"{size}.webp" for size in SIZES}
+def test_every_stored_screenshot_belongs_to_a_state() -> None:
+    assert {path.name for path in KNOWN.iterdir()} == {f"{slug(name)}.webp" for name in STATES}
