@@ -33,7 +33,7 @@ Send = Callable[[Any], Awaitable[None]]
 
 kubernetes = KubernetesApplication(server_by_name, WallClock().wall)
 pages = BoundedPages()
-dashboard = behind_proxy(StaticFiles(pages))
+dashboard = behind_proxy(StaticFiles(pages))  # type: ignore[arg-type]  # Django types a scope as a dict
 sockets = behind_proxy(guarded(websocket_application))
 
 

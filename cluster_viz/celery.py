@@ -32,7 +32,8 @@ app.config_from_object("django.conf:settings", namespace="CELERY")
 
 def verify_broker(sender: Celery, **_: object) -> None:
     """Runs once the settings are loaded."""
-    sender.conf.broker_read_url = sender.conf.broker_write_url = verified(sender.conf.broker_url)
+    url = verified(sender.conf.broker_url)
+    sender.conf.update(broker_read_url=url, broker_write_url=url)
 
 
 app.on_after_configure.connect(verify_broker)

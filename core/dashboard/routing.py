@@ -14,7 +14,7 @@ from core.dashboard.terminal.consumer import TerminalConsumer
 TERMINAL_MESSAGE_MAX = 4 * 1024 * 1024  # bytes; a command can carry the editor's manifest
 
 
-def with_message_limit(size: int, consumer: Application) -> Application:
+def with_message_limit(size: int, consumer: Application) -> Any:
     """The consumer, with its own limit for incoming messages (`core.processes.daphne_door.MESSAGE_LIMIT`)."""
 
     async def application(scope: MutableMapping[str, Any], receive: Any, send: Any) -> None:

@@ -109,8 +109,21 @@ def units_of(role: str, components: Iterable[Component], cut: Collection[frozens
         starts = row.starts * 1_000_000 + boot
         is_driven = row.driven == starts
         in_userspace, is_contested = row.mode == ProxyMode.USERSPACE, rivals[row.kind] > 1
-        place = (row.target, row.kind, row.node)
         lost_lease = row.kind in ELECTING and row.starts > 1 and not row.driven  # see `core.engine.restarts`
-        state = (starts, boot, paused, is_driven, is_contested)
-        units.append(Unit(role, *place, *state, loops, in_userspace, lost_lease, row.since))
+        unit = Unit(
+            role,
+            row.target,
+            row.kind,
+            row.node,
+            starts,
+            boot,
+            paused,
+            is_driven,
+            is_contested,
+            loops,
+            in_userspace=in_userspace,
+            lost_lease=lost_lease,
+            since=row.since,
+        )
+        units.append(unit)
     return units

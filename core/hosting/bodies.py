@@ -101,7 +101,9 @@ class BodyReader:
         """Whether the body may have `size` bytes. If so, they count against the process's total."""
         if size <= max(limits.ANONYMOUS.size, self.reserved):
             return None
-        self.limit = self.limit or await in_thread(partial(limit_of, self.scope), _threads)
+        if self.limit is None:
+            found: BodyLimit = await in_thread(partial(limit_of, self.scope), _threads)
+            self.limit = found
         if size > self.limit.size + self.limit.overhead:
             return Refusal(413, self.limit.explain)
         if self.pages.reserved + size - self.reserved > limits.UPLOADS_MAX:

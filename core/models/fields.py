@@ -59,11 +59,11 @@ class _Encoder(json.JSONEncoder):
 
 
 class _Decoder(json.JSONDecoder):
-    def decode(self, s: str, *args: Any) -> Any:  # type: ignore[override]
+    def decode(self, s: str, *args: Any) -> Any:
         return super().decode(unescape(s), *args)
 
 
-class JSONField(models.JSONField):  # type: ignore[type-arg]
+class JSONField(models.JSONField):
     """The field type of every JSON column."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

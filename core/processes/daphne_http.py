@@ -137,7 +137,7 @@ class BoundedChannel(http.HTTPChannel):
         """The application is ready for more of the body."""
         if self.owes_continue:
             self.owes_continue = False
-            super()._send100Continue()  # type: ignore[no-untyped-call]
+            super()._send100Continue()
         self.transport.resumeProducing()
 
     def rawDataReceived(self, data: bytes) -> None:
@@ -148,7 +148,7 @@ class BoundedChannel(http.HTTPChannel):
     def requestDone(self, request: Any) -> None:
         """After an early response, close our direction and discard input until the client closes its own."""
         if request.stream is None or request.stream.is_complete:
-            super().requestDone(request)  # type: ignore[no-untyped-call]
+            super().requestDone(request)
             return
         self.requests.remove(request)
         self.is_discarding = True

@@ -101,7 +101,10 @@ class Wakeups:
     def note_sweep(self, wall: float) -> None:
         """The sweep came at `wall`: beat, Redis and a worker are alive, and beat may send the next one."""
         try:
-            self.redis.pipeline(transaction=False).delete(SWEEP_MARK).set(SWEPT, wall, ex=3600).execute()
+            pipeline = self.redis.pipeline(transaction=False)
+            pipeline.delete(SWEEP_MARK)
+            pipeline.set(SWEPT, wall, ex=3600)
+            pipeline.execute()
         except redis.RedisError as error:
             self._away(error)
 

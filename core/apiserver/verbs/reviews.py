@@ -182,7 +182,7 @@ def _attributes(row: Resource, spec: Obj) -> Attributes:
 def _selected_node(selector: Obj) -> str:
     """The node to which a review's field selector restricts the request."""
     for requirement in selector.get("requirements") or ():
-        values = requirement.get("values") or ()
+        values = requirement.get("values") or []
         if (requirement.get("key"), requirement.get("operator"), len(values)) == (NODE_NAME, "In", 1):
             return str(values[0])
     return exact_matches(selector.get("rawSelector", "")).get(NODE_NAME, "")
