@@ -21,7 +21,7 @@ from django.db import connections
 
 from cluster_viz.titles import set_title
 from core.processes.lifetime import die_with_parent
-from core.processes.supervisor import COMMANDS
+from core.processes.supervisor import COMMANDS, STOP_SIGNALS
 
 EVERYBODY = (
     "core.processes.tasks",
@@ -63,6 +63,7 @@ def hatch(name: str, work: Callable[[], None]) -> str:
     def child() -> None:
         os.setsid()  # Ctrl-C reaches the parent only, which ends all in order
         signal.signal(signal.SIGINT, signal.SIG_DFL)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, STOP_SIGNALS)
         for stream in (1, 2):
             os.dup2(write, stream)
         for end in (read, write, *_outputs):

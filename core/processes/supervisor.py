@@ -18,6 +18,8 @@ from cluster_viz import restarts
 from cluster_viz.paths import PYTHON_ARGUMENTS
 from core.processes.lifetime import HAS_DEATH_SIGNAL, die_with_parent, watched
 
+STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+POLL = 0.2  # seconds between two checks of the children
 GRACE = 5.0  # seconds from SIGTERM to SIGKILL
 RESTART_PAUSE = (0.2, 5.0)  # seconds before a restart: first, at most
 STEADY = 20.0  # a child that lived this long starts over with the first pause
@@ -85,28 +87,33 @@ class Supervisor:
 
     def __init__(self, children: list[Child]) -> None:
         self.children = children
-        self.ending = threading.Event()
+        self.is_ending = False  # not an Event, whose lock a signal handler could deadlock on
 
     def run(self) -> int:
         """Keep the children running until SIGINT or SIGTERM; the exit code."""
-        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-            signal.signal(number, lambda *_: self.ending.set())
+        for number in STOP_SIGNALS:
+            signal.signal(number, self._note_signal)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, STOP_SIGNALS)
         for child in self.children:
             if child.process is None:
                 self.start(child)
             else:
                 self.follow(child, child.process)
-        while not self.ending.wait(0.2):
+        while not self.is_ending:
             if restarts.is_requested():
                 say("up", "stopping for a restore; the instance starts again afterwards")
                 self.end_all()
-                if not self.ending.is_set():
+                if not self.is_ending:
                     restarts.wait_and_start_again()
             for child in self.children:
                 self.look_after(child)
+            time.sleep(POLL)
         say("up", "ending")
         self.end_all()
         return 0
+
+    def _note_signal(self, *_: object) -> None:
+        self.is_ending = True
 
     def start(self, child: Child) -> None:
         """Fork it, out of reach of the terminal's signals, but not of its parent's death."""

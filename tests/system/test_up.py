@@ -100,6 +100,17 @@ def test_ctrl_c_ends_everything_it_started():
         assert not [pid for pid in children.values() if is_alive(pid)]
 
 
+def test_ctrl_c_that_arrives_before_the_supervisor_runs_ends_it():
+    script = """if True:
+        import os, signal
+        from core.processes.supervisor import STOP_SIGNALS, Supervisor
+        signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS)
+        os.kill(os.getpid(), signal.SIGINT)
+        Supervisor([]).run()
+    """
+    assert "ending" in subprocess.check_output([sys.executable, "-c", script], cwd=ROOT, text=True, timeout=30)
+
+
 def test_children_end_when_the_parent_is_killed():
     """Also the workers that began afresh, in the same process, since Redis was started anew."""
     with Machine("--no-demo") as machine:

@@ -2,6 +2,7 @@
 
 import os
 import platform
+import signal
 import socket
 import sys
 from argparse import ArgumentParser
@@ -24,6 +25,7 @@ from core.models.schema import newer_migrations
 from core.models.space import compact_at_start
 from core.processes.lifetime import HAS_DEATH_SIGNAL
 from core.processes.limits import allow_open_files
+from core.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS
 
 ROLES = ("web", "control-plane", "nodes", "beat")
 MAKE_VARIABLES = {"--data": "DATA", "--port": "PORT", "--api-port": "API_PORT"}
@@ -90,13 +92,12 @@ class Command(BaseCommand):
         else:
             prepare_database()
             connection.close()
-            self.announce_start(demo=demo)
+            self.prepare_handover(demo=demo)
         os.execv(command[0], command)
 
     def fork_roles(self, redis: list[str], *, demo: bool) -> list[str]:
         """Fork Redis and the roles, which starts them faster. Return the options that hand them to the supervisor."""
         from core.processes import nursery
-        from core.processes.supervisor import REDIS_ENVIRONMENT
 
         options = []
         if redis:
@@ -104,7 +105,7 @@ class Command(BaseCommand):
         is_prepared = nursery.aside(prepare_database)
         nursery.import_everything()
         is_prepared()
-        self.announce_start(demo=demo)
+        self.prepare_handover(demo=demo)
         from core.processes.worker import ROLES as RUN
 
         options += [nursery.hatch(role, RUN[role]) for role in ("web", "control-plane", "nodes")]
@@ -112,7 +113,9 @@ class Command(BaseCommand):
             options.append(nursery.hatch("demo", demonstrate))
         return options
 
-    def announce_start(self, *, demo: bool) -> None:
+    def prepare_handover(self, *, demo: bool) -> None:
+        """From here on, Ctrl-C waits for the supervisor's handler: Python can swallow it while it forks or starts."""
+        signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS)
         home = "" if demo else f"; open {web_url()}/"
         self.say(f"starting{home} — Ctrl-C ends everything")
 
