@@ -129,12 +129,13 @@ def test_first_minute_works_as_written(clone: Path, tmp_path: Path, is_default: 
     # Something of somebody else's may have the default ports: then there is nothing to show about them.
     variables = [] if is_default and take(8000) and take(6443) else others
     with first_terminal(clone, variables) as greeting:
-        examples = ["Examples"] if is_default else []  # they find the instance in the same way as the first steps
-        said = second_terminal(clone, commands("First steps with kubectl", *examples))
+        # The examples find the instance in the same way as the first steps, so they run only once.
+        rest = commands("Examples") if is_default else ["./manage.py fault demo restart etcd-0"]
+        said = second_terminal(clone, commands("First steps with kubectl") + rest)
         assert len(re.findall(r"^worker-\d +Ready", said, re.MULTILINE)) == 3
         assert 'deployment "frontend" successfully rolled out' in said
         assert re.search(r"^worker-2 +stopped", said, re.MULTILINE)
-        assert ("cluster lab deleted" in said) == bool(examples)
+        assert ("cluster lab deleted" in said) == is_default
         elsewhere = second_terminal(
             tmp_path,
             [

@@ -68,7 +68,7 @@ PAGES = {
     "classroom/no-link.html": ("shared/none/", "screen"),
     "404.html": ("nowhere", "laptop"),
 }
-MISHAPS = ("403.html", "403_csrf.html", "500.html")  # no address leads to these
+MISHAPS = ("403.html", "403_csrf.html", "500.html", "hosting/refused.html")  # no address leads to these
 
 
 class Visitor:
@@ -176,9 +176,10 @@ def test_pages_that_have_an_address(visit: Visit, look: str) -> None:
 
 def test_mishaps(visit: Visit) -> None:
     one = visit("screen")
-    pages = {template: render_to_string(template, {"exception": "not so"}) for template in MISHAPS}
+    pages = {template: render_to_string(template, {"exception": "not so", "message": "not so"}) for template in MISHAPS}
     one.page.route(
-        "**/*.html", lambda route: route.fulfill(body=pages[Path(route.request.url).name], content_type="text/html")
+        "**/*.html",
+        lambda route: route.fulfill(body=pages[route.request.url.split("/", 3)[3]], content_type="text/html"),
     )
     for template in MISHAPS:
         one.page.goto(template)

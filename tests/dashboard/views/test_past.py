@@ -69,7 +69,7 @@ def test_moment_before_all_that_is_kept(world, client):
 
 def test_replay_brings_the_picture_of_then_to_now(world, client):
     """The last state of each object in the batches is that of the newest picture, and so is each part of the status."""
-    old, new = (client.get("/clusters/demo/snapshot.json", at).json() for at in ({"at": 30}, {}))
+    old, new = (client.get("/clusters/demo/snapshot.json", at).json() for at in ({"at": 30}, {"compact": ""}))
     told = client.get("/clusters/demo/replay.json", {"at": 30, "step": 10}).json()
     assert told["until"] == pytest.approx(world.now)
     status = old["status"]
