@@ -6,7 +6,9 @@ What only one module knows stands in that module; taints are in `taints`, users 
 
 HOSTNAME = "kubernetes.io/hostname"
 ZONE, REGION = "topology.kubernetes.io/zone", "topology.kubernetes.io/region"
-ZONES, REGIONS = (ZONE, "failure-domain.beta.kubernetes.io/zone"), (REGION, "failure-domain.beta.kubernetes.io/region")
+BETA_ARCH, BETA_OS = "beta.kubernetes.io/arch", "beta.kubernetes.io/os"
+BETA_ZONE, BETA_REGION = "failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region"
+ZONES, REGIONS = (ZONE, BETA_ZONE), (REGION, BETA_REGION)
 """Of a cloud's node; the second of each as it was before 1.17, which clouds still write."""
 SERVICE_NAME = "kubernetes.io/service-name"  # of an EndpointSlice: whose endpoints it lists
 MANAGED_BY = "endpointslice.kubernetes.io/managed-by"  # and which controller writes it, if one does

@@ -15,7 +15,7 @@ from core.kube.objects import Obj
 from core.kube.storage import DISK_DRIVER
 from core.kube.taints import NO_SCHEDULE, UNINITIALIZED
 from core.kube.times import timestamp
-from core.kube.wellknown import HOSTNAME, NODE_LEASES
+from core.kube.wellknown import BETA_ARCH, BETA_OS, HOSTNAME, NODE_LEASES
 from core.kubelet.eviction.thresholds import allocatable
 from core.kubelet.machine import capacity
 from core.runtime.disk import Disk
@@ -103,8 +103,8 @@ def new_node(name: str, disk: Disk, now: float) -> Obj:
         "metadata": {
             "name": name,
             "labels": {
-                "beta.kubernetes.io/arch": "amd64",
-                "beta.kubernetes.io/os": "linux",
+                BETA_ARCH: "amd64",
+                BETA_OS: "linux",
                 "kubernetes.io/arch": "amd64",
                 HOSTNAME: name,
                 "kubernetes.io/os": "linux",

@@ -5,7 +5,7 @@
     placement   those of its node selector, affinity and topology spread constraints
 
 Every function takes an object that has passed validation. Reference: the `WarningsOnCreate` and `WarningsOnUpdate` methods
-of the strategies in `pkg/registry`.
+of the strategies in `pkg/registry`. Start with: `pods.py`.
 """
 
 from collections.abc import Iterator

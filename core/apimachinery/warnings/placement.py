@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from core.apimachinery.formats import label_value
 from core.kube.objects import Obj
+from core.kube.wellknown import BETA_ARCH, BETA_OS, BETA_REGION, BETA_ZONE
 
 REQUIRED, PREFERRED = (
     "requiredDuringSchedulingIgnoredDuringExecution",
@@ -14,10 +15,10 @@ REQUIRED, PREFERRED = (
 )
 NULL_SELECTOR = "{path}.labelSelector: a null labelSelector results in matching no pod"
 DEPRECATED_LABELS = {
-    "beta.kubernetes.io/arch": 'deprecated since v1.14; use "kubernetes.io/arch" instead',
-    "beta.kubernetes.io/os": 'deprecated since v1.14; use "kubernetes.io/os" instead',
-    "failure-domain.beta.kubernetes.io/region": 'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
-    "failure-domain.beta.kubernetes.io/zone": 'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
+    BETA_ARCH: 'deprecated since v1.14; use "kubernetes.io/arch" instead',
+    BETA_OS: 'deprecated since v1.14; use "kubernetes.io/os" instead',
+    BETA_REGION: 'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
+    BETA_ZONE: 'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
     "beta.kubernetes.io/instance-type": 'deprecated since v1.17; use "node.kubernetes.io/instance-type" instead',
     "node-role.kubernetes.io/master": 'use "node-role.kubernetes.io/control-plane" instead',
 }

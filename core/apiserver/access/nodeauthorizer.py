@@ -8,7 +8,7 @@ what they write. Reference: plugin/pkg/auth/authorizer/node/node_authorizer.go.
 from collections.abc import Callable
 
 from core.apiserver.access.attributes import Attributes, Decision
-from core.apiserver.access.bootstrap.roles import ROLES
+from core.apiserver.access.bootstrap.roles import NODE_ROLE, ROLES
 from core.apiserver.access.nodegraph import is_related
 from core.apiserver.store.watchcache import WatchCache
 from core.kube.errors import qualified
@@ -20,11 +20,13 @@ READ, UPDATE = ("get", "list", "watch"), ("update", "patch")
 SINGLE_OBJECT = ("get", "create", "update", "patch", "delete")
 
 UNRELATED = "no relationship found between node '{node}' and this object"
+OTHER_CSI_NODE = "can only access CSINode with the same name as the requesting node"
+OTHER_LEASE = "can only access node lease with the same name as the requesting node"
 NO_RULES = "node authorizer does not support user rule resolution"
 
 STATIC_RULES = frozenset(
     (verb, group, resource)
-    for verbs, groups, resources in ROLES["system:node"]
+    for verbs, groups, resources in ROLES[NODE_ROLE]
     for verb in verbs.split(",")
     for group in groups.split(",")
     for resource in resources.split(",")
@@ -93,7 +95,7 @@ def _lease(cache: WatchCache, node: str, request: Attributes) -> Decision:
     if request.namespace != NODE_LEASES:
         return Decision(False, f'can only access leases in the "{NODE_LEASES}" system namespace')
     if request.verb != "create" and request.name != node:
-        return Decision(False, "can only access node lease with the same name as the requesting node")
+        return Decision(False, OTHER_LEASE)
     return ALLOW
 
 
@@ -103,7 +105,7 @@ def _csi_node(cache: WatchCache, node: str, request: Attributes) -> Decision:
     if request.subresource:
         return Decision(False, "cannot authorize CSINode subresources")
     if request.verb != "create" and request.name != node:
-        return Decision(False, "can only access CSINode with the same name as the requesting node")
+        return Decision(False, OTHER_CSI_NODE)
     return ALLOW
 
 

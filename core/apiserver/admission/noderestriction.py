@@ -4,6 +4,7 @@ It checks the writes that the Node authorizer allows without seeing the object.
 Reference: plugin/pkg/admission/noderestriction/admission.go.
 """
 
+from core.apiserver.access.nodeauthorizer import OTHER_CSI_NODE, OTHER_LEASE
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.objects import annotations_of
@@ -14,8 +15,6 @@ from core.language import noted
 OTHER_NODE = 'node "{node}" is not allowed to modify node "{name}"'
 OTHER_PODS = 'node "{node}" can only {what} with spec.nodeName set to itself'
 NOT_MIRROR = 'pod does not have "{annotation}" annotation, node "{node}" can only create mirror pods'
-OTHER_CSI_NODE = "can only access CSINode with the same name as the requesting node"
-OTHER_LEASE = "can only access node lease with the same name as the requesting node"
 
 
 class NodeRestriction(Plugin):

@@ -11,6 +11,7 @@ subject is removed, unless a client has written the binding's subjects.
 from collections.abc import Callable, Iterator
 
 from core.apiserver.access.bootstrap.objects import AUTOUPDATE, bootstrap_objects
+from core.apiserver.access.bootstrap.roles import NODE_ROLE
 from core.kube.objects import Obj, annotations_of, key_of
 from core.kube.requests import APISERVER, NODES, Request
 from core.kube.storage import CLASSES, CSI_DRIVERS
@@ -36,7 +37,7 @@ def mending(find: Find) -> Iterator[Request]:
         elif rules := _lacking(found, wanted):
             body = found | {"rules": [*(found.get("rules") or ()), *rules]}
             yield Request("update", resource, key.namespace, key.name, body=body, user=APISERVER)
-        elif key.name == "system:node" and _has_legacy_subjects(found):
+        elif key.name == NODE_ROLE and _has_legacy_subjects(found):
             yield Request("update", resource, "", key.name, body=found | {"subjects": []}, user=APISERVER)
 
 

@@ -6,6 +6,7 @@ A rule is a Spec, of three texts: verbs, API groups, resources, each a list with
 from core.kube.consumption import METRICS
 from core.kube.requests import AUTHENTICATED, MASTERS, NODES, SERVICE_ACCOUNTS, UNAUTHENTICATED, component
 
+NODE_ROLE = "system:node"
 READ = "get,list,watch"
 CHANGE = "create,delete,deletecollection,patch,update"
 EVENTS = ("create,patch,update", ",events.k8s.io", "events")
@@ -86,7 +87,7 @@ ROLES: dict[str, tuple[Spec, ...]] = {
         ("patch,update", "", "persistentvolumeclaims,persistentvolumes"),
         (READ, "scheduling.k8s.io", "priorityclasses"),
     ),
-    "system:node": (
+    NODE_ROLE: (
         EVENTS,
         ("create", "authentication.k8s.io", "tokenreviews"),
         ("create", "authorization.k8s.io", "localsubjectaccessreviews,subjectaccessreviews"),
@@ -162,7 +163,7 @@ BINDINGS: dict[str, tuple[tuple[str, str], ...]] = {
     "system:service-account-issuer-discovery": (("Group", SERVICE_ACCOUNTS),),
     "system:kube-controller-manager": (("User", component("kube-controller-manager").name),),
     "system:kube-scheduler": (("User", component("kube-scheduler").name),),
-    "system:node": (),  # the Node authorizer grants kubelets their access
+    NODE_ROLE: (),  # the Node authorizer grants kubelets their access
     "system:certificates.k8s.io:certificatesigningrequests:selfnodeclient": (("Group", NODES),),
     "system:node-proxier": (("User", component("kube-proxy").name),),
 }
