@@ -52,6 +52,6 @@ def set_record(obj: Obj, record: TimeRecord) -> None:
 
 def without_record(obj: Obj) -> Obj:
     """Return `obj` itself if it has no record, or else a shallow copy without it."""
-    if FIELD not in obj["metadata"]:
+    if FIELD not in obj.get("metadata", ()):
         return obj
     return obj | {"metadata": {name: value for name, value in obj["metadata"].items() if name != FIELD}}
