@@ -102,8 +102,11 @@ def test_a_lease_that_another_took_is_taken_back_as_a_transition():
     lease["spec"]["holderIdentity"] = "another"
     world.api("update", LEASES, "kube-system", "kube-scheduler", lease)
     world.run(21)
+    assert world.get(LEASES, "kube-system", "kube-scheduler")["spec"]["holderIdentity"] == "another"  # not yet expired
+    world.run(10)
     after = world.get(LEASES, "kube-system", "kube-scheduler")["spec"]
-    assert (after["holderIdentity"], after["leaseTransitions"]) == (mine, 1)
+    assert (after["holderIdentity"].partition("_")[0], after["leaseTransitions"]) == ("control-plane", 1)
+    assert after["holderIdentity"] != mine  # the process exited when it lost the Lease
 
 
 def test_a_deleted_lease_is_made_again():

@@ -277,7 +277,9 @@ def test_a_fault_says_that_a_wiped_member_has_no_vote(store: Store) -> None:
     said = store.fault("restart", "etcd-0").message
     assert said == (
         "etcd-0 was started: 2 of 3 members run, 1 without a vote, a quorum needs 2: "
-        "nothing can be written until more that remember return"
+        "nothing can be written until more that remember return; simulated repair: real etcd refuses to start with an "
+        "empty disk, so you would run etcdctl member remove and etcdctl member add, and then start the member with "
+        "--initial-cluster-state=existing"
     )
     assert store.status()["together"] == 1
 

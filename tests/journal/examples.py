@@ -56,8 +56,8 @@ EXAMPLES = [
         "controller-manager", (Depth("job", 1, 0, 1),),
         (Standing("job", "waiting", "default/a"), Standing("job", "resting", "default/b", 1767225600.5, 2)),
     ),
-    LeaseLost("scheduler"),
     LoopTurned("controller-manager", "deployment", fails=True, error="KeyError: 'spec'", key="default/web"),
+    LeaseLost("scheduler"),
     Decided(
         "default/web", "worker-1", nodes=(Considered("worker-1", 150, ""), Considered("worker-2", None, "NodeName: no")),
         scores={"worker-1": {"NodeResourcesFit": [50, 50, 50]}},

@@ -7,8 +7,8 @@ from core.apimachinery.validation.pods import resources
 from core.apiserver.http.negotiation import negotiate
 from core.kube import cron, names, nodeselectors, quantities, times
 from core.kube.remembering import remembered
-from core.runtime.images import resolve
-from core.runtime.references import parse_reference
+from core.runtime.images import PullError, resolve
+from core.runtime.references import BadReference, parse_reference
 from core.scheduler import affinity, podinfo
 
 LONG = "a" * 100_000
@@ -35,8 +35,6 @@ HUGE = f'{{"matchLabels":{{"app":"{LONG}"}}}}'.encode()
         (affinity._compiled, (HUGE,)),
         (affinity._pod_affinity, (b'{"podAffinity":null,"podAntiAffinity":null}' + b" " * 100_000, "default")),
         (podinfo._template, (b'[[{"name":"c","image":"i"}],[],null,null]' + b" " * 100_000,)),
-        (parse_reference, (f"docker.io/library/{LONG}:1",)),
-        (resolve, (f"example.com/{LONG}:1",)),
         (negotiate, ("application/json," + LONG,)),
     ],
     ids=lambda value: getattr(value, "__name__", ""),
@@ -44,6 +42,14 @@ HUGE = f'{{"matchLabels":{{"app":"{LONG}"}}}}'.encode()
 def test_a_long_text_is_answered_and_not_kept(ask, given):
     before = ask.cache_info().currsize
     ask(*given)
+    assert ask.cache_info().currsize == before
+
+
+@pytest.mark.parametrize("ask", [parse_reference, resolve], ids=lambda ask: ask.__name__)
+def test_a_long_image_name_is_refused_and_not_kept(ask):
+    before = ask.cache_info().currsize
+    with pytest.raises((BadReference, PullError)):
+        ask(f"example.com/{LONG}:1")
     assert ask.cache_info().currsize == before
 
 
