@@ -42,6 +42,7 @@ class Batch:
     trace: Trace = field(default_factory=lambda: Trace(Request("", "")))
     switched: tuple[tuple[str, bool], ...] = ()
     _undo: list[tuple[str, Key, bool, Obj | None]] = field(default_factory=list)
+    _event_bytes_put: int = 0  # an upper bound of how much this batch adds to the Events
 
     def __post_init__(self) -> None:
         self.switched = tuple(sorted(self.section.cluster.admission.items()))
@@ -95,7 +96,9 @@ class Batch:
         key = Key(meta.get("namespace", ""), meta["name"])
         growth = len(value) - self.cache.size(row.name, key)
         if row.name == EVENTS:
-            self._make_room_for_event(row, key, growth)
+            self._event_bytes_put += len(value)
+            if self.cache.event_bytes + self._event_bytes_put > self.section.cluster.limits.events:
+                self._make_room_for_event(row, key, growth)
         elif growth > 0 and self.cache.stored - self.cache.event_bytes + growth > self.section.cluster.limits.stored:
             raise StoreFull
         elif old is None and self.section.cluster.guest:
