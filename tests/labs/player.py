@@ -2,6 +2,7 @@
 leads and one on *Kill*, `answer` the widget of the question, `kubectl` the terminal. What the script says of a step is
 what the page then has to say."""
 
+import re
 import shlex
 from collections.abc import Callable
 from pathlib import Path
@@ -129,9 +130,9 @@ class Player:
         """By the button beside it where the text of the step has the command, else typed; or in a shell of one's own."""
         text = "\n".join(given)
         if self.own:
-            is_refused = any(line.lower().startswith("error") for line in expected)
-            output = self.cluster.kubectl(*shlex.split(" ".join(words)), input=text or None, check=not is_refused)
-            assert ("error" in output.lower()) == is_refused, output
+            output = self.cluster.kubectl(*shlex.split(" ".join(words)), input=text or None, check=False)
+            for line in expected:  # only the built-in kubectl names the line of a manifest
+                assert re.sub(r"^line \d+: ", "", line) in output, output
             return
         command = f"kubectl {' '.join(words)}" + (f" <<EOF\n{text}\nEOF" if text else "")
         for button in self.article.locator("[data-type]").all():
