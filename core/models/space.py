@@ -17,11 +17,13 @@ from core.models.turns import turn
 INCREMENTAL = 2  # the value of PRAGMA auto_vacuum
 STEP_PAGES = 256  # 1 MiB
 NOTABLE_BYTES = 4 << 20  # less free space is not worth a message or a slower start
+QUIET_SECONDS = 10.0  # after a deletion; a fork or an import that follows at once reuses the free pages
 TRUNCATE_TRIES, TRUNCATE_WAIT_MS = 20, 20
 
 logger = logging.getLogger(__name__)
 _lock = threading.Lock()
 _is_queued = threading.Event()
+_last_deletion = 0.0
 
 
 def compact_at_start(report: Callable[[str], object]) -> None:
@@ -48,6 +50,8 @@ def reclaim_after_delete(**signal: object) -> None:
 
 def _queue() -> None:
     """One thread works and at most one waits, however many clusters are deleted."""
+    global _last_deletion
+    _last_deletion = time.monotonic()
     if not _is_queued.is_set():
         _is_queued.set()
         threading.Thread(target=_reclaim, name="reclaim", daemon=False).start()
@@ -55,6 +59,8 @@ def _queue() -> None:
 
 def _reclaim() -> None:
     with _lock:
+        while threading.main_thread().is_alive() and time.monotonic() < _last_deletion + QUIET_SECONDS:
+            time.sleep(0.1)  # noqa: TID251  not a component; a command that exits does not wait
         _is_queued.clear()
         try:
             while _pragma("freelist_count"):

@@ -39,10 +39,10 @@ def fill(cluster):
     JournalEntry.objects.bulk_create(rows)
 
 
-def wait_for_reclaim():
+def wait_for_reclaim(seconds=None):
     for thread in threading.enumerate():
         if thread.name == "reclaim":
-            thread.join()
+            thread.join(seconds)
 
 
 def test_deleting_a_cluster_or_class_shrinks_the_files_in_short_turns(own_database, monkeypatch):
@@ -64,7 +64,11 @@ def test_deleting_a_cluster_or_class_shrinks_the_files_in_short_turns(own_databa
     ):
         fill(owner)
         assert size_of(own_database) > 12 * MIB
+        monkeypatch.setattr(space, "QUIET_SECONDS", float("inf"))
         delete()
+        wait_for_reclaim(0.5)
+        assert size_of(own_database) > 12 * MIB
+        monkeypatch.setattr(space, "QUIET_SECONDS", 0)
         wait_for_reclaim()
         assert size_of(own_database) < 3 * MIB
     assert max(before - after for before, after in pairwise(free_pages)) <= space.STEP_PAGES
