@@ -87,8 +87,11 @@ def _homes() -> Iterator[Path]:
 
 def _written(folder: Path) -> tuple[int, ...]:
     """When its files were. 0 for one that is not there."""
-    paths = (find_file(folder, name) for name in PARTS)
-    return tuple(os.stat(path).st_mtime_ns if os.access(path, os.F_OK) else 0 for path in paths)
+    return tuple(_modified(f"{folder}/{name}") or _modified(find_file(folder, name)) for name in PARTS)
+
+
+def _modified(path: str | Path) -> int:
+    return os.stat(path).st_mtime_ns if os.access(path, os.F_OK) else 0
 
 
 @lru_cache(256)
