@@ -37,6 +37,7 @@ export class Inspector {
     document.addEventListener('htmx:before:swap', (event) => {
       const { ctx } = event.detail;
       if (!this.panel.contains(ctx.target)) return; // a lab's text beside it
+      if (!this.subject) event.preventDefault(); // the panel was closed while this response was on its way
       if (ctx.request.method === 'POST' && ctx.request.body.get('here') !== this.subject) event.preventDefault();
       if (ctx.swap === RENEWAL && this.panel.querySelector('[data-still]')) event.preventDefault(); // a person writes there
     });

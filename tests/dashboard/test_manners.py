@@ -194,6 +194,19 @@ def test_answer_to_a_command_does_not_replace_what_was_opened_meanwhile(page: Pa
     expect(page.locator("#faults")).to_contain_text("All well")
 
 
+def test_closed_panel_is_not_filled_by_a_late_response(page: Page) -> None:
+    page.locator('#picture [data-inspect="scheduler/"]').click()
+    expect(page.locator("#inspector h2")).to_be_visible()
+    held = []
+    page.route("**/inspect/scheduler/", lambda route: held.append(route))
+    eventually(lambda: page.title() and held)  # routes are handled only during a call to the page
+    page.locator("#inspector [data-close]").click()
+    page.evaluate("document.addEventListener('htmx:finally:request', () => { window.isAnswered = true; })")
+    page.unroute("**/inspect/scheduler/")  # lets the held request go on
+    page.wait_for_function("() => window.isAnswered")
+    assert page.locator("#inspector h2").count() == 0
+
+
 def test_text_twin_says_the_same(page: Page) -> None:
     page.keyboard.press("t")
     expect(page.get_by_role("heading", name="etcd", exact=True)).to_be_visible()
