@@ -117,7 +117,7 @@ LABS = [Path(folder)] if (folder := os.environ.get("CLUSTER_VIZ_LABS")) else []
 # SQLite: IMMEDIATE, because a deferred transaction that reads first fails with "database is locked" the moment another
 # process writes; FULL, because the simulated etcd promises that what it acknowledged survives a power cut.
 SQLITE = {
-    "ENGINE": "django.db.backends.sqlite3",
+    "ENGINE": "cluster_viz.sqlite",
     "NAME": DATA_DIR / environment.DATABASE,
     "CONN_MAX_AGE": None,  # opening one anew for each task would cost as much as a small task
     "OPTIONS": {
