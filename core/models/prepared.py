@@ -16,7 +16,8 @@ from functools import cache, wraps
 from typing import Any, TypeVar, TypeVarTuple
 
 from django.db import DEFAULT_DB_ALIAS, connections
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
+from django.db.models.base import ModelState
 from django.db.models.query import ModelIterable, ValuesListIterable
 
 Row = TypeVar("Row")
@@ -47,7 +48,7 @@ class Statement:
         self.sql, self.given = self.compiler.as_sql()
         if self.sql.count("SELECT ") == 1 and " JOIN " not in self.sql:  # Django goes through its letters each time
             self.sql = self.sql.replace(f'"{query.model._meta.db_table}".', "")
-        self.stand_ins = stand_ins
+        self.places = [(at, stand_ins.index(one)) for at, one in enumerate(self.given) if one in stand_ins]
         shape = query._iterable_class
         is_plain = shape in (ModelIterable, ValuesListIterable) and not query.query.select_related
         if not is_plain or not all(one in self.given for one in stand_ins):
@@ -58,11 +59,21 @@ class Statement:
         self.names = [column.target.attname for column in columns]
 
     def rows(self, values: tuple[Any, ...]) -> list[Any]:
-        """Asked with these in the places of the stand-ins."""
-        meant = dict(zip(self.stand_ins, values, strict=True))
+        """Run the query with `values` in the places of the stand-ins."""
+        parameters = list(self.given)
+        for place, argument in self.places:
+            parameters[place] = values[argument]
         with connections[DEFAULT_DB_ALIAS].cursor() as cursor:
-            cursor.execute(self.sql, [meant.get(one, one) for one in self.given])
-            found = self.compiler.apply_converters(cursor.fetchall(), self.converters)
-        if self.model is None:
-            return [tuple(row) for row in found]
-        return [self.model.from_db(DEFAULT_DB_ALIAS, self.names, row) for row in found]
+            cursor.execute(self.sql, parameters)
+            found: list[Any] = cursor.fetchall()
+        if self.converters:
+            found = [tuple(row) for row in self.compiler.apply_converters(found, self.converters)]
+        return found if self.model is None else [instance_of(self.model, self.names, row) for row in found]
+
+
+def instance_of(model: type[Model], names: list[str], row: tuple[Any, ...]) -> Model:
+    """Build a model as `Model.from_db` does, but without `__init__`, which takes longer than the query."""
+    instance, state = model.__new__(model), ModelState()
+    state.adding, state.db = False, DEFAULT_DB_ALIAS
+    vars(instance).update(zip(names, row, strict=True), _state=state)
+    return instance
