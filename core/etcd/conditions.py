@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from django.db.models import QuerySet
 
@@ -16,7 +17,7 @@ Wire = tuple[int, int]
 HEALTHY_LINK = Link()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Conditions:
     """
     cut        the directions in which no message arrives
@@ -31,12 +32,12 @@ class Conditions:
     is_held: bool = False
     pre_vote: bool = True
 
-    @property
+    @cached_property
     def is_timed(self) -> bool:
         """Whether replication can take virtual time."""
         return self.is_held or bool(self.impaired or self.fsync)
 
-    @property
+    @cached_property
     def needs_heartbeats(self) -> bool:
         """Whether heartbeats and timeouts can change a cluster that is in sync, so that each must be simulated."""
         is_one_way = any((receiver, sender) not in self.cut for sender, receiver in self.cut)

@@ -6,6 +6,7 @@ moment is the next such note, or else the present, with the logs cut off where t
 """
 
 from collections.abc import Sequence
+from operator import itemgetter
 from typing import Any
 
 from core.etcd.conditions import Conditions
@@ -15,14 +16,12 @@ from core.etcd.members import COLUMNS, Member, Row
 MEMBERS = "members"
 NAMES = COLUMNS.split(", ")
 GROWING = frozenset({'"commit"', "runs", "memory"})
-FIXED = tuple(position for position, name in enumerate(NAMES) if name not in GROWING)
+_fixed = itemgetter(*(position for position, name in enumerate(NAMES) if name not in GROWING))
 
 
 def has_only_grown(before: Sequence[Row], after: Sequence[Row]) -> bool:
     """Whether two settled groups differ by their newest entries only."""
-    return len(before) == len(after) and all(
-        one[place] == other[place] for one, other in zip(before, after, strict=True) for place in FIXED
-    )
+    return list(map(_fixed, before)) == list(map(_fixed, after))
 
 
 def noted(before: Sequence[Row], after: Sequence[Row]) -> dict[str, dict[str, Any] | None]:

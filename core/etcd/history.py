@@ -39,38 +39,21 @@ AT_ONCE = 500  # revisions in one statement
 def write_applied(cluster_id: int, applied: Iterable[tuple[Entry, Change]]) -> None:
     """Write what was applied. An entry that was appended in an earlier section has its row already."""
     _write(
-        (
-            cluster_id, entry.term, entry.index, 0, change.revision, *_columns(entry.op), change.prev_revision,
-            change.create_revision, change.version, change.actor[:ACTOR_MAX], change.cause, change.time,
-        )
-        for entry, change in applied
-    )  # fmt: skip
+        [
+            _row(cluster_id, entry, one.revision, one.prev_revision, one.create_revision, one.version, one.time)
+            for entry, one in applied
+        ]
+    )
 
 
 def write_open(cluster_id: int, entries: Iterable[Entry], now: float) -> None:
     """Write what was appended to some log and is not confirmed yet."""
-    _write(
-        (
-            cluster_id,
-            entry.term,
-            entry.index,
-            0,
-            None,
-            *_columns(entry.op),
-            0,
-            0,
-            0,
-            entry.op.actor[:ACTOR_MAX],
-            entry.op.cause,
-            now,
-        )
-        for entry in entries
-    )
+    _write([_row(cluster_id, entry, None, 0, 0, 0, now) for entry in entries])
 
 
 def write_empty(cluster_id: int, names: Iterable[Name], now: float) -> None:
     """Write the entries without an operation, by which leaders open their terms."""
-    _write((cluster_id, term, index, 0, None, "", "", None, None, 0, 0, 0, "", 0, now) for term, index in names)
+    _write([(cluster_id, term, index, 0, None, "", "", None, None, 0, 0, 0, "", 0, now) for term, index in names])
 
 
 def forget_lost(cluster_id: int, applied: int) -> None:
@@ -104,15 +87,21 @@ def forget(cluster: Cluster, revision: int) -> None:
     Cluster.objects.filter(pk=cluster.pk).update(forgotten=revision)
 
 
-def _write(rows: Iterable[tuple[Any, ...]]) -> None:
-    rows = list(rows)
-    if rows:
-        with connection.cursor() as cursor:
-            cursor.executemany(WRITE, rows)
+def _write(rows: list[tuple[Any, ...]]) -> None:
+    with connection.cursor() as cursor:
+        cursor.executemany(WRITE, rows)
 
 
-def _columns(op: Op) -> tuple[str, str, str | None, int | None]:
-    return op.key, op.resource, None if op.value is None else op.value.decode(), op.expected
+def _row(
+    cluster_id: int, entry: Entry, revision: int | None, previous: int, created: int, version: int, time: float
+) -> tuple[Any, ...]:
+    """Return the values of COLUMNS."""
+    op = entry.op
+    value = None if op.value is None else op.value.decode()
+    return (
+        cluster_id, entry.term, entry.index, 0, revision, op.key, op.resource, value, op.expected, previous, created,
+        version, op.actor[:ACTOR_MAX], op.cause, time,
+    )  # fmt: skip
 
 
 # -- Reading ------------------------------------------------------------------------------------------------------------

@@ -41,30 +41,35 @@ class KeySpace:
         """Apply what is committed in `log` and was not applied yet. A lost entry is kept while one of `logs` may show it."""
         names = [name for run in log.slice(self.applied + 1, log.commit) for name in _names(run)]
         late: dict[Name, Op] = {}
-        if any(name not in self._proposed for name in names):
+        if not all(map(self._proposed.__contains__, names)):
             late = history.open_ops(self.cluster.pk, self.applied, log.commit)
         self.applied = log.commit
         # A no-op, by which a leader opened its term, is nobody's operation.
-        ops = ((name, self._proposed.pop(name, None) or late.get(name)) for name in names)
-        self._decide([Entry(*name, op) for name, op in ops if op is not None])
+        self._decide([Entry(*name, op) for name in names if (op := self._proposed.pop(name, None) or late.get(name))])
         if late:
             undecided = (each.commit for each in logs if each.last_index > each.commit)
             history.forget_lost(self.cluster.pk, min(undecided, default=self.applied))
 
     def _decide(self, entries: list[Entry]) -> None:
-        current = _versions(self.cluster.pk, list({entry.op.key: None for entry in entries}))
-        decided = list(zip(entries, mvcc.decide(entries, self.cluster.revision, current, self.now), strict=True))
-        self._outcomes.update(((entry.term, entry.index), outcome) for entry, outcome in decided)
-        applied = [(entry, outcome) for entry, outcome in decided if isinstance(outcome, Change)]
+        cluster = self.cluster
+        current = _versions(cluster.pk, list({entry.op.key: None for entry in entries}))
+        applied: list[tuple[Entry, Change]] = []
+        newest: dict[str, tuple[Op, Change]] = {}
+        for entry, outcome in zip(entries, mvcc.decide(entries, cluster.revision, current, self.now), strict=True):
+            self._outcomes[entry.term, entry.index] = outcome
+            if isinstance(outcome, Change):
+                self.changes.append(outcome)
+                applied.append((entry, outcome))
+                newest[outcome.key] = (entry.op, outcome)
         if applied:
-            self.cluster.revision = applied[-1][1].revision
-            self.changes += [change for _, change in applied]
-            history.write_applied(self.cluster.pk, applied)
-            _write_newest(self.cluster.pk, {entry.op.key: (entry.op, change) for entry, change in applied})
+            cluster.revision = self.changes[-1].revision
+            history.write_applied(cluster.pk, applied)
+            _write_newest(cluster.pk, newest)
 
     def save(self) -> None:
         """Keep what was proposed and not confirmed: a majority may still be found for it."""
-        history.write_open(self.cluster.pk, (Entry(*name, op) for name, op in self._proposed.items()), self.now)
+        if self._proposed:
+            history.write_open(self.cluster.pk, (Entry(*name, op) for name, op in self._proposed.items()), self.now)
 
 
 def _names(run: Run) -> list[Name]:
@@ -83,7 +88,8 @@ def _versions(cluster_id: int, keys: Sequence[str]) -> dict[str, Version]:
                 f" AND key IN ({', '.join(['%s'] * len(some))})",
                 [cluster_id, *some],
             )
-            found.update((key, Version(*rest)) for key, *rest in cursor.fetchall())
+            for key, revision, create_revision, version in cursor.fetchall():
+                found[key] = Version(revision, create_revision, version)
     return found
 
 

@@ -4,6 +4,7 @@ These are pure functions over the members and their `Conditions`. `raft.quorum` 
 """
 
 from collections.abc import Collection, Sequence
+from operator import attrgetter
 
 from core.etcd.conditions import Conditions, Wire
 from core.etcd.members import Member
@@ -52,7 +53,7 @@ def _standing(member: Member, voters: Sequence[Member], conditions: Conditions) 
 def leader_of(members: Sequence[Member]) -> Member | None:
     """Whom a client finds: the running leader of the newest term. It may be one that lost its majority."""
     leading = [member for member in members if member.runs and member.leads]
-    return max(leading, key=lambda member: member.hard_state.term, default=None)
+    return leading[0] if len(leading) == 1 else max(leading, key=attrgetter("hard_state.term"), default=None)
 
 
 def working_leader(members: Sequence[Member], conditions: Conditions) -> Member | None:
@@ -70,9 +71,12 @@ def has_quorum(members: Sequence[Member], conditions: Conditions) -> bool:
 
 def is_settled(members: Sequence[Member], conditions: Conditions) -> bool:
     """Whether time would change nothing: the members are in sync, and no message is in flight or could upset them."""
-    if conditions.needs_heartbeats or any(member.inbox for member in members):
-        return False
-    return is_in_sync(members, conditions.cut)
+    return not conditions.needs_heartbeats and not has_messages(members) and is_in_sync(members, conditions.cut)
+
+
+def has_messages(members: Sequence[Member]) -> bool:
+    """Whether a message is in flight."""
+    return any(map(attrgetter("inbox"), members))
 
 
 def is_in_sync(members: Sequence[Member], cut: Collection[Wire]) -> bool:
@@ -81,28 +85,18 @@ def is_in_sync(members: Sequence[Member], cut: Collection[Wire]) -> bool:
     if len(leading) != 1:
         return False
     (leader,) = leading
-    assert leader.raft is not None
-    heard, voters = [member for member in members if are_joined(leader, member, cut)], leader.raft.voters
-    return (
-        sum(member.id in voters for member in heard) >= needed(len(voters))
-        and leader.log.commit == leader.log.last_index
-        and not leader.raft.transferee
-        and all(_is_level(member, leader) for member in heard)
-        and not any(_misses(member, leader) for member in members if member not in heard)
-    )
-
-
-def _is_level(member: Member, leader: Member) -> bool:
-    """Whether it follows the leader, in its term, and holds and has committed all that the leader has."""
-    raft, ruling = member.raft, leader.raft
-    assert raft is not None
+    ruling, last = leader.raft, leader.log.last_index
     assert ruling is not None
-    held, ruled = raft.log, ruling.log
-    return (raft.leader, raft.term, held.commit, held.last_index, raft.blank) == (
-        leader.id, ruling.term, ruled.commit, ruled.last_index, False,
-    )  # fmt: skip
-
-
-def _misses(member: Member, leader: Member) -> bool:
-    """Whether it waits for a leader that it cannot hear: it will notice."""
-    return member.runs and member.raft is not None and member.raft.leader == leader.id
+    if ruling.transferee or leader.log.commit != last:
+        return False
+    level, voices = (leader.id, ruling.term, last, last, False), 0
+    for member in members:
+        if (raft := member.raft) is None:
+            continue
+        if are_joined(leader, member, cut):
+            if (raft.leader, raft.term, raft.log.commit, raft.log.last_index, raft.blank) != level:
+                return False
+            voices += member.id in ruling.voters
+        elif member.runs and raft.leader == leader.id:
+            return False  # it waits for a leader that it cannot hear, and will notice
+    return voices >= needed(len(ruling.voters))

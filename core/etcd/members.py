@@ -5,6 +5,7 @@ so a crash of our own loses no member's memory: only a fault does.
 """
 
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import Any
 
 import orjson
@@ -19,6 +20,7 @@ DISK = 'term, vote, "commit", snapshot_index, snapshot_term, runs, configuration
 COLUMNS = f"id, name, node_id, state, {DISK}, memory"
 
 MEMBERS_MAX = 7  # each more makes every write slower
+CONFIGURATIONS_CACHED = 64  # most clusters never change their members, and share one
 SNAPSHOT_COUNT = 10_000  # entries after which a member compacts its log
 SNAPSHOT_KEEP = 5_000  # entries kept for slow followers; both are etcd's defaults
 
@@ -26,6 +28,7 @@ SNAPSHOT_KEEP = 5_000  # entries kept for slow followers; both are etcd's defaul
 class Member:
     """One member, from its row in the order of COLUMNS. `raft` is None while it is stopped.
 
+    runs     whether it takes part: it is neither stopped nor paused
     ticked   virtual seconds up to which its Raft has seen time pass; None while that makes no difference
     heard    virtual seconds at which it last heard a leader; None while it goes on hearing one
     inbox    the messages in flight to it, oldest first
@@ -37,12 +40,13 @@ class Member:
         self.pk, self.name, self.id, self.state, term, vote, commit, snapshot_index, snapshot_term, runs = row[:10]
         configurations, blank, memory = row[10:]
         self.seed = seed
+        self.runs: bool = self.state == State.RUNNING
         self.log = Log(
             orjson.loads(runs),
             snapshot_index=snapshot_index,
             snapshot_term=snapshot_term,
             commit=commit,
-            configurations=placed(orjson.loads(configurations)),
+            configurations=_parse_configurations(configurations),
         )
         self._disk = HardState(term, vote, self.log.commit, bool(blank))
         self.raft: Raft | None = None
@@ -52,16 +56,11 @@ class Member:
         self.synced = 0.0
         self.numbered = 0
         if self.state != State.STOPPED:
-            told = orjson.loads(memory)
-            self.start(_recalled(told) if told else None)
-            self.ticked, self.heard = told.get("ticked"), told.get("heard")
-            self.inbox = [Envelope.restored(stored) for stored in told.get("inbox", ())]
-            self.synced, self.numbered = told.get("synced", 0.0), told.get("numbered", 0)
-
-    @property
-    def runs(self) -> bool:
-        """Whether it takes part: it was not stopped, nor paused."""
-        return bool(self.state == State.RUNNING)
+            stored = orjson.loads(memory)
+            self.start(_recalled(stored) if stored else None)
+            self.ticked, self.heard = stored.get("ticked"), stored.get("heard")
+            self.inbox = [Envelope.restored(stored) for stored in stored.get("inbox", ())]
+            self.synced, self.numbered = stored.get("synced", 0.0), stored.get("numbered", 0)
 
     @property
     def hard_state(self) -> HardState:
@@ -89,7 +88,7 @@ class Member:
             self.kill()
         elif self.raft is None:
             self.start()
-        self.state = state
+        self.state, self.runs = state, state == State.RUNNING
 
     def start(self, memory: Memory | None = None) -> None:
         """Its process starts; with a `memory`, it is found as it was."""
@@ -120,14 +119,34 @@ class Member:
 
     def row(self) -> Row:
         """What belongs into the database now, in the order of COLUMNS."""
-        log, (term, vote, commit, blank) = self.log, self.hard_state
-        belonging = text([(index, *held) for index, held in log.configurations])
-        disk = (term, vote, commit, log.snapshot_index, log.snapshot_term, text(log.runs), belonging, blank)
-        memory = _told(self.raft.memory) | {"ticked": self.ticked, "heard": self.heard} if self.raft is not None else {}
-        if memory and (self.numbered or self.synced):
+        log, raft = self.log, self.raft
+        term, vote, commit, blank = self._disk if raft is None else (raft.term, raft.vote, log.commit, raft.blank)
+        return (
+            self.pk, self.name, self.id, self.state, term, vote, commit, log.snapshot_index, log.snapshot_term,
+            text(log.runs), _configurations_text(*log.configurations), blank,
+            "{}" if raft is None else text(self._stored_memory(raft.memory)),
+        )  # fmt: skip
+
+    def _stored_memory(self, memory: Memory) -> dict[str, Any]:
+        """Return what a running member loses in a crash. `_recalled` reads it back."""
+        role, leader, votes, progress, timers, transferee = memory
+        stored: dict[str, Any] = {
+            "heard": self.heard,
+            "leader": leader,
+            "progress": {},
+            "role": role,
+            "ticked": self.ticked,
+            "timers": tuple(timers),
+            "votes": {str(voter): granted for voter, granted in votes.items()} if votes else {},
+        }
+        for id, one in progress.items():
+            stored["progress"][str(id)] = (one.match, one.next, one.state, one.waiting, one.pending, one.active)
+        if transferee:
+            stored["transferee"] = transferee
+        if self.numbered or self.synced:
             inbox = [envelope.stored() for envelope in self.inbox]
-            memory |= {"inbox": inbox, "synced": self.synced, "numbered": self.numbered}
-        return (self.pk, self.name, self.id, self.state, *disk, text(memory))
+            stored |= {"inbox": inbox, "synced": self.synced, "numbered": self.numbered}
+        return stored
 
 
 def founders(cluster: Cluster, count: int) -> list[EtcdMember]:
@@ -146,29 +165,25 @@ def text(value: Any) -> str:
     return orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
 
 
-def _told(memory: Memory) -> dict[str, Any]:
-    told = {
-        "role": memory.role,
-        "leader": memory.leader,
-        "votes": {str(voter): granted for voter, granted in memory.votes.items()},
-        "progress": {
-            str(voter): (p.match, p.next, p.state, p.waiting, p.pending, p.active)
-            for voter, p in memory.progress.items()
-        },
-        "timers": tuple(memory.timers),
-    }
-    return told | {"transferee": memory.transferee} if memory.transferee else told
+@lru_cache(CONFIGURATIONS_CACHED)
+def _parse_configurations(stored: str) -> tuple[Placed, ...]:
+    return tuple(placed(orjson.loads(stored)))
 
 
-def _recalled(told: dict[str, Any]) -> Memory:
+@lru_cache(CONFIGURATIONS_CACHED)
+def _configurations_text(*configurations: Placed) -> str:
+    return text([(index, *held) for index, held in configurations])
+
+
+def _recalled(stored: dict[str, Any]) -> Memory:
     return Memory(
-        role=Role(told["role"]),
-        leader=told["leader"],
-        votes={int(voter): granted for voter, granted in told["votes"].items()},
+        role=Role(stored["role"]),
+        leader=stored["leader"],
+        votes={int(voter): granted for voter, granted in stored["votes"].items()},
         progress={
             int(voter): Progress(match, following, Sending(state), waiting, pending, active)
-            for voter, (match, following, state, waiting, pending, active) in told["progress"].items()
+            for voter, (match, following, state, waiting, pending, active) in stored["progress"].items()
         },
-        timers=Timers(*told["timers"]),
-        transferee=told.get("transferee", 0),
+        timers=Timers(*stored["timers"]),
+        transferee=stored.get("transferee", 0),
     )

@@ -85,7 +85,7 @@ class Version(NamedTuple):
     version: int
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Entry:
     """A committed operation and the Raft entry that carried it."""
 

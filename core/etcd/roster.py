@@ -4,14 +4,23 @@ They are rebuilt only when their rows are not what was last written from here, t
 changed them: parsing three members costs more than the rest of a small section.
 """
 
+from operator import itemgetter
 from typing import Any
 
 import orjson
 from django.db import connection
 
 from core.etcd.conditions import Conditions
+from core.etcd.growth import has_only_grown
 from core.etcd.members import COLUMNS, Member, Row, text
 from core.models import EtcdMember
+
+READ = f"SELECT {COLUMNS} FROM core_etcdmember WHERE cluster_id = %s"
+WRITE = (
+    'UPDATE core_etcdmember SET state = %s, term = %s, vote = %s, "commit" = %s, snapshot_index = %s,'
+    " snapshot_term = %s, runs = %s, configurations = %s, blank = %s, memory = %s, applied = %s WHERE id = %s"
+)
+WRITE_GROWTH = 'UPDATE core_etcdmember SET "commit" = %s, applied = %s, runs = %s, memory = %s WHERE id = %s'
 
 
 class Roster:
@@ -56,20 +65,18 @@ class Roster:
         changed = [row for row, before in zip(rows, self.rows, strict=True) if row != before]
         if changed:
             with connection.cursor() as cursor:
-                cursor.executemany(
-                    'UPDATE core_etcdmember SET state = %s, term = %s, vote = %s, "commit" = %s, snapshot_index = %s,'
-                    " snapshot_term = %s, runs = %s, configurations = %s, blank = %s, memory = %s, applied = %s"
-                    " WHERE id = %s",
-                    [(*row[3:], row[6], row[0]) for row in changed],
-                )
+                if has_only_grown(self.rows, rows):
+                    cursor.executemany(WRITE_GROWTH, [(row[6], row[6], row[9], row[12], row[0]) for row in changed])
+                else:
+                    cursor.executemany(WRITE, [(*row[3:], row[6], row[0]) for row in changed])
         self.rows = rows
 
 
 def read_rows(cluster_id: int) -> list[Row]:
     """The rows of a cluster's members by id, comparable with what `Member.row` answers."""
     with connection.cursor() as cursor:
-        cursor.execute(f"SELECT {COLUMNS} FROM core_etcdmember WHERE cluster_id = %s ORDER BY node_id", [cluster_id])
-        rows = cursor.fetchall()
+        cursor.execute(READ, [cluster_id])
+        rows = sorted(cursor.fetchall(), key=itemgetter(2))  # cheaper than ORDER BY node_id
     if connection.vendor == "sqlite":  # gives back the very text
         return [(*row[:11], bool(row[11]), row[12]) for row in rows]
     return [(*row[:9], _json(row[9]), _json(row[10]), bool(row[11]), _json(row[12])) for row in rows]

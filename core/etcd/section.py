@@ -7,6 +7,8 @@ journal have it, or none has. With slow links or disks, an entry stays `Pending`
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
+from operator import attrgetter
 
 from django.db import connection
 
@@ -14,7 +16,7 @@ from core.etcd import growth, history, manual, transit
 from core.etcd.impact import judge
 from core.etcd.keyspace import KeySpace
 from core.etcd.majority import QuorumState
-from core.etcd.meeting import has_quorum, leader_of, working_leader
+from core.etcd.meeting import has_messages, has_quorum, leader_of, working_leader
 from core.etcd.members import Member
 from core.etcd.minutes import Minutes
 from core.etcd.mvcc import Change, Failure, Op, Outcome, Pending
@@ -42,7 +44,9 @@ class Section:
         self.minutes = Minutes(cluster, now)
         self.wires = Wires(roster, cluster, self.minutes, watched=watched)
         self._roster = roster
-        self._keyspace = KeySpace(cluster, now, max((member.log.commit for member in self.members), default=0))
+        self._keyspace = KeySpace(cluster, now, max(map(attrgetter("log.commit"), self.members), default=0))
+        # Not a method: `Ticking` would then keep the section alive until the next garbage collection.
+        self._move = partial(_move, self.wires, self._keyspace)
         self._ticking = Ticking(self.wires, self.minutes, now, self._move)
         self._reads = 0
         self._found = tuple(roster.rows)
@@ -64,7 +68,7 @@ class Section:
     @property
     def is_timed(self) -> bool:
         """Whether a write can take virtual time to commit."""
-        return self.wires.conditions.is_timed or any(member.inbox for member in self.members)
+        return self.wires.conditions.is_timed or has_messages(self.members)
 
     @property
     def log_end(self) -> tuple[int, int]:
@@ -208,14 +212,16 @@ class Section:
 
     def save(self) -> None:
         """Write all that the section changed; the last thing that is done in it."""
-        transit.discard_orphans(self.wires.by_id, self.now)
+        if has_messages(self.members):
+            transit.discard_orphans(self.wires.by_id, self.now)
         is_settled = self._ticking.is_settled
         if self._had_quorum != (is_settled or has_quorum(self.members, self.wires.conditions)):
             found = self.verdict()
             self.record(QuorumChanged(found.quorum, found.alive, found.needed, found.but))
         self._ticking.save(is_settled=is_settled)
         self._keyspace.save()
-        history.write_empty(self.cluster.pk, self.wires.opened, self.now)
+        if self.wires.opened:
+            history.write_empty(self.cluster.pk, self.wires.opened, self.now)
         self.wires.flush()
         self._roster.save()
         self._note_members(is_settled=is_settled)
@@ -234,9 +240,11 @@ class Section:
             return
         self.record(Before(growth.MEMBERS, growth.noted(before, after)))
 
-    def _move(self) -> None:
-        """Carry messages until nothing moves, and apply what became committed on the way."""
-        self.wires.pump()
-        newest = max((member.log for member in self.members), key=lambda log: log.commit)
-        if newest.commit > self._keyspace.applied:
-            self._keyspace.apply(newest, [member.log for member in self.members])
+
+def _move(wires: Wires, keyspace: KeySpace) -> None:
+    """Carry messages until nothing moves, and apply what became committed on the way."""
+    wires.pump()
+    logs = [member.log for member in wires.members]
+    newest = max(logs, key=attrgetter("commit"))
+    if newest.commit > keyspace.applied:
+        keyspace.apply(newest, logs)

@@ -9,7 +9,7 @@ its own time. While a user holds the messages, no time passes.
 from collections.abc import Callable
 
 from core.etcd import transit
-from core.etcd.meeting import TICK, has_quorum, is_in_sync, is_settled, leader_of
+from core.etcd.meeting import TICK, has_messages, has_quorum, is_in_sync, is_settled, leader_of
 from core.etcd.minutes import Minutes
 from core.etcd.wires import HEARTBEATS, Wires
 
@@ -38,7 +38,7 @@ class Ticking:
     def is_parked(self) -> bool:
         """Whether only healing changes anything: no majority can meet, and no leader believes otherwise."""
         conditions = self.wires.conditions
-        if conditions.needs_heartbeats or not conditions.pre_vote or any(member.inbox for member in self.members):
+        if conditions.needs_heartbeats or not conditions.pre_vote or has_messages(self.members):
             return not any(member.runs for member in self.members)
         return not has_quorum(self.members, conditions) and leader_of(self.members) is None
 
@@ -77,9 +77,8 @@ class Ticking:
     def save(self, *, is_settled: bool) -> None:
         """Leave with the members from when on ticks are due; in a settled group none are."""
         if is_settled or self.wires.conditions.is_held:
-            self._note(None)
             for member in self.members:
-                member.heard = None
+                member.ticked = member.heard = None
             return
         for member in self.members:
             if member.raft is not None and member.ticked is None:  # it was unsettled, or started, in this section
@@ -119,7 +118,7 @@ class Ticking:
             if member.is_led:
                 member.heard = self.minutes.time
 
-    def _note(self, time: float | None) -> None:
+    def _note(self, time: float) -> None:
         for member in self.members:
             if member.raft is not None:
                 member.ticked = time

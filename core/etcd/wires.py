@@ -8,14 +8,13 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from functools import partial
 
 from core.etcd import transit
 from core.etcd.conditions import Conditions, Wire, conditions_now
 from core.etcd.envelopes import Envelope
 from core.etcd.members import Member
 from core.etcd.minutes import Minutes
-from core.etcd.raft import Message, ReadState, Role, Type
+from core.etcd.raft import Message, Raft, ReadState, Role, Type
 from core.etcd.roster import Roster
 from core.etcd.waiting import Patience, elected, patience
 from core.journal.events import Committed, Dropped, RaftMessage, RoleChanged, VoteCast
@@ -96,7 +95,7 @@ class Wires:
         receiver = self.by_id[envelope.message.receiver]
         receiver.inbox.remove(envelope)
         if receiver.raft is not None and receiver.runs and (envelope.message.sender, receiver.id) not in self.cut:
-            self._noting(receiver, partial(receiver.raft.step, envelope.message))
+            self._step(receiver, envelope.message)
 
     def drop(self, envelope: Envelope) -> None:
         """Lose a message in flight."""
@@ -110,8 +109,7 @@ class Wires:
         while line:
             message = line.popleft()
             receiver = self.by_id[message.receiver]
-            assert receiver.raft is not None
-            self._noting(receiver, partial(receiver.raft.step, message))
+            self._step(receiver, message)
             self._collect(receiver, line)
         self._patience = {}
 
@@ -120,7 +118,8 @@ class Wires:
         ready = member.raft.ready() if member.raft else None
         if ready is None:
             return
-        self.confirmed += ready.reads
+        if ready.reads:
+            self.confirmed += ready.reads
         conditions = self.roster.conditions
         if ready.must_sync and member.id in conditions.fsync:
             transit.start_fsync(member, conditions.fsync[member.id], self.minutes.time)
@@ -165,23 +164,37 @@ class Wires:
 
     # -- Journal ------------------------------------------------------------------------------------------------------
 
-    def _noting(self, member: Member, act: Callable[[], None]) -> None:
-        """Do `act` to a member, and journal what role and leader it has then, if they are others."""
+    def _step(self, member: Member, message: Message) -> None:
+        """Give a member a message, and journal a change of its role or its leader."""
         raft = member.raft
         assert raft is not None
-        before = (raft.role, raft.leader)
+        role, leader = raft.role, raft.leader
+        raft.step(message)
+        if raft.role is not role or raft.leader != leader:
+            self._note_role(member, raft, role)
+
+    def _noting(self, member: Member, act: Callable[[], None]) -> None:
+        """Do `act` to a member, and journal a change of its role or its leader."""
+        raft = member.raft
+        assert raft is not None
+        role, leader = raft.role, raft.leader
         act()
-        if (raft.role, raft.leader) == before:
-            return
-        if raft.role is Role.LEADER and before[0] is not Role.LEADER:
+        if raft.role is not role or raft.leader != leader:
+            self._note_role(member, raft, role)
+
+    def _note_role(self, member: Member, raft: Raft, before: Role) -> None:
+        is_elected = raft.role is Role.LEADER and before is not Role.LEADER
+        if is_elected:
             self.opened.append((raft.term, raft.log.last_index))
         leader = self.by_id[raft.leader].name if raft.leader in self.by_id else None
         self.record(RoleChanged(member.name, raft.role, raft.term, leader))
-        if raft.role is Role.LEADER and before[0] is not Role.LEADER:
+        if is_elected:
             self.record(elected(member, self.by_id, self._patience, self.cut, self.minutes.time))
 
     def flush(self) -> None:
         """Journal the newest commit of each member and how many messages were not, once a section."""
+        if not self.watched:
+            return
         if self._sent > JOURNALED_MAX:
             self.record(Dropped(RaftMessage.kind, self._sent - JOURNALED_MAX))
         for member in self.members:

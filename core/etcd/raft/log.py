@@ -4,7 +4,7 @@ Invariant: runs are contiguous from `snapshot_index + 1`, their terms never fall
 replaced. The first of `configurations` is the one that the snapshot ends with, or that the group began with.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from core.etcd.raft.configuration import Configuration, Placed
 from core.etcd.raft.messages import Run
@@ -73,7 +73,7 @@ class Log:
         """Whether a log that ends in (index, term) is at least as new as this one (§5.4.1)."""
         return (term, index) >= (self.last_term, self.last_index)
 
-    def merge(self, entries: Iterable[Run], configurations: Iterable[Placed] = ()) -> list[Run]:
+    def merge(self, entries: Iterable[Run], configurations: Sequence[Placed] = ()) -> list[Run]:
         """Take in a leader's entries after a match; returns what is new. Entries already held are left alone.
 
         Only a real conflict truncates: a late append must not cut off what a newer one brought (§5.3).
@@ -81,30 +81,33 @@ class Log:
         new: list[Run] = []
         for term, first, last in entries:
             index = first
-            while index <= last and not new:
+            while not new and index <= last and index <= self.last_index:
                 held = next((run for run in self.runs if run[1] <= index <= run[2]), None)
                 if held is None or held[0] != term:
                     break
                 index = min(last, held[2]) + 1
             if index > last:
                 continue
-            if not new:
+            if not new and index <= self.last_index:
                 assert index > self.commit, f"entry {index} is committed and cannot be replaced"
                 self.truncate(index - 1)
             new.append((term, index, last))
             self._extend((term, index, last))
         # Logs that share an entry share all before it: who knows of one change knows of the earlier ones.
-        known = self.configurations[-1][0] if self.configurations else -1
-        self.configurations += [placed for placed in configurations if placed[0] > known]
+        if configurations:
+            known = self.configurations[-1][0] if self.configurations else -1
+            self.configurations += [placed for placed in configurations if placed[0] > known]
         return new
 
     def slice(self, first: int, last: int) -> tuple[Run, ...]:
         """The runs of entries `first` to `last`, both included."""
-        return tuple(
-            (term, max(first, start), min(last, end))
-            for term, start, end in self.runs
-            if start <= last and end >= first
-        )
+        found: tuple[Run, ...] = ()
+        for term, start, end in reversed(self.runs):
+            if end < first:
+                break
+            if start <= last:
+                found = ((term, max(first, start), min(last, end)), *found)
+        return found
 
     def configurations_since(self, index: int) -> tuple[Placed, ...]:
         """Those that came with the entry at `index` or later: mostly none."""

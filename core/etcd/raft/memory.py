@@ -6,7 +6,6 @@ Reads that are under way are not in it. They are asked for again, as after a los
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -31,8 +30,7 @@ class Timers(NamedTuple):
     draws: int
 
 
-@dataclass(frozen=True, slots=True)
-class Memory:
+class Memory(NamedTuple):
     """`leader` and the keys are members' ids, 0 is nobody; `votes` are a candidate's answers,
     and those that made a leader one; `progress` is a leader's view, and `transferee` the member that it hands over to."""
 

@@ -67,7 +67,6 @@ class Member:
         self._snapshot: tuple[int, int] | None = None
         self._reads: list[ReadState] = []
         self._hard = self.hard_state
-        self._handed = self.log.commit
         if memory is None:
             self.draw_timeout()
         else:
@@ -173,21 +172,22 @@ class Member:
 
     def ready(self) -> Ready | None:
         """The duties since the last call, or None."""
-        hard, commit = self.hard_state, self.log.commit
-        if hard == self._hard and not (self._messages or self._entries or self._reads or self._snapshot):
+        before, commit = self._hard, self.log.commit
+        is_changed = (self.term, self.vote, commit, self.blank) != before
+        if not (is_changed or self._messages or self._entries or self._reads or self._snapshot):
             return None
-        committed = (self._handed + 1, commit) if commit > self._handed else None
+        if is_changed:
+            self._hard = self.hard_state
         batch = Ready(
-            hard if hard != self._hard else None,
+            self._hard if is_changed else None,
             tuple(self._entries),
             self._snapshot,
             tuple(self._messages),
-            committed,
+            (before.commit + 1, commit) if commit > before.commit else None,
             tuple(self._reads),
             tuple(self.log.configurations),
-            bool(self._entries or self._snapshot) or hard[:2] != self._hard[:2],
+            bool(self._entries or self._snapshot) or self.term != before.term or self.vote != before.vote,
         )
-        self._hard, self._handed = hard, commit
         self._messages, self._entries, self._reads, self._snapshot = [], [], [], None
         return batch
 
@@ -293,7 +293,8 @@ class Member:
 
     def commit_to(self, index: int) -> None:
         """Never backwards, and never beyond what is held: a heartbeat may tell of entries that have not come yet."""
-        self.log.commit = max(self.log.commit, min(index, self.log.last_index))
+        if index > self.log.commit:
+            self.log.commit = min(index, self.log.last_index)
         self.adopt()
 
     def maybe_commit(self) -> bool:

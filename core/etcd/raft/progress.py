@@ -58,10 +58,10 @@ class Progress:
     def accepted(self, index: int) -> bool:
         """The follower holds everything up to `index`; whether that is news."""
         news = index > self.match
-        self.match = max(self.match, index)
-        self.next = max(self.next, index + 1)
         if news:
-            self.waiting = False
+            self.match, self.waiting = index, False
+        if index >= self.next:
+            self.next = index + 1
         return news
 
     def rejected(self, index: int, meet: int) -> bool:

@@ -24,7 +24,7 @@ class ReadState:
     index: int
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # not frozen, which would triple the cost of making one
 class Ready:
     """In this order: make `snapshot`, `entries` and `hard_state` durable; send `messages`; apply `committed`.
 

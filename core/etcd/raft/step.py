@@ -85,7 +85,8 @@ def on_append(raft: Raft, message: Message) -> None:
             Type.APP_RESP, message.sender, index=message.index, reject=True, hint=hint, hint_term=log.term(hint) or 0
         )
         return
-    raft.merge(message.entries, message.configurations)
+    if message.entries or message.configurations:
+        raft.merge(message.entries, message.configurations)
     last = message.entries[-1][2] if message.entries else message.index
     raft.commit_to(min(message.commit, last))
     # An append always reaches to the end of the leader's log, so a replaced disk now holds all that it ever confirmed.
