@@ -4,6 +4,7 @@
 """
 
 import os
+import uuid
 from functools import cached_property
 from typing import Any
 
@@ -16,11 +17,20 @@ from cluster_viz.broker import SWEEP_MARK, verified
 
 SWEEP = "core.processes.tasks.sweep"
 SWEEP_EVERY = 3.0  # wall seconds
+SENDER = "sweep:sender"  # the key that names the beat that sent the last sweep, for one period
 MARK_SECONDS = 8  # the longest that the mark of a lost sweep holds back the next one
 
 
 class SweepScheduler(PersistentScheduler):
-    """Sends no sweep while one is waiting. Celery's `expires` would compare the clocks of two machines instead."""
+    """Sends no sweep while one is waiting, or if another beat has just sent one. So each machine can run a beat.
+
+    Celery's `expires` would compare the clocks of two machines instead.
+    """
+
+    @cached_property
+    def sender(self) -> bytes:
+        """The name of this beat."""
+        return uuid.uuid4().bytes
 
     @cached_property
     def server(self) -> redis.Redis:
@@ -30,7 +40,10 @@ class SweepScheduler(PersistentScheduler):
     def apply_entry(self, entry: ScheduleEntry, producer: Any = None) -> None:
         """Send the sweep if its mark is new. While Redis is away, there is no queue to send it to either."""
         try:
-            is_new = self.server.set(SWEEP_MARK, 1, nx=True, ex=MARK_SECONDS)
+            if self.server.get(SENDER) not in (None, self.sender):
+                return
+            if is_new := self.server.set(SWEEP_MARK, 1, nx=True, ex=MARK_SECONDS):
+                self.server.set(SENDER, self.sender, px=int(SWEEP_EVERY * 1000))
         except redis.RedisError:
             return
         if is_new:

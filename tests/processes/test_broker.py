@@ -55,6 +55,7 @@ def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monk
         eventually(lambda: answers(line))
         monkeypatch.setattr(beat.settings, "REDIS_URL", url)
         scheduler = beat.SweepScheduler(app, lazy=True, schedule_filename=str(tmp_path / "beat"))
+        monkeypatch.setattr(beat, "SWEEP_EVERY", 600)
         entry = ScheduleEntry(name="sweep", app=app, **beat.app.conf.beat_schedule["sweep"])
         monkeypatch.setattr(scheduler, "should_sync", lambda: False)
         for _ in range(3):
@@ -64,3 +65,12 @@ def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monk
         line.note_sweep(0.0)
         scheduler.apply_entry(entry)
         assert scheduler.server.llen("control-plane") == 2
+
+        line.note_sweep(0.0)
+        standby = beat.SweepScheduler(app, lazy=True, schedule_filename=str(tmp_path / "standby"))
+        monkeypatch.setattr(standby, "should_sync", lambda: False)
+        standby.apply_entry(entry)
+        assert scheduler.server.llen("control-plane") == 2
+        scheduler.server.delete(beat.SENDER)
+        standby.apply_entry(entry)
+        assert scheduler.server.llen("control-plane") == 3
