@@ -89,7 +89,10 @@ def drive(cluster_id: int, role: str) -> None:
     """Drive one role of one cluster for a slice, and see to it that it is woken when it is due next."""
     close_old_connections()
     wakeups = line()
-    frames = wakeups.begin(cluster_id, role)
+    frames = wakeups.begin(cluster_id, role, may_move=not relays.get((cluster_id, role)))  # a move ends streams
+    if frames is None:
+        let_go((cluster_id, role))
+        return
     try:
         left = backoffs.left(cluster_id, role)
         if left > 0:

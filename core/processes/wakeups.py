@@ -4,10 +4,7 @@ Redis holds nothing that matters. A wake-up is a mark `wake:…` and, if that wa
 before it looks, so a commit after that wakes again. A lost task, mark or announcement costs at most one sweep (tasks.py),
 because what is due is derived from the database. While Redis is away, commits go on and nothing is published.
 
-Caches stay warm: the worker that drove a (cluster, role) last is its home while it lives, and wake-ups go to its own
-queue. With one worker a role that changes nothing; with several, clusters spread over them and stay where they are.
-
-Neither mark nor home may run out merely because the line is long: each would make more work just when there is too much.
+A task goes to the queue of the worker that holds the role's caches (`placement.py`).
 """
 
 import atexit
@@ -24,29 +21,16 @@ from cluster_viz.celery import app
 from core.engine.roles import NODES, ROLES, is_woken
 from core.journal import Announcement, on_commit
 from core.processes.announcements import Speaker, listen_on_this_loop
+from core.processes.placement import Placement
 from core.processes.publisher import Publisher
 from core.processes.streams.frames import LIST_SECONDS, Frame, client_list, worker_list
 
 logger = logging.getLogger(__name__)
 
-MARK_SECONDS = 10  # a mark that outlives its lost task blocks the next wake-up no longer than this
-TURN_SECONDS = 0.5  # and this for each task before it in line: a slice, and the round that ends it
-ALIVE_SECONDS = 15  # after a worker fell silent, its clusters go to whoever is free
-HOME_SECONDS = 600  # after which the home of a cluster that sleeps or is gone is forgotten
 AWAY_SECONDS = 1.0  # after a failure Redis is left alone this long, so that commits do not queue behind time-outs
 FRAMES_MAX = 1000  # of streams, that one drive takes
 DRIVE_TASK = "core.processes.tasks.drive"
 SWEPT = "swept"  # the key of the last sweep's wall seconds, to look at only
-ALIVE = "alive:"  # with a worker's own queue, the key that says that it drove something lately
-
-CLAIM = f"""
-local queue = redis.call('GET', KEYS[2])
-if not queue or redis.call('EXISTS', '{ALIVE}' .. queue) == 0 then queue = ARGV[1] end
-if redis.call('GET', KEYS[1]) == queue then return false end
-redis.call('SET', KEYS[1], queue, 'EX', math.ceil({MARK_SECONDS} + {TURN_SECONDS} * redis.call('LLEN', queue)))
-return queue
-"""
-"""Of a mark, a home and a role, in one round trip: the queue that a task is owed to; nothing when one waits there."""
 
 
 class Wakeups:
@@ -55,7 +39,7 @@ class Wakeups:
     def __init__(self, url: str) -> None:
         self.redis = redis.Redis.from_url(url, socket_timeout=2, socket_connect_timeout=1)
         self.url = url
-        self._claim = self.redis.register_script(CLAIM)
+        self.placement = Placement(self.redis)
         self._away_until = 0.0
         self._quiet: tuple[int, str] | None = None
         self.speaker = Speaker()
@@ -80,8 +64,8 @@ class Wakeups:
 
     def wake(self, cluster_id: int, role: str) -> None:
         """Have a worker drive `role` of the cluster soon; many wake-ups before it does are one."""
-        if queue := self._claim([mark(cluster_id, role), home(cluster_id, role)], [role]):
-            app.send_task(DRIVE_TASK, args=[cluster_id, role], queue=queue.decode(), retry=False)
+        if queue := self.placement.claim(cluster_id, role):
+            app.send_task(DRIVE_TASK, args=[cluster_id, role], queue=queue, retry=False)
 
     def try_wake(self, cluster_id: int, role: str) -> None:
         """`wake`, but a missing Redis is only noted."""
@@ -90,24 +74,22 @@ class Wakeups:
         except Exception as error:  # kombu wraps connection errors in classes of its own
             self._away(error)
 
-    def begin(self, cluster_id: int, role: str) -> list[Frame]:
-        """The drive starts to look: later commits of others wake again, its own do not; and this is its home now.
+    def begin(self, cluster_id: int, role: str, *, may_move: bool = True) -> list[Frame] | None:
+        """Start a drive: from now on, commits of other processes wake the role again, and its own do not.
 
-        Return the frames of streams that wait for the role.
+        Return the frames of streams that wait for the role, or None if the wake-up was passed on to another worker.
         """
-        self._quiet = (cluster_id, role)
+        inbox = worker_list(cluster_id) if role == NODES else ""
         try:
-            pipeline = self.redis.pipeline(transaction=False)
-            pipeline.delete(mark(cluster_id, role))
-            pipeline.set(home(cluster_id, role), own_queue(role), ex=HOME_SECONDS)
-            pipeline.set(ALIVE + own_queue(role), 1, ex=ALIVE_SECONDS)
-            if role == NODES:
-                pipeline.lpop(worker_list(cluster_id), FRAMES_MAX)
-            waiting = pipeline.execute()[3:]
+            items = self.placement.begin(cluster_id, role, may_move=may_move, inbox=inbox, items_max=FRAMES_MAX)
         except redis.RedisError as error:
             self._away(error)
-            return []
-        frames = [Frame.decode(item) for items in waiting for item in items or ()]
+            items = []
+        if items is None:
+            self.try_wake(cluster_id, role)
+            return None
+        self._quiet = (cluster_id, role)
+        frames = [Frame.decode(item) for item in items]
         if len(frames) == FRAMES_MAX:
             self.try_wake(cluster_id, role)
         return frames
@@ -148,21 +130,6 @@ class Wakeups:
         if monotonic() > self._away_until + 10:
             logger.warning("cannot reach Redis (%s); writes continue, but workers wake only at the next sweep", error)
         self._away_until = monotonic() + AWAY_SECONDS
-
-
-def mark(cluster_id: int, role: str) -> str:
-    """The key that says in which queue a wake-up waits."""
-    return f"wake:{cluster_id}:{role}"
-
-
-def home(cluster_id: int, role: str) -> str:
-    """The key that names the worker whose caches are warm."""
-    return f"home:{cluster_id}:{role}"
-
-
-def own_queue(role: str) -> str:
-    """The queue only this worker consumes. Its name survives a restart, so what waits in it is not lost then."""
-    return f"{role}.{settings.WORKER_NAME}"
 
 
 _line: Wakeups | None = None

@@ -6,8 +6,8 @@ import os
 import socket
 import sys
 import threading
-import time
 import warnings
+from contextlib import suppress
 
 import redis
 from celery.exceptions import SecurityWarning
@@ -17,6 +17,7 @@ from django.utils.module_loading import import_string
 from cluster_viz.celery import app
 from core.engine import memory
 from core.processes.lifetime import death_signal, set_death_signal
+from core.processes.placement import HEARTBEAT_EVERY, Placement, own_queue
 from core.processes.supervisor import COMMANDS
 
 GC_THRESHOLDS = 20_000, 20, 20
@@ -40,18 +41,17 @@ def spare_memory() -> None:
     memory.keep_giving_back()
 
 
-LOOK_EVERY = 1.0  # wall seconds
+def keep_in_touch(role: str, death_signal: int, stopping: threading.Event) -> None:
+    """Send the worker's heartbeats until it stops, and start its command again if Redis restarts. Run it in a thread.
 
-
-def start_over_with_redis(role: str, death_signal: int) -> None:
-    """Run the role's command anew when Redis was started anew; run in a thread. `death_signal` is the first thread's.
-
-    After the broker is gone and back, a Celery consumer sometimes stays deaf: connected, and never given a task again.
-    Whatever it did is safe to abandon at any instruction, so it begins afresh, in the same process.
+    After a restart of the broker, a Celery consumer sometimes stays connected and never gets a task again. A worker can
+    be abandoned at any instruction, so it starts over in the same process. `death_signal` is that of the main thread.
     """
     server, known = redis.Redis.from_url(settings.REDIS_URL, socket_timeout=2), None
-    while True:
+    placement = Placement(server)
+    while not stopping.is_set():
         try:
+            placement.send_heartbeat(role)
             run = server.info("server")["run_id"]
         except (redis.RedisError, OSError):
             run = known
@@ -59,14 +59,19 @@ def start_over_with_redis(role: str, death_signal: int) -> None:
             set_death_signal(death_signal)
             os.execv(sys.executable, [sys.executable, *COMMANDS[role]])
         known = run
-        time.sleep(LOOK_EVERY)
+        stopping.wait(HEARTBEAT_EVERY)
+    with suppress(redis.RedisError, OSError):
+        placement.leave(role)
 
 
 def run_worker(role: str) -> None:
     """A Celery worker of one process (`--pool solo`): a cluster's caches live in one place."""
-    threading.Thread(target=start_over_with_redis, args=(role, death_signal()), name="broker", daemon=True).start()
+    stopping = threading.Event()
+    heartbeats = threading.Thread(
+        target=keep_in_touch, args=(role, death_signal(), stopping), name="broker", daemon=True
+    )
+    heartbeats.start()
     from core.processes import tasks  # noqa: F401  registers the tasks
-    from core.processes.wakeups import own_queue
 
     spare_memory()
     # Celery warns of root because of pickle; only JSON is accepted here.
@@ -84,6 +89,8 @@ def run_worker(role: str) -> None:
         without_heartbeat=True,
     )
     worker.start()
+    stopping.set()
+    heartbeats.join(HEARTBEAT_EVERY)
     sys.exit(worker.exitcode)
 
 

@@ -17,7 +17,8 @@ from django.conf import settings
 from core.engine.roles import ROLES
 from core.models import Cluster, RoleState
 from core.processes.listing import children_of, command_of
-from core.processes.wakeups import ALIVE, SWEPT, home, mark
+from core.processes.placement import ALIVE, home, mark
+from core.processes.wakeups import SWEPT
 
 SUPERVISOR = "core.processes.supervisor"
 COMMAND_PATTERNS = {

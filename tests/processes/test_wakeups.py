@@ -7,8 +7,9 @@ import pytest
 import redis
 from celery import Celery
 
-from core.processes import wakeups
-from core.processes.wakeups import Wakeups, own_queue
+from core.processes import placement, wakeups
+from core.processes.placement import own_queue
+from core.processes.wakeups import Wakeups
 from tests.machine import eventually
 from tests.scaleout import redis_server
 
@@ -26,6 +27,7 @@ def line(monkeypatch: pytest.MonkeyPatch) -> Iterator[Wakeups]:
         made = Wakeups(url)
         eventually(lambda: answers(made))
         for cluster in CLUSTERS:
+            made.placement.send_heartbeat(ROLE)
             made.begin(cluster, ROLE)
             made.wake(cluster, ROLE)
         yield made
@@ -51,6 +53,7 @@ def waiting(line: Wakeups) -> tuple[int, int]:
 
 def test_the_last_of_a_long_line_keeps_its_place(line: Wakeups) -> None:
     let_pass(line, 30)
+    line.placement.send_heartbeat(ROLE)
     line.begin(CLUSTERS[0], ROLE)
     line.wake(CLUSTERS[-1], ROLE)
     assert waiting(line) == (len(CLUSTERS), 0)
@@ -65,7 +68,8 @@ def test_who_waits_for_a_dead_worker_goes_to_any_once(line: Wakeups) -> None:
 
 def test_a_lost_task_is_sent_again(line: Wakeups) -> None:
     line.redis.delete(own_queue(ROLE))
-    let_pass(line, wakeups.MARK_SECONDS)
+    let_pass(line, placement.MARK_SECONDS)
+    line.placement.send_heartbeat(ROLE)
     line.begin(CLUSTERS[1], ROLE)
     line.wake(CLUSTERS[0], ROLE)
     assert waiting(line) == (1, 0)
