@@ -4,7 +4,7 @@
 """
 
 import os
-import uuid
+import socket
 from functools import cached_property
 from typing import Any
 
@@ -30,7 +30,7 @@ class SweepScheduler(PersistentScheduler):
     @cached_property
     def sender(self) -> bytes:
         """The name of this beat."""
-        return uuid.uuid4().bytes
+        return f"{socket.gethostname()}:{os.getpid()}:{id(self)}".encode()
 
     @cached_property
     def server(self) -> redis.Redis:
