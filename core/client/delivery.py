@@ -18,16 +18,18 @@ class Delivery:
 
     def __init__(self, deaf: Container[str] = ()) -> None:
         self._deaf = deaf
-        self._heard: dict[int, tuple[WatchEvent, dict[str, None]]] = {}  # by revision: who was told of that change
+        self._heard: dict[int, tuple[WatchEvent, set[str]]] = {}  # by revision: who was told of that change
 
     def __bool__(self) -> bool:
         return bool(self._heard)
 
     def note(self, watchers: Iterable[str], event: WatchEvent) -> None:
         """These processes, named as a fault names them, are told of `event`."""
-        hearing = dict.fromkeys(watcher for watcher in watchers if watcher not in self._deaf)
-        if hearing:
-            self._heard.setdefault(event.revision, (event, {}))[1].update(hearing)
+        for watcher in watchers:
+            if watcher not in self._deaf:
+                if (heard := self._heard.get(event.revision)) is None:
+                    heard = self._heard[event.revision] = event, set()
+                heard[1].add(watcher)
 
     def told(self) -> Iterator[WatchDelivered]:
         """What was told to the same watchers is one happening, with the newest of the changes."""

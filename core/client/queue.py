@@ -57,6 +57,9 @@ class Look(NamedTuple):
     depths: tuple[int, int, int]
 
 
+EMPTY = Look((), (), (), (0, 0, 0))
+
+
 class WorkQueue:
     """The keys of `owner`, which stands on the agenda while one is ready."""
 
@@ -121,7 +124,9 @@ class WorkQueue:
 
     def look(self, most: int) -> Look:
         """What is in it, for whoever watches: no more than `most` keys of each place."""
-        soonest = nsmallest(most, ((due, key) for key, due in self._delayed.items()))
+        if not (self._order or self._processing or self._delayed):
+            return EMPTY
+        soonest = nsmallest(most, [(due, key) for key, due in self._delayed.items()])
         return Look(
             tuple(islice(self._order, most)),
             tuple(sorted(self._processing)[:most]),

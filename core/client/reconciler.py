@@ -95,6 +95,7 @@ class Reconciler:
         """`queue`: for a loop whose keys do not wait in a plain `WorkQueue`."""
         self.context = context
         self.id = context.id
+        self.target = context.id.target
         self.phase = Phase.DECLARING
         self.agenda = context.agenda
         self.informers = context.informers
@@ -191,7 +192,7 @@ class Reconciler:
             if self.phase is Phase.STOPPED:
                 return
             if self.informers.delivery is not None:
-                self.informers.delivery.note((self.id.target,), event)
+                self.informers.delivery.note((self.target,), event)
             try:
                 handler(event)
             except Exception as error:

@@ -26,6 +26,7 @@ from core.kube.requests import Request
 
 BATCH_MAX = 400  # requests per round; ApiServer cuts them into critical sections
 PROCESS_BATCH = 0.1  # wall seconds between two runs of the containers' processes
+DETAIL_DELAY = 1.0  # seconds, wall or virtual, whichever is shorter: the diagram takes longer to animate one write
 TOLD_MAX = 3  # writes of one reconcile that a step tells of
 
 
@@ -61,6 +62,9 @@ class Driver:
         self.host = host
         self.reconciles = Reconciles(host.units, host.failures, host.notes)
         self.node_links = NodeLinks(host, self.reconciles)
+        self._is_inline = isinstance(host.clock, ManualClock)
+        self._driven_at = -inf  # virtual time at which the last drive ended
+        self._detail_due: float | None = None  # virtual time at which unsaved detail gets a transaction of its own
 
     def drive(self, *, until: float | None = None, budget: float | None = None, steps: int | None = None) -> Driven:
         """Work until nothing is ready and no timer is due by `until` (virtual seconds; default: now).
@@ -81,10 +85,10 @@ class Driver:
             self._start_ready(1 if steps is not None else BATCH_MAX, done)
             if host.is_report_due(host.agenda.now):
                 self._note_progress()
-            if self.reconciles.pending or host.has_unsaved():
+            if self.reconciles.pending or self._must_save():
                 self._execute(done, steps=steps is not None)
                 if steps is not None and done.writes >= steps and not self.reconciles.pending:
-                    if host.has_unsaved():
+                    if self._must_save():
                         self._execute(done, steps=False)  # what the step did is told with it, not with the next one
                     break
                 continue
@@ -94,8 +98,9 @@ class Driver:
                 continue
             if until is None or not self._jump(until, deadline):
                 break
-        if host.tasks.is_dirty and not self.reconciles.pending:
+        if not self.reconciles.pending and (host.tasks.is_dirty or self._is_detail_due()):
             self._execute(done, steps=False)
+        self._driven_at = host.agenda.now
         if until is not None and isinstance(host.clock, ManualClock) and not done.busy and steps is None:
             host.clock.time = max(host.clock.time, until)
             host.agenda.advance(host.clock.time)
@@ -103,8 +108,14 @@ class Driver:
         return done
 
     def next_due(self) -> float | None:
-        """Return the virtual time at which a control loop or a process has to run next."""
-        return min(filter(None, (self.host.agenda.next_due(), self._processes_due())), default=None)
+        """Return the virtual time at which a control loop or a process has to run next, or detail has to be saved."""
+        return min(filter(None, (self.host.agenda.next_due(), self._processes_due(), self._detail_due)), default=None)
+
+    def save_detail(self) -> None:
+        """Journal the detail that waits for a transaction, because the clock was paused and none will come."""
+        if self._detail_due is not None:
+            self._detail_due = None
+            self.host.transport.execute((), self.host.save)
 
     def look_ahead(self) -> Reconcile | None:
         """Go on to the next write that is wanted at this very moment, and stop before it: whose it is. The next `drive`
@@ -121,6 +132,21 @@ class Driver:
                 self._execute(Driven(), steps=False)
             elif not host.agenda.standing:
                 return None
+
+    def _must_save(self) -> bool:
+        """Whether the host needs a transaction now. With a manual clock, detail never waits."""
+        return self.host.has_unsaved() or (self._is_inline and self.host.has_detail())
+
+    def _is_detail_due(self) -> bool:
+        """Decide at the end of a drive whether to save the detail. Shortly after another drive, more writes are likely, so
+        the detail waits up to `DETAIL_DELAY` for their transaction."""
+        if self._is_inline or not self.host.has_detail():
+            self._detail_due = None
+            return False
+        now, delay = self.host.agenda.now, DETAIL_DELAY * min(1.0, self.host.cluster.speed)
+        if self._detail_due is None and now - self._driven_at < delay:
+            self._detail_due = now + delay
+        return self._detail_due is None or self._detail_due <= now
 
     def _run_processes(self, deadline: float | None) -> None:
         """Run the containers' processes up to now. They get half of the remaining time, and the kubelets the rest."""
@@ -190,6 +216,7 @@ class Driver:
         host, waiting = self.host, self.node_links.send(self.reconciles.take())
         requests = [request for one in waiting for request in one.requests]
         answers = host.transport.execute(requests + host.outbox.take(), host.save)
+        self._detail_due = None
         host.outbox.hear(answers[len(requests) :])
         start = 0
         for one in waiting:

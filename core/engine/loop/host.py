@@ -201,9 +201,13 @@ class Host:
     def has_unsaved(self) -> bool:
         """Whether something waits for a critical section although no reconcile asks for one."""
         written = self.disks.have_changed or self.contents.changed or self.requests.is_due(self.agenda.now)
-        waits = any((self.outbox, self.notes, self.lapses, self.failures.changed, self.units.fresh, written))
+        waits = any((self.outbox, self.notes.is_urgent, self.lapses, self.failures.changed, self.units.fresh, written))
         waits = waits or self.control_plane.is_due or bool(self.systemd.unsaved)
-        return waits or bool(self.units.exited) or self.progress is not None or self.queues.have_moved
+        return waits or bool(self.units.exited) or self.progress is not None
+
+    def has_detail(self) -> bool:
+        """Whether journal events for an open dashboard are unsaved. They can wait for the next transaction."""
+        return bool(self.notes) or self.queues.have_moved
 
     def save(self, section: Section) -> None:
         """Write what waits, inside a critical section. Raises Fenced, and then nothing is written."""

@@ -10,8 +10,9 @@ from collections.abc import Iterator
 from itertools import chain
 from math import inf
 
-from core.client import Agenda, LoopId, Reconciler, WorkQueue
+from core.client import Agenda, Reconciler, WorkQueue
 from core.client.loopid import ELECTION
+from core.client.queue import EMPTY, Look
 from core.engine.loop.units import Units
 from core.engine.notes import Notes
 from core.journal.events import Depth, QueuedKey, QueuesStood
@@ -29,6 +30,8 @@ class Queues:
         self.units = units
         self.notes = notes
         self._told: dict[str, QueuesStood] = {}
+        self._by_target: dict[str, list[tuple[str, WorkQueue]]] = {}
+        self._listed = -1  # `units.changes` when `_by_target` was built
         self._holds_until = inf  # virtual time up to which nothing of it can have changed by itself
 
     @property
@@ -49,26 +52,33 @@ class Queues:
         self._holds_until = min(chain.from_iterable(map(_ends, self._told.values())), default=inf)
 
     def _news(self) -> Iterator[QueuesStood]:
-        by_target: defaultdict[str, list[tuple[LoopId, WorkQueue]]] = defaultdict(list)
-        for loop_id, loop in self.units.loops.items():
-            if not loop_id.node and loop_id.loop != ELECTION and isinstance(loop.queue, WorkQueue):
-                by_target[loop_id.target].append((loop_id, loop.queue))
-        for target, queues in by_target.items():
+        if self._listed != self.units.changes:
+            self._listed, self._by_target = self.units.changes, defaultdict(list)
+            for loop_id, loop in self.units.loops.items():
+                if not loop_id.node and loop_id.loop != ELECTION and isinstance(loop.queue, WorkQueue):
+                    self._by_target[loop_id.target].append((loop_id.loop, loop.queue))
+        for target, queues in self._by_target.items():
             stood = _standing(target, queues)
             if stood != self._told.get(target):
                 yield stood
 
 
-def _standing(target: str, queues: list[tuple[LoopId, WorkQueue]]) -> QueuesStood:
-    depths, keys = [], []
-    for loop_id, queue in queues:
-        look = queue.look(SHOWN)
-        if any(look.depths):
-            depths.append(Depth(loop_id.loop, *look.depths))
-            keys += [QueuedKey(loop_id.loop, WAITING, key) for key in look.waiting]
-            keys += [QueuedKey(loop_id.loop, WORKING, key) for key in look.working]
-            keys += [QueuedKey(loop_id.loop, RESTING, key, due, failures) for due, key, failures in look.resting]
+def _standing(target: str, queues: list[tuple[str, WorkQueue]]) -> QueuesStood:
+    depths: list[Depth] = []
+    keys: list[QueuedKey] = []
+    for loop, queue in queues:
+        if (look := queue.look(SHOWN)) is not EMPTY:
+            depth, shown = _rows(loop, look)
+            depths.append(depth)
+            keys += shown
     return QueuesStood(target, tuple(depths), tuple(keys))
+
+
+def _rows(loop: str, look: Look) -> tuple[Depth, list[QueuedKey]]:
+    keys = [QueuedKey(loop, WAITING, key) for key in look.waiting]
+    keys += [QueuedKey(loop, WORKING, key) for key in look.working]
+    keys += [QueuedKey(loop, RESTING, key, due, failures) for due, key, failures in look.resting]
+    return Depth(loop, *look.depths), keys
 
 
 def _ends(stood: QueuesStood) -> Iterator[float]:

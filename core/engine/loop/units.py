@@ -32,6 +32,7 @@ class Units:
         self.agenda = agenda
         self.failures = failures
         self.loops: dict[LoopId, Reconciler] = {}
+        self.changes = 0  # counts the changes of `loops`
         self.fresh: dict[str, int] = {}  # what is driven for the first time: which start it is, not noted yet
         self.exited: list[str] = []  # targets that lost their Lease, and whose restart is not stored yet
         self._running: dict[str, Running] = {}
@@ -78,7 +79,7 @@ class Units:
     def is_served(self, loop: Reconciler) -> bool:
         """Whether the loop runs, and its process lives and is not paused. Of an earlier start of the same component there
         may still be timers and answers under way: they find nobody."""
-        running = self._running.get(loop.id.target)
+        running = self._running.get(loop.target)
         return loop.phase is Phase.RUNNING and running is not None and not running.paused
 
     def crash(self, loop: Reconciler, error: Exception) -> None:
@@ -86,6 +87,7 @@ class Units:
         if self.loops.get(loop.id) is not loop:
             return
         del self.loops[loop.id]
+        self.changes += 1
         loop.stop()
         self._rest(self._running[loop.id.target].unit, type(loop), loop.id, error)
 
@@ -161,6 +163,7 @@ class Units:
             self._rest(unit, factory, loop_id, error)
         else:
             self.loops[loop_id] = loop
+            self.changes += 1
             self.failures.loop_runs(loop_id)
 
     def _rest(self, unit: Unit, factory: LoopFactory, loop_id: LoopId, error: Exception) -> None:
@@ -183,5 +186,6 @@ class Units:
     def _end(self, unit: Unit, factory: LoopFactory) -> None:
         loop = self.loops.pop(unit.loop_id(factory), None)
         if loop is not None:
+            self.changes += 1
             loop.stop()
         self.failures.forget(unit.loop_id(factory))

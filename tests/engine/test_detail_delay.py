@@ -1,0 +1,77 @@
+"""With the wall clock, journal events that only follow up on a write wait for the next transaction."""
+
+import pytest
+
+from core.engine.loop.drive import DETAIL_DELAY
+from core.engine.notes import Notes
+from core.engine.roles import CONTROL_PLANE
+from core.journal.events import Reconciled, RuntimeCalled, WatchDelivered
+from core.models import Cluster, JournalEntry
+from tests.engine.test_pacing import Workers
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def workers(monkeypatch):
+    workers = Workers(monkeypatch, speed=1, nodes=1)
+    Cluster.objects.filter(pk=workers.pk).update(watched_until=workers.time + 100)
+    workers.run(2)
+    workers.run(2)
+    workers.run(2, roles=())
+    return workers
+
+
+def change(workers, name):
+    """Create a ConfigMap, drive the control plane, and return a query for the journaled delivery of that change."""
+    created = workers.world.create("configmaps", {"metadata": {"name": name, "namespace": "default"}})
+    workers.run(0.1, [CONTROL_PLANE])
+    revision = int(created["metadata"]["resourceVersion"])
+    entries = JournalEntry.objects.filter(cluster_id=workers.pk, kind=WatchDelivered.kind)
+    return lambda: [one for one in entries.all() if revision in (one.data["revision"], *one.data["also"])]
+
+
+def test_a_single_change_is_journaled_at_once(workers):
+    assert change(workers, "first")()
+
+
+def test_a_burst_waits_for_one_transaction(workers):
+    change(workers, "first")
+    second, third = change(workers, "second"), change(workers, "third")
+    assert not second()
+    due = workers.drivers[CONTROL_PLANE].next_due()
+    assert due == pytest.approx(workers.now(workers.row) + DETAIL_DELAY - 0.1, abs=1e-3)
+    workers.run(DETAIL_DELAY, [CONTROL_PLANE])
+    assert second()
+    assert third()
+    assert workers.drivers[CONTROL_PLANE].next_due() > workers.now(workers.row)
+
+
+def test_a_write_takes_the_waiting_detail_along(workers):
+    change(workers, "first")
+    second = change(workers, "second")
+    workers.world.create("namespaces", {"metadata": {"name": "more"}})
+    workers.run(0.1, [CONTROL_PLANE])
+    assert second()
+
+
+def test_the_detail_can_be_saved_without_a_drive(workers):
+    change(workers, "first")
+    second = change(workers, "second")
+    workers.drivers[CONTROL_PLANE].save_detail()
+    assert second()
+
+
+@pytest.mark.parametrize(
+    ("event", "is_urgent"),
+    [
+        (Reconciled("scheduler", "scheduler", "a", writes=1, note="bound"), False),
+        (Reconciled("scheduler", "scheduler", "a", writes=1, retry_after=2.0), True),
+        (Reconciled("kube-proxy/worker-1", "proxy", "a", note="wrote rules"), True),
+        (RuntimeCalled("worker-1", "PullImage", "nginx"), True),
+    ],
+)
+def test_an_event_whose_time_matters_does_not_wait(event, is_urgent):
+    notes = Notes(lambda: True)
+    notes.record(event)
+    assert notes.is_urgent == is_urgent
