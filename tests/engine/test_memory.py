@@ -10,8 +10,10 @@ from core.engine import memory
 from core.engine.creation import clusters
 from core.engine.lifecycle import servers
 from core.engine.loop import control
+from core.engine.roles import CONTROL_PLANE
 from core.models import Cluster, RoleState
 from core.processes import tasks
+from tests.engine.test_pacing import Workers
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -102,3 +104,22 @@ def test_a_worker_lets_go_of_what_another_drives(cluster, another):
     RoleState.objects.filter(cluster=cluster).update(owner="another worker")
     tasks.driver_of(another.pk, "nodes")
     assert set(tasks.drivers) == {(another.pk, "nodes")}
+
+
+def test_a_worker_keeps_no_changes_that_its_informers_have_delivered(monkeypatch):
+    workers = Workers(monkeypatch, speed=1, nodes=1)
+    workers.world.create("namespaces", {"metadata": {"name": "more"}})
+    workers.run(1)
+    host = workers.drivers[CONTROL_PLANE].host
+    assert host.informers("serviceaccounts").get("more", "default")
+    assert not host.server.cache.window
+    assert host.server.cache.window_bytes == 0
+
+
+def test_a_worker_keeps_the_changes_that_its_informers_have_missed(monkeypatch):
+    workers = Workers(monkeypatch, speed=1, nodes=1)
+    host = workers.drivers[CONTROL_PLANE].host
+    host.transport.reachable = False
+    workers.world.create("namespaces", {"metadata": {"name": "more"}})
+    host.refresh()
+    assert [event.key.name for event in host.server.cache.since(host.informers.revision)] == ["more"]

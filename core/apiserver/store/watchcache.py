@@ -152,6 +152,14 @@ class WatchCache:
         with self.lock:
             return list(self.window), self.window_start
 
+    def forget(self, revision: int) -> None:
+        """Drop the changes up to `revision` from the window, because every watcher has seen them."""
+        with self.lock:
+            while self.window and self.window[0].revision <= revision:
+                gone = self.window.popleft()
+                self.window_bytes -= gone.size
+                self.window_start = gone.revision
+
     def catch_up(self, newest: int | None = None) -> None:
         """Take in what other processes committed. Revisions have no gaps: where one shows, what was there was compacted
         away, or the cluster was put back as it was before, and everything is read anew.

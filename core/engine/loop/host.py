@@ -197,6 +197,8 @@ class Host:
         self.lapses.catch_up(delivery)
         for told in delivery.told() if delivery else ():
             self.notes.record(told)
+        if not isinstance(self.clock, ManualClock):  # an inline host also serves watches and views of the past
+            self.server.cache.forget(self.informers.revision)
 
     def has_unsaved(self) -> bool:
         """Whether something waits for a critical section although no reconcile asks for one."""
