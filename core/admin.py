@@ -51,10 +51,12 @@ from core.models import (
     RoleState,
     Sandbox,
     SavedCheckpoint,
+    ServerLoad,
     Showing,
     Student,
     ViewLink,
     VolumeContent,
+    WaitingStudent,
     WebhookCall,
 )
 
@@ -466,6 +468,20 @@ class Students(LookOnly):
     list_select_related = ("cluster", "enrollment", "classroom__course")
     list_display = ("name", "classroom", "cluster", "points", moment("joined", "joined"), moment("seen", "seen"))
     search_fields = ("enrollment__name",)
+
+
+@admin.register(WaitingStudent)
+class WaitingStudents(LookOnly):
+    written_by = "/join/ and /me/"
+    list_select_related = ("student__enrollment", "student__classroom__course")
+    list_display = ("student", moment("polled", "polled"))
+
+
+@admin.register(ServerLoad)
+class ServerLoads(LookOnly):
+    written_by = "the web processes"
+    list_select_related = ()
+    list_display = ("running", "slow", "page_wait", moment("strained_at", "strained"))
 
 
 @admin.register(OwnPoll)

@@ -3,6 +3,7 @@
     courses, assignments, dates                 a class, its assignments and their dates
     roster, roster_import, roster_file/         the people: joining, and the import of a roster
     runs, scores                                starting a student's run, storing its score, and handing it in
+    waiting, load_views                         the line for new clusters and the console's warning, under overload
     grades, gradebook, gradebook_csv            grades and lateness, for the gradebook and its export
     progress, answers, actions                  the live console of the current assignment
     room/                                       the room view for the projector, and its polls
@@ -10,6 +11,6 @@
 
 `core.labs.activities` starts and scores the runs, and `core.dashboard.guards` keeps each student inside their own clusters.
 
-May import: `dashboard`, `engine`, `journal`, `labs`, `language`, `models`, `workstation`.
+May import: `dashboard`, `engine`, `journal`, `labs`, `language`, `models`, `processes`, `workstation`.
 Start with: `roster.py`.
 """

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from django.db.models import F
 
-from core.classroom import assignments, courses, roster
+from core.classroom import assignments, courses, roster, waiting
 from core.classroom.answers import Reveal
 from core.classroom.lookup import current_of
 from core.classroom.room.own_polls import project_step
@@ -164,6 +164,7 @@ ACTIONS: dict[str, ClassAction | CourseAction] = {
     "mirror": ClassAction(noted("{who} changed what the projector shows"), _project),
     "select": CourseAction(noted("{who} selected another assignment"), _select),
     "remove": CourseAction(noted("{who} removed a student"), _remove),
+    "admit": CourseAction(noted("{who} let everyone in"), lambda course, _: waiting.admit_all(course)),
     "close": CourseAction(noted("{who} ended the class"), lambda course, _: courses.close(course)),
     "delete": CourseAction(noted("{who} deleted the class"), lambda course, _: courses.delete(course)),
 }

@@ -14,7 +14,7 @@ from django.db.models import Q, QuerySet
 from django.http import Http404
 from django.utils.crypto import salted_hmac
 
-from core.classroom import dates, scores
+from core.classroom import dates, scores, waiting
 from core.engine.clock import WallClock
 from core.engine.creation import clusters
 from core.engine.loop.control import pause
@@ -31,6 +31,14 @@ SEED_MAX = 999_999
 
 class NotStarted(ValueError):
     """The run cannot start. The message says why."""
+
+
+class MustWait(NotStarted):
+    """The server is over capacity. The student has a place in line."""
+
+    def __init__(self, place: int) -> None:
+        super().__init__(tr("the server is busy; your place in line is {place}", place=place))
+        self.place = place
 
 
 def is_open(assignment: Classroom, now: float) -> bool:
@@ -50,7 +58,7 @@ def url_of(student: Student) -> str | None:
 
 
 def open_run(assignment: Classroom, enrollment: Enrollment) -> Student:
-    """Return the student with a run of the assignment, and start one if there is none. Raises NotStarted."""
+    """Return the student with a run of the assignment, and start one if there is none. Raises NotStarted or MustWait."""
     student = student_in(assignment, enrollment)
     with _lock(student):
         student.refresh_from_db()
@@ -64,6 +72,8 @@ def _start(student: Student) -> None:
     if not is_open(assignment, now):
         opens = dates.as_text(assignment.opens, assignment.course.time_zone)
         raise NotStarted(tr("this assignment opens on {date}", date=opens))
+    if place := waiting.place_of(student):
+        raise MustWait(place)
     _delete_clusters(student)
     seed = 1 + int(_digest(student)[-8:], 16) % SEED_MAX
     try:

@@ -1,6 +1,7 @@
 """A student's pages: the join form, the assignments, the instructor's notices, and the student's own data."""
 
 from contextlib import suppress
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -9,8 +10,9 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
+from django_htmx.http import HttpResponseClientRedirect
 
-from core.classroom import courses, forms, personal_data, roster, runs, scores
+from core.classroom import courses, forms, personal_data, roster, runs, scores, waiting
 from core.classroom.grade_labels import work_of
 from core.classroom.retention import kept_until
 from core.classroom.roster import NotJoined
@@ -96,9 +98,37 @@ def open_assignment(request: HtmxHttpRequest, number: int) -> HttpResponse:
 def _open(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment) -> HttpResponse:
     try:
         return redirect(runs.url_of(runs.open_run(assignment, enrollment)) or "my-labs")
+    except runs.MustWait as error:
+        return _in_line(request, assignment, enrollment, error.place)
     except runs.NotStarted as error:
         messages.error(request, str(error))
         return redirect("my-labs")
+
+
+@never_cache
+@require_GET
+def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
+    """Show the student's place in line, or redirect to the run when the turn has come. Only a POST joins the line."""
+    assignment, enrollment = _own_assignment(request, number)
+    student = assignment.students.filter(enrollment=enrollment).first()
+    if student is not None and waiting.is_waiting(student):
+        response = _open(request, assignment, enrollment)
+    else:
+        response = redirect((student and runs.url_of(student)) or "my-labs")
+    return HttpResponseClientRedirect(response["Location"]) if request.htmx and "Location" in response else response
+
+
+def _in_line(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment, place: int) -> HttpResponse:
+    """Redirect a form to the waiting page, or show that page. The status codes tell a script that it has no cluster yet."""
+    if request.method == "POST":
+        response: HttpResponse = redirect("wait-for-cluster", assignment.pk)
+        response.status_code = HTTPStatus.SEE_OTHER
+    else:
+        context = {"person": enrollment, "assignment": assignment, "place": place, "seconds": waiting.ADMIT_EVERY}
+        template = "classroom/waiting-place.html" if request.htmx else "classroom/waiting.html"
+        response = render(request, template, context, status=HTTPStatus.ACCEPTED)
+    response["Retry-After"] = str(waiting.ADMIT_EVERY)
+    return response
 
 
 @require_POST

@@ -3,7 +3,7 @@
 from django.contrib.auth.views import LogoutView
 from django.urls import path
 
-from core.classroom import course_views, gradebook_views, roster_views, student_views, views, written_views
+from core.classroom import course_views, gradebook_views, load_views, roster_views, student_views, views, written_views
 from core.classroom.access_views import Login, embedded, shared
 from core.classroom.room import views as room_views
 from core.classroom.room.ballot import ballot
@@ -17,6 +17,7 @@ urlpatterns = [
     path("embed/<slug:door>/<slug:key>/<slug:lang>/<path:rest>", embedded, name="embed-page"),
     path("class/", course_views.classes, name="classes"),
     path("class/<slug:code>/", views.console, name="class"),
+    path("class/<slug:code>/load", load_views.warning, name="class-load"),
     path("class/<slug:code>/projector/", views.projector, name="projector"),
     path("class/<slug:code>/room/", room_views.room_view, name="room-view"),
     path("class/<slug:code>/polls/new", room_views.new_poll, name="new-poll"),
@@ -39,6 +40,7 @@ urlpatterns = [
     path("me/", student_views.me, name="me"),
     path("me/labs/", student_views.my_assignments, name="my-labs"),
     path("me/assignments/<int:number>/open", student_views.open_assignment, name="open-assignment"),
+    path("me/assignments/<int:number>/wait", student_views.wait, name="wait-for-cluster"),
     path("me/assignments/<int:number>/hand-in", student_views.hand_in, name="hand-in-assignment"),
     path("me/poll/<slug:code>/", ballot, name="ballot"),
     path("me/word", student_views.word, name="word"),

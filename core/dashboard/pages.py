@@ -7,6 +7,7 @@ are synchronous, so here a request is one task for the pool.
 
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from time import monotonic
 from typing import Any
 
 from asgiref.sync import sync_to_async
@@ -14,6 +15,8 @@ from django.core.handlers.asgi import ASGIHandler
 from django.db import close_old_connections
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import Resolver404, resolve
+
+from core.processes.load_monitor import page_waits
 
 THREADS = (
     48  # at most, and made as they are needed: without a quorum, each student of a class may wait in one for seconds
@@ -47,7 +50,8 @@ class Pages(ASGIHandler):
 
     async def get_response_async(self, request: HttpRequest) -> HttpResponseBase:
         """Middleware and view."""
-        return await sync_to_async(self._answer, thread_sensitive=False, executor=self._pool(request))(request)
+        answer = sync_to_async(self._answer, thread_sensitive=False, executor=self._pool(request))
+        return await answer(request, monotonic())
 
     def _pool(self, request: HttpRequest) -> ThreadPoolExecutor:
         try:
@@ -55,6 +59,7 @@ class Pages(ASGIHandler):
         except Resolver404:
             return self._threads
 
-    def _answer(self, request: HttpRequest) -> HttpResponseBase:
+    def _answer(self, request: HttpRequest, queued: float) -> HttpResponseBase:
+        page_waits.note(monotonic() - queued)
         close_old_connections()
         return self.get_response(request)

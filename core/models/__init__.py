@@ -9,6 +9,7 @@
 - `SavedCheckpoint`, `Programme` and `Prediction` are checkpoints, chaos experiments and predictions.
 - `WebhookCall` carries a call of an admission webhook to the worker that runs the nodes.
 - `Home` and `HomeFile` are a learner's files in the terminal.
+- `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
 
@@ -51,6 +52,7 @@ from core.models.fields import adapt_text
 from core.models.homes import Home, HomeFile, StudentHome
 from core.models.journal import JournalEntry
 from core.models.labs import ExperimentRun, LabRun, Showing
+from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
 from core.models.polls import OwnPoll, Vote
 from core.models.states import ProxyMode, State
@@ -109,6 +111,7 @@ __all__ = [
     "RoleState",
     "Sandbox",
     "SavedCheckpoint",
+    "ServerLoad",
     "Showing",
     "State",
     "Student",
@@ -116,6 +119,7 @@ __all__ = [
     "ViewLink",
     "VolumeContent",
     "Vote",
+    "WaitingStudent",
     "WebhookCall",
     "api_state",
     "cut_among",

@@ -34,6 +34,9 @@ class Course(models.Model):
     )
     said = models.CharField(max_length=200, blank=True, help_text="description of the last instructor action")
     acted = models.FloatField(default=0, help_text="wall-clock time of the last instructor action")
+    admits_all_until = models.FloatField(
+        default=0, help_text="wall-clock time until which its students get a cluster even if the server is overloaded"
+    )
 
     class Meta:
         verbose_name, verbose_name_plural = "class", "classes"

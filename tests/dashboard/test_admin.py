@@ -45,12 +45,14 @@ from core.models import (
     RoleState,
     Sandbox,
     SavedCheckpoint,
+    ServerLoad,
     Showing,
     Student,
     StudentHome,
     ViewLink,
     VolumeContent,
     Vote,
+    WaitingStudent,
     WebhookCall,
 )
 
@@ -101,6 +103,7 @@ ROWS: dict[type[Model], dict[str, Any]] = {
     Sandbox: {"node": HTML, "sandbox_id": "", "pod_uid": "", "data": None or {}},
 }
 MODELS = [Cluster, Course, Classroom, Enrollment, OwnPoll, Student, DrillEvent, Exam, ExamTask, ExperimentRun, *ROWS]
+MODELS += [ServerLoad, WaitingStudent]
 SEARCHES = ["", "?q=odd", f"?q={HTML}", "?q=%00", "?p=2", "?p=99999", "?o=1.-2"]
 FILTERS = ["?cluster__id__exact=1", "?kind=raft.vote", "?resource=pods", "?role=nodes", "?nonsense=1"]
 
@@ -125,6 +128,8 @@ def rows() -> dict[type[Model], Model]:
     classroom = Classroom.objects.create(course=course, lab=HTML, template=cluster)
     enrollment = Enrollment.objects.create(course=course, name=HTML, word="PRIVATE KEY")
     student = Student.objects.create(classroom=classroom, enrollment=enrollment, cluster=cluster, joined=-1e18)
+    made[WaitingStudent] = WaitingStudent.objects.create(student=student, polled=1e300)
+    made[ServerLoad] = ServerLoad.objects.create(strained_at=1e300, page_wait=-1e18)
     made[OwnPoll] = OwnPoll.objects.create(course=course, question=HTML, choices=[HTML])
     return {Cluster: cluster, Course: course, Classroom: classroom, Enrollment: enrollment, Student: student, **made}
 

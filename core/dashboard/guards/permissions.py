@@ -26,8 +26,8 @@ BY_ROUTE: Mapping[str, Permission] = {
     ),
     **dict.fromkeys(("assignments", "assignment", "class-settings", "gradebook", "gradebook-csv"), Permission.TEACH),
     **dict.fromkeys(("students", "import-roster", "access-words", "student-run"), Permission.TEACH),
-    **dict.fromkeys(("open-assignment", "hand-in-assignment"), Permission.ENTER),
-    **dict.fromkeys(("own-labs-zip", "written-answers"), Permission.TEACH),
+    **dict.fromkeys(("open-assignment", "wait-for-cluster", "hand-in-assignment"), Permission.ENTER),
+    **dict.fromkeys(("own-labs-zip", "written-answers", "class-load"), Permission.TEACH),
     **dict.fromkeys(("room-view", "new-poll", "do-poll"), Permission.TEACH),
     "ballot": Permission.ENTER,
     # in a cluster

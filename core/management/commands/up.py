@@ -72,9 +72,11 @@ class Command(BaseCommand):
 
             if options["role"] == "web":
                 from core.labs.exams.ending import start_timer
+                from core.processes import load_monitor
 
                 record_public_settings()
                 start_timer()
+                load_monitor.start()
             RUN[options["role"]]()
             return
         if settings.IS_SHARED:

@@ -1,0 +1,44 @@
+"""What the web processes share about the load of the instance: its latest episode of strain, and who waits for a cluster."""
+
+from django.db import models
+
+from core.models.classroom import Student
+
+
+class ServerLoad(models.Model):
+    """At most one row, which only an instance under strain writes (`core.engine.capacity`). Times are wall-clock seconds."""
+
+    ID = 1
+
+    strained_since = models.FloatField(default=0, help_text="time of the first strained sample of the latest episode")
+    strained_at = models.FloatField(default=0, help_text="time of its last strained sample")
+    running = models.PositiveIntegerField(default=0, help_text="running clusters in that sample")
+    slow = models.PositiveIntegerField(default=0, help_text="how many of them had a clock that lost time")
+    page_wait = models.FloatField(default=0, help_text="seconds that page requests waited for a thread, on average")
+    admitted_at = models.FloatField(default=0, help_text="time at which the last waiting student's turn came")
+
+    class Meta:
+        verbose_name_plural = "server load"
+
+    def __str__(self) -> str:
+        return "server load"
+
+    @classmethod
+    def read(cls) -> "ServerLoad":
+        """Return the row, or an unsaved one if there has never been strain."""
+        return cls.objects.filter(pk=cls.ID).first() or cls(pk=cls.ID)
+
+    @classmethod
+    def lock(cls) -> "ServerLoad":
+        """Return the row, and hold it until the transaction ends."""
+        return cls.objects.select_for_update().get_or_create(pk=cls.ID)[0]
+
+
+class WaitingStudent(models.Model):
+    """A student who waits for a cluster (`core.classroom.waiting`). The ID gives the order of arrival."""
+
+    student = models.OneToOneField(Student, on_delete=models.CASCADE, related_name="+")
+    polled = models.FloatField(help_text="approximate wall-clock time of the waiting page's last request")
+
+    def __str__(self) -> str:
+        return str(self.student)
