@@ -26,6 +26,7 @@ class Happening:
     author   the field that says who did it; empty when that is nobody
     kept     fields that stay on the server, for the panels
     untold   whether all of it does: no page is told of it
+    packed   whether consecutive ones share a row (`packing.py`), so that no query can select them by a field
     """
 
     kind: ClassVar[str]
@@ -33,6 +34,7 @@ class Happening:
     author: ClassVar[str] = ""
     kept: ClassVar[frozenset[str]] = frozenset()
     untold: ClassVar[bool] = False
+    packed: ClassVar[bool] = False
 
     @property
     def who(self) -> str:
@@ -41,8 +43,11 @@ class Happening:
 
     def to_wire(self) -> dict[str, Any]:
         """Its fields as JSON has them."""
-        found = ((wire, getattr(self, name)) for name, wire, _ in self._fields())
-        return {name: _plain(value) for name, value in found if value is not None}
+        return {
+            wire: _plain(value) if isinstance(value, tuple) else value
+            for name, wire, _ in self._fields()
+            if (value := getattr(self, name)) is not None
+        }
 
     @classmethod
     def from_wire(cls, data: Mapping[str, Any]) -> Self:
@@ -62,8 +67,6 @@ def wire_name(one: Field[Any]) -> str:
     return one.name.rstrip("_")
 
 
-def _plain(value: Any) -> Any:
+def _plain(value: tuple[Any, ...]) -> list[Any]:
     """A tuple and its rows as lists, as JSON gives them back."""
-    if not isinstance(value, tuple):
-        return value
     return [list(one) if isinstance(one, tuple) else one for one in value]

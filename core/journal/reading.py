@@ -4,12 +4,14 @@ from bisect import bisect_left
 from collections.abc import Iterable
 from contextlib import suppress
 from math import inf
+from operator import attrgetter
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from django.db.models import Max, Min, QuerySet
 
 from core.journal.events import KINDS, UNTOLD, Before
 from core.journal.happening import Happening
+from core.journal.packing import unpack
 from core.models import JournalEntry
 from core.models.prepared import prepared
 
@@ -28,12 +30,12 @@ class Entry(NamedTuple, Generic[H]):
 
 def after(cluster_id: int, seq: int, most: int | None = None) -> list[Entry[Any]]:
     """Everything that is told after entry `seq`, oldest first; `most`: no more than so many."""
-    return _typed(_all_told(cluster_id, seq) if most is None else _told(cluster_id, seq)[:most])
+    return _typed(_all_told(cluster_id, seq) if most is None else _told(cluster_id, seq)[:most], seq)[:most]
 
 
 def of_kinds(cluster_id: int, seq: int, kinds: Iterable[str]) -> list[Entry[Any]]:
     """The same, of the kinds with these names only."""
-    return _typed(sorted(row for kind in kinds for row in _told_of(cluster_id, seq, kind)))
+    return _typed(sorted(row for kind in kinds for row in _told_of(cluster_id, seq, kind)), seq)
 
 
 def _told(cluster_id: int, seq: int) -> QuerySet[JournalEntry, Any]:
@@ -69,7 +71,7 @@ def newest(
     found = found if before == inf else found.filter(time__lte=before)
     found = found if until is None else found.filter(seq__lte=until)
     found = found.filter(**{f"data__{name}": value for name, value in told.items()})
-    return _read(found.order_by("-seq")[:most])
+    return sorted(_read(found.order_by("-seq")[:most]), key=attrgetter("seq"), reverse=True)[:most]
 
 
 def undone(cluster_id: int, seq: int, table: str, *, notes: int | None = None) -> Rows:
@@ -88,10 +90,10 @@ def _read(query: QuerySet[JournalEntry]) -> list[Entry[Any]]:
     return _typed(query.values_list(*COLUMNS))
 
 
-def _typed(rows: Iterable[Any]) -> list[Entry[Any]]:
+def _typed(rows: Iterable[Any], after: int = 0) -> list[Entry[Any]]:
     """What an older version told in another way is left out: a data folder outlives the program that made it."""
     found = []
-    for seq, time, kind, data in rows:
+    for seq, time, kind, data in unpack(rows, after):
         with suppress(KeyError, TypeError):  # the kind is unknown, or a field is missing
             found.append(Entry(seq, time, KINDS[kind].from_wire(data)))
     return found
@@ -112,4 +114,4 @@ def since(cluster_id: int, time: float, until: float, kinds: Iterable[type[Happe
 
     first = ends["first"] + bisect_left(range(ends["first"], ends["last"] + 1), time, key=written_at)
     found = rows.filter(seq__gte=first, time__lte=until, kind__in=[each.kind for each in kinds])
-    return _read(found[:most])
+    return _read(found[:most])[:most]

@@ -10,7 +10,10 @@ ACTOR_MAX = 253
 
 
 class JournalEntry(models.Model):
-    """One happening, numbered per cluster under the cluster's lock, so that order is total and repeatable."""
+    """One happening, numbered per cluster under the cluster's lock, so that order is total and repeatable.
+
+    A row can also hold several Raft messages or commits: see `core.journal.packing`.
+    """
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="journal")
     seq = models.BigIntegerField()

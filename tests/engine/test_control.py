@@ -77,7 +77,7 @@ def test_what_a_step_did_is_told_with_that_step(cluster):
     world.create("deployments.apps", deployment(2))
     notes = []
     for _ in range(40):
-        before = JournalEntry.objects.filter(cluster=world.cluster).count()
+        before = Cluster.read(world.cluster.pk).journal_seq
         said = control.step(world.cluster)
         told = JournalEntry.objects.filter(cluster=world.cluster, kind="reconcile", seq__gt=before)
         notes.append((said, [data["note"] for data in told.values_list("data", flat=True)]))

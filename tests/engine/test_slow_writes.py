@@ -11,6 +11,7 @@ from core.engine.lifecycle import checkpoint
 from core.etcd import group_status
 from core.faults import act
 from core.journal.events import RaftMessage, RequestAnswered
+from core.journal.reading import of_kinds
 from core.kube.errors import AlreadyExists, ApiError
 from core.kube.objects import Obj
 from core.kube.requests import ADMIN, PatchType, Request
@@ -134,7 +135,8 @@ def test_the_journal_has_the_answer_to_each_write_that_waited_and_few_heartbeats
     requests = list(entries.filter(kind=RequestAnswered.kind))
     answers = {entry.data["of"]: entry.data["code"] for entry in requests if entry.data.get("of")}
     assert {answers.get(entry.seq) for entry in requests if entry.data.get("waits")} == {200}
-    assert 20 < sum(entry.data["type"] == "MsgHeartbeat" for entry in entries.filter(kind=RaftMessage.kind)) < 60
+    messages = of_kinds(world.cluster.pk, 0, [RaftMessage.kind])
+    assert 20 < sum(entry.event.type == "MsgHeartbeat" for entry in messages) < 60
 
 
 def test_a_caller_that_cannot_wait_skips_the_delay(world: World) -> None:

@@ -7,6 +7,7 @@ import pytest
 from core.etcd import Group, group_status, history, membership
 from core.etcd.mvcc import Change, CompactedError, Failure
 from core.faults import NothingToDo
+from core.journal.reading import of_kinds
 from core.models import JournalEntry, Revision
 from tests.etcd.conftest import Store, put
 
@@ -180,7 +181,7 @@ def test_a_watched_group_tells_its_commits_while_members_leave(store: Store) -> 
         assert leaving is not None
         section.propose([put("a")])
         membership.remove(section, leaving)
-    told = set(JournalEntry.objects.filter(kind="raft.commit").values_list("data__member", flat=True))
+    told = {entry.event.member for entry in of_kinds(store.cluster.pk, 0, ["raft.commit"])}
     assert told == {row["name"] for row in store.status()["members"]}
 
 

@@ -13,6 +13,7 @@ class RaftMessage(Happening):
 
     kind = "raft.message"
     fine = True
+    packed = True
     author = "from_"
     type: str
     from_: str
@@ -81,6 +82,7 @@ class Committed(Happening):
 
     kind = "raft.commit"
     fine = True
+    packed = True
     author = "member"
     member: str
     commit: int

@@ -18,7 +18,10 @@ from core.engine.history.clusterfile.layout import (
     fields_of_the_cluster,
 )
 from core.engine.lifecycle.checkpoint import Checkpoint, Table
-from core.models.fields import unescape
+from core.journal import KINDS
+from core.journal.packing import PACKED, unpack
+from core.models import JournalEntry
+from core.models.fields import load_json, unescape
 
 LEVEL = 1  # of ISA-L, which writes gzip about four times as fast as the fastest level of zlib
 GZIP = 31  # zlib's `wbits` for gzip's header
@@ -56,7 +59,23 @@ def parts(checkpoint: Checkpoint) -> Iterator[bytes]:
     """The lines of each part that the checkpoint has."""
     for name, model in PARTS.items():
         if table := checkpoint.parts.get(model):
-            yield from part(name, model, table)
+            yield from part(name, model, _unpacked(table) if model is JournalEntry else table)
+
+
+def _unpacked(journal: Table) -> Table:
+    """Return the journal with one row for each entry."""
+    seq, time, kind, actor, data = map(journal.columns.index, ("seq", "time", "kind", "actor", "data"))
+    rows = []
+    for row in journal.rows:
+        if row[kind] not in PACKED:
+            rows.append(row)
+            continue
+        stored = load_json(row[data]) if isinstance(row[data], str) else row[data]
+        for number, _, name, entry in unpack([(row[seq], row[time], row[kind], stored)]):
+            own = list(row)
+            own[seq], own[actor], own[data] = number, entry.get(KINDS[name].author.rstrip("_"), ""), entry
+            rows.append(tuple(own))
+    return Table(journal.columns, tuple(rows))
 
 
 def part(name: str, model: type[Model], table: Table) -> Iterator[bytes]:
