@@ -215,6 +215,7 @@ class Driver:
         """One batch of all that is asked of the API now, and back to each what it was answered."""
         host, waiting = self.host, self.node_links.send(self.reconciles.take())
         requests = [request for one in waiting for request in one.requests]
+        host.prepare_save()
         answers = host.transport.execute(requests + host.outbox.take(), host.save)
         self._detail_due = None
         host.outbox.hear(answers[len(requests) :])

@@ -211,6 +211,11 @@ class Host:
         """Whether journal events for an open dashboard are unsaved. They can wait for the next transaction."""
         return bool(self.notes) or self.queues.have_moved
 
+    def prepare_save(self) -> None:
+        """Serialize the nodes' changed records, so that `save` need not do it while it holds the write lock."""
+        self.tasks.flush()
+        self.disks.prepare()
+
     def save(self, section: Section) -> None:
         """Write what waits, inside a critical section. Raises Fenced, and then nothing is written."""
         self.fence.check()

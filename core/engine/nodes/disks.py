@@ -3,7 +3,8 @@
 Every container start saves a disk, so saving uses plain SQL. With the ORM, it took a third of the time for a Pod.
 """
 
-from collections.abc import Callable, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -15,6 +16,9 @@ from core.models.fields import dump_json, load_json
 from core.runtime import Disk, records
 from core.runtime.disk import LOGS
 
+Statement = tuple[str, list[tuple[object, ...]]]
+"""SQL, and the rows to execute it with."""
+
 
 class Table(NamedTuple):
     """Where the records of a shelf live: the column that is the record's key, columns copied from it for look-ups, and how
@@ -24,6 +28,11 @@ class Table(NamedTuple):
     key: str
     columns: tuple[str, ...]
     record_of: Callable[[str, records.Row], Any]
+
+    @property
+    def delete(self) -> str:
+        """The statement that deletes one record."""
+        return f"DELETE FROM {self.name} WHERE cluster_id = %s AND node = %s AND {self.key} = %s"
 
     @property
     def upsert(self) -> str:
@@ -56,6 +65,7 @@ class Disks(dict[str, Disk]):
         super().__init__()
         self.cluster_id = cluster_id
         self.machines: Mapping[str, int] = {}
+        self._prepared: list[Statement] = []
 
     def __missing__(self, node: str) -> Disk:
         disk = self[node] = load_disk(self.cluster_id, node)
@@ -70,13 +80,18 @@ class Disks(dict[str, Disk]):
     @property
     def have_changed(self) -> bool:
         """Whether `save` has something to write."""
-        return any(disk.changed for disk in self.values())
+        return bool(self._prepared) or any(disk.changed for disk in self.values())
+
+    def prepare(self) -> None:
+        """Turn the changes so far into statements for the next `save`."""
+        if changed := [disk for disk in self.values() if disk.changed]:
+            self._prepared += _take_statements(self.cluster_id, changed)
 
     def save(self) -> None:
         """Write what changed; called inside the critical section of the batch it belongs to."""
-        for disk in self.values():
-            if disk.changed:
-                save_changes(self.cluster_id, disk)
+        self.prepare()
+        _execute(self._prepared)
+        self._prepared = []
 
 
 def load_disk(cluster_id: int, node: str, *shelves: str) -> Disk:
@@ -120,25 +135,26 @@ def _load_log_chunks(cluster_id: int, node: str, container_id: str) -> dict[str,
 
 def save_changes(cluster_id: int, disk: Disk) -> None:
     """Write what changed on one disk."""
-    changes = disk.take_changes()
-    with connection.cursor() as cursor:
-        for shelf, table in TABLES.items():
-            mine = [(key, record) for (of_shelf, key), record in changes.items() if of_shelf == shelf]
-            gone = [(cluster_id, disk.node, key) for key, record in mine if record is None]
-            if gone:
-                cursor.executemany(
-                    f"DELETE FROM {table.name} WHERE cluster_id = %s AND node = %s AND {table.key} = %s", gone
-                )
-            rows = [
-                (
-                    cluster_id,
-                    disk.node,
-                    key,
-                    *(getattr(record, column) for column in table.columns),
-                    dump_json(record),
-                )
-                for key, record in mine
-                if record is not None
-            ]
-            if rows:
-                cursor.executemany(table.upsert, rows)
+    _execute(_take_statements(cluster_id, [disk]))
+
+
+def _take_statements(cluster_id: int, disks: Iterable[Disk]) -> list[Statement]:
+    """Take the changes of the disks, and return at most two statements for each table that store them."""
+    deleted: defaultdict[str, list[tuple[object, ...]]] = defaultdict(list)
+    written: defaultdict[str, list[tuple[object, ...]]] = defaultdict(list)
+    for disk in disks:
+        for (shelf, key), record in disk.take_changes().items():
+            if record is None:
+                deleted[shelf].append((cluster_id, disk.node, key))
+            else:
+                columns = [getattr(record, column) for column in TABLES[shelf].columns]
+                written[shelf].append((cluster_id, disk.node, key, *columns, dump_json(record)))
+    deletes = [(TABLES[shelf].delete, rows) for shelf, rows in deleted.items()]
+    return deletes + [(TABLES[shelf].upsert, rows) for shelf, rows in written.items()]
+
+
+def _execute(statements: list[Statement]) -> None:
+    if statements:
+        with connection.cursor() as cursor:
+            for sql, rows in statements:
+                cursor.executemany(sql, rows)
