@@ -179,7 +179,7 @@ def driver_of(cluster_id: int, role: str, *, is_opening: bool = False) -> Driver
         return None
     if paused and not is_opening:
         if key in drivers and claimed_by == owner():
-            drivers[key].save_detail()
+            drivers[key].flush()
         if relays.get(key) and claimed_by != owner():  # a step has taken the role
             let_go(key)
         return drivers[key] if relays.get(key) else None

@@ -1,11 +1,13 @@
-"""With the wall clock, journal events that only follow up on a write wait for the next transaction."""
+"""With the wall clock, Events and journal events that only follow up on a write can wait for a later transaction."""
 
 import pytest
 
+from bench.manifests import deployment
 from core.engine.loop.drive import DETAIL_DELAY
 from core.engine.notes import Notes
 from core.engine.roles import CONTROL_PLANE
 from core.journal.events import Reconciled, RuntimeCalled, WatchDelivered
+from core.kube.objects import revision_of
 from core.models import Cluster, JournalEntry
 from tests.engine.test_pacing import Workers
 
@@ -58,7 +60,7 @@ def test_a_write_takes_the_waiting_detail_along(workers):
 def test_the_detail_can_be_saved_without_a_drive(workers):
     change(workers, "first")
     second = change(workers, "second")
-    workers.drivers[CONTROL_PLANE].save_detail()
+    workers.drivers[CONTROL_PLANE].flush()
     assert second()
 
 
@@ -75,3 +77,13 @@ def test_an_event_whose_time_matters_does_not_wait(event, is_urgent):
     notes = Notes(lambda: True)
     notes.record(event)
     assert notes.is_urgent == is_urgent
+
+
+def test_the_events_of_a_large_rollout_follow_its_pods_and_none_is_lost(monkeypatch):
+    workers = Workers(monkeypatch, speed=1, nodes=1)
+    workers.world.create("deployments.apps", deployment(40))
+    workers.run(0.1)
+    last_ready = max(map(revision_of, workers.world.all("pods", "default")))
+    started = [revision_of(event) for event in workers.world.all("events", "default") if event["reason"] == "Started"]
+    assert len(started) == 40
+    assert sum(revision > last_ready for revision in started) > 30

@@ -2,7 +2,7 @@
 
 import logging
 
-from core.engine.loop.outbox import Outbox
+from core.engine.loop.outbox import LARGE_BATCH, WAITING_MAX, WITH_LARGE_BATCH, WITH_SMALL_BATCH, Outbox
 from core.kube.errors import AlreadyExists, ApiError, StoreTimeout
 from core.kube.requests import Request, User
 
@@ -38,3 +38,25 @@ def test_a_refusal_out_of_order_is_said_once(caplog) -> None:
     sent(outbox, ApiError("forbidden", code=403, reason="Forbidden"))
     assert [record.levelno for record in caplog.records] == [logging.WARNING]
     assert "cannot record an Event from system:kube-scheduler: forbidden" in caplog.text
+
+
+def filled(count: int) -> Outbox:
+    outbox = Outbox()
+    for number in range(count):
+        outbox.send(Request("create", "events", "default", str(number)), list)
+    return outbox
+
+
+def test_events_follow_a_large_batch_in_their_order() -> None:
+    outbox = filled(WITH_LARGE_BATCH + WITH_SMALL_BATCH + 1)
+    rounds = [outbox.take(LARGE_BATCH), outbox.take(LARGE_BATCH - 1), outbox.take(0)]
+    assert [len(taken) for taken in rounds] == [WITH_LARGE_BATCH, WITH_SMALL_BATCH, 1]
+    numbers = [int(request.name) for taken in rounds for request in taken]
+    assert numbers == list(range(len(numbers)))
+    assert not outbox
+
+
+def test_only_so_many_events_stay_behind() -> None:
+    outbox = filled(WAITING_MAX + 500)
+    assert len(outbox.take(LARGE_BATCH)) == 500
+    assert len(outbox.take()) == WAITING_MAX

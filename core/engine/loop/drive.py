@@ -111,11 +111,12 @@ class Driver:
         """Return the virtual time at which a control loop or a process has to run next, or detail has to be saved."""
         return min(filter(None, (self.host.agenda.next_due(), self._processes_due(), self._detail_due)), default=None)
 
-    def save_detail(self) -> None:
-        """Journal the detail that waits for a transaction, because the clock was paused and none will come."""
-        if self._detail_due is not None:
+    def flush(self) -> None:
+        """Store the detail and the Events that wait for a transaction, because the clock was paused and none will come."""
+        host = self.host
+        if self._detail_due is not None or host.outbox:
             self._detail_due = None
-            self.host.transport.execute((), self.host.save)
+            host.outbox.hear(host.transport.execute(host.outbox.take(), host.save))
 
     def look_ahead(self) -> Reconcile | None:
         """Go on to the next write that is wanted at this very moment, and stop before it: whose it is. The next `drive`
@@ -215,8 +216,9 @@ class Driver:
         """One batch of all that is asked of the API now, and back to each what it was answered."""
         host, waiting = self.host, self.node_links.send(self.reconciles.take())
         requests = [request for one in waiting for request in one.requests]
+        events = host.outbox.take(None if self._is_inline else len(requests))
         host.prepare_save()
-        answers = host.transport.execute(requests + host.outbox.take(), host.save)
+        answers = host.transport.execute(requests + events, host.save)
         self._detail_due = None
         host.outbox.hear(answers[len(requests) :])
         start = 0

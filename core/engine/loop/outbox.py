@@ -1,5 +1,7 @@
 """Buffers the Events that components record, and sends them with the next batch of requests.
 
+With the wall clock, a large batch goes first and its Events follow, as they do behind client-go's event queue.
+
 The recorder is told if an Event was not stored, so that it creates the Event again next time. Expected failures are not
 logged, and other failures are logged once.
 """
@@ -24,6 +26,11 @@ from core.kube.objects import Obj
 from core.kube.requests import Request
 
 logger = logging.getLogger(__name__)
+
+LARGE_BATCH = 30  # requests of control loops in one round; from here on, Events wait
+WITH_LARGE_BATCH = 4  # Events that go along with a large batch, so that none waits forever
+WITH_SMALL_BATCH = 120  # Events that go along with any other, so that new work soon gets its turn
+WAITING_MAX = 2_000  # Events that may stay behind
 
 NORMAL_REFUSALS = (StoreFull, StoreTimeout, Unavailable, AlreadyExists, Conflict, NotFound, TooManyRequests)
 """Why an Event may not be stored though nobody made a mistake: etcd is full or down, the API server is down, an earlier
@@ -50,9 +57,12 @@ class Outbox:
         request.can_wait = True
         self._waiting.append((request, failed))
 
-    def take(self) -> list[Request]:
-        """What waits, for a batch that is made now; `hear` its answers."""
-        self._under_way, self._waiting = self._waiting, []
+    def take(self, beside: int | None = None) -> list[Request]:
+        """Return the oldest requests for a batch of `beside` other requests, or all of them. `hear` their answers."""
+        count = len(self._waiting)
+        if beside is not None:
+            count = max(count - WAITING_MAX, WITH_LARGE_BATCH if beside >= LARGE_BATCH else WITH_SMALL_BATCH)
+        self._under_way, self._waiting = self._waiting[:count], self._waiting[count:]
         return [request for request, _ in self._under_way]
 
     def hear(self, answers: Iterable[Obj | ApiError]) -> None:
