@@ -15,11 +15,12 @@ from functools import partial
 from typing import Any
 
 from core.apiserver.http import podlogs, websocket
-from core.apiserver.http.door import Door, Lookup, too_many_requests
+from core.apiserver.http.door import Continuation, Door, Lookup, too_many_requests
 from core.apiserver.http.incoming import BODY_MAX, Incoming, too_large
 from core.apiserver.http.paths import meant_by
 from core.apiserver.http.responses import Answer, Deferred, Response, Stream, Upgrade, head_of, of_error
 from core.apiserver.http.streams.socket import Receive, Send, Socket, race
+from core.apiserver.http.write_queues import WriteQueues
 from core.kube.errors import ApiError, MethodNotAllowed, TooManyRequests, Unavailable
 from core.kube.streams import Connection, Opener, Target
 
@@ -90,12 +91,13 @@ class KubernetesApplication:
         readers: Executor | None = None,
         writers: Executor | None = None,
     ) -> None:
-        self.streams = streams
+        self.streams, self.wall = streams, wall
         self.bulky = writers or ThreadPoolExecutor(BULKY_WRITERS, "api-bulky")
         self.readers = readers or ThreadPoolExecutor(READERS, "api-read")
         self.writers = writers or ThreadPoolExecutor(WRITERS, "api-write")
         self.patient = writers or ThreadPoolExecutor(PATIENT, "api-patient")
         self.door = Door(lookup, wall, self.readers)
+        self.write_queues = WriteQueues(self.door)
         self.inflight: Counter[str] = Counter()  # cluster → requests
         self.bodies = 0  # bytes of them in memory
 
@@ -155,7 +157,7 @@ class KubernetesApplication:
                 return
         if isinstance(answer, Stream):
             answer = of_error(MethodNotAllowed(NO_WEBSOCKETS))
-        head = {"status": answer.code, "headers": head_of(answer, incoming.audit_id)}
+        head = {"status": answer.code, "headers": head_of(answer, incoming.audit_id, self.wall())}
         await send({"type": "websocket.http.response.start", **head})
         await send({"type": "websocket.http.response.body", "body": answer.body})
 
@@ -208,7 +210,11 @@ class KubernetesApplication:
             threads = self.bulky
         self.inflight[name] += 1
         try:
-            return await asyncio.get_running_loop().run_in_executor(threads, partial(self.door.answer, incoming))
+            loop = asyncio.get_running_loop()
+            if threads is not self.writers or incoming.method in READING:
+                return await loop.run_in_executor(threads, self.door.answer, incoming)
+            found = await self.write_queues.answer(name, incoming, threads)
+            return await loop.run_in_executor(self.patient, found.finish) if isinstance(found, Continuation) else found
         except Exception:
             log.exception("%s %s failed", incoming.method, incoming.raw_path)
             return of_error(ApiError("an unexpected error occurred; see the server log for details"))
@@ -220,7 +226,7 @@ class KubernetesApplication:
     async def reply(self, scope: Scope, answer: Response | Stream, audit_id: str, receive: Receive, send: Send) -> None:
         """Send a whole answer, or keep the connection for a stream."""
         code = answer.code if isinstance(answer, Response) else 200
-        await send({"type": "http.response.start", "status": code, "headers": head_of(answer, audit_id)})
+        await send({"type": "http.response.start", "status": code, "headers": head_of(answer, audit_id, self.wall())})
         if isinstance(answer, Response):
             body = b"" if scope["method"] == "HEAD" else answer.body
             await send({"type": "http.response.body", "body": body})

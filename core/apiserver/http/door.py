@@ -5,8 +5,10 @@ cannot be reached is 503, and the next request tries anew.
 """
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import Executor
+from functools import partial
+from typing import NamedTuple, TypeVar
 
 from django.conf import settings
 from django.db import InterfaceError, OperationalError, connection
@@ -18,9 +20,11 @@ from core.apiserver.http.directory import Directory, Entry, Lookup
 from core.apiserver.http.identity import Identities
 from core.apiserver.http.incoming import Incoming
 from core.apiserver.http.negotiation import Form, is_pretty, negotiate
-from core.apiserver.http.paths import CLUSTERS, NoSuchPath, resource_path, segments, split_cluster
+from core.apiserver.http.paths import CLUSTERS, NoSuchPath, meant_by, resource_path, segments, split_cluster
 from core.apiserver.http.rates import HELD, RETRY_AFTER, TOO_MANY, Rates
+from core.apiserver.http.resources import Write
 from core.apiserver.http.responses import Answer, Response, of_error, of_text, page_not_found
+from core.apiserver.section.batcher import Batcher
 from core.apiserver.section.trace import Stage
 from core.kube.errors import ApiError, NotFound, TooManyRequests, Unauthorized, Unavailable
 from core.models import Cluster
@@ -31,7 +35,15 @@ __all__ = ["Door", "Lookup"]
 NO_DATABASE = "the cluster database is not responding; try again"
 WHERE = "this port serves the Kubernetes API; the API of each cluster is at /clusters/NAME"
 
+Result = TypeVar("Result")
+
 log = logging.getLogger(__name__)
+
+
+class Continuation(NamedTuple):
+    """The rest of a write that has to wait, for example for a leader. Call `finish` in a thread that may block."""
+
+    finish: Callable[[], Response]
 
 
 class Door:
@@ -46,27 +58,51 @@ class Door:
 
     def answer(self, incoming: Incoming) -> Answer:
         """Never raises for what a client did: whatever is wrong becomes a Status in the form that was asked for."""
-        form, pretty = Form(), False
+        found = self._begin(incoming)
+        return self._guarded(incoming, found.submit) if isinstance(found, Write) else found
+
+    def answer_all(self, requests: Sequence[Incoming]) -> list[Answer | Continuation]:
+        """Answer requests with one transaction for each cluster. Nothing waits: a write that has to gets a continuation."""
+        begun = [self._begin(incoming) for incoming in requests]
+        batches: dict[Batcher, dict[int, Write]] = {}
+        answers: dict[int, Answer | Continuation] = {}
+        for index, found in enumerate(begun):
+            if isinstance(found, Write):
+                batches.setdefault(found.entry.batcher, {})[index] = found
+            else:
+                answers[index] = found
+        for batcher, writes in batches.items():
+            submissions = batcher.submit_all([write.request for write in writes.values()])
+            for (index, write), submission in zip(writes.items(), submissions, strict=True):
+                finish = partial(self._guarded, requests[index], partial(write.finish, submission))
+                answers[index] = finish() if submission.is_final else Continuation(finish)
+        return [answers[index] for index in range(len(requests))]
+
+    def _begin(self, incoming: Incoming) -> Answer | Write:
+        return self._guarded(incoming, lambda: self.ask(incoming, wants_pretty(incoming)))
+
+    def _guarded(self, incoming: Incoming, work: Callable[[], Result]) -> Result | Response:
+        """Return the result of `work`, or the response to its error."""
         try:
-            pretty = is_pretty(
-                query.fields(incoming.query_string).get("pretty") if b"pretty" in incoming.query_string else None,
-                incoming.header(b"user-agent"),
-            )
-            return self.ask(incoming, pretty)
+            return work()
         except ApiError as error:
-            return of_error(error, form, pretty=pretty)
+            return error_response(incoming, error)
         except NoSuchPath:
             return page_not_found()
+        except Cluster.DoesNotExist:  # deleted since it was looked up
+            name = meant_by(incoming.raw_path) or home_of(incoming.header(b"authorization"), incoming.certificate)
+            self.directory.forget(name)
+            return error_response(incoming, self.directory.missing(name))
         except NotWritable as error:
-            return of_error(Unavailable(str(error), retry_after=1), form, pretty=pretty)
+            return error_response(incoming, Unavailable(str(error), retry_after=1))
         except (OperationalError, InterfaceError):
             log.warning("%s %s: cannot reach the database", incoming.method, incoming.raw_path, exc_info=True)
-            return of_error(Unavailable(NO_DATABASE, retry_after=1), form)
+            return of_error(Unavailable(NO_DATABASE, retry_after=1))
         finally:
             if connection.errors_occurred:
                 connection.close_if_unusable_or_obsolete()
 
-    def ask(self, incoming: Incoming, pretty: bool) -> Answer:
+    def ask(self, incoming: Incoming, pretty: bool) -> Answer | Write:
         """Raises ApiError, NoSuchPath and what the database raises."""
         parts = segments(incoming.raw_path)
         # `kubectl get --raw /readyz` leaves the server's path out; its credentials say which cluster is meant.
@@ -76,14 +112,9 @@ class Door:
             raise NotFound(WHERE + names)
         if not name:
             name, parts = split_cluster(parts)
-        entry = self.directory.find(name)
-        try:
-            return self.ask_cluster(entry, parts, incoming, pretty)
-        except Cluster.DoesNotExist:
-            self.directory.forget(name)
-            raise self.directory.missing(name) from None
+        return self.ask_cluster(self.directory.find(name), parts, incoming, pretty)
 
-    def ask_cluster(self, entry: Entry, parts: tuple[str, ...], incoming: Incoming, pretty: bool) -> Answer:
+    def ask_cluster(self, entry: Entry, parts: tuple[str, ...], incoming: Incoming, pretty: bool) -> Answer | Write:
         """`parts`: the path below `/clusters/NAME`. Whoever asks is known before anything else is told."""
         path = resource_path(parts)
         try:
@@ -110,7 +141,21 @@ class Door:
         if form.view == "APIGroupDiscoveryList":
             form = Form(form.media_type)
         asked = resources.Asked(entry, incoming, path, verb, query.options(incoming.query_string), form, pretty)
-        return resources.answer(asked, user, self.readers)
+        return resources.begin(asked, user, self.readers)
+
+
+def wants_pretty(incoming: Incoming) -> bool:
+    """Whether the client gets indented JSON. Raises ApiError for a malformed query."""
+    asked = query.fields(incoming.query_string).get("pretty") if b"pretty" in incoming.query_string else None
+    return is_pretty(asked, incoming.header(b"user-agent"))
+
+
+def error_response(incoming: Incoming, error: ApiError) -> Response:
+    """Return the Status of a failed request."""
+    try:
+        return of_error(error, pretty=wants_pretty(incoming))
+    except ApiError:
+        return of_error(error)
 
 
 def too_many_requests() -> Response:

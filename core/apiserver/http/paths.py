@@ -9,6 +9,8 @@ resources, the rest are paths of their own (`/version`, `/openapi/v3`). Segments
 from dataclasses import dataclass
 from urllib.parse import unquote_to_bytes
 
+from core.kube.remembering import remembered
+
 CLUSTERS = "clusters"
 PATH_MAX = 4096  # bytes
 PROXIED = (b"nodes", b"pods", b"services")
@@ -35,6 +37,7 @@ class ResourcePath:
     is_watch: bool = False
 
 
+@remembered(256)
 def segments(raw_path: bytes) -> tuple[str, ...]:
     """The decoded segments of a path; one slash at the end is let pass. Raises NoSuchPath."""
     if len(raw_path) > PATH_MAX or not raw_path.startswith(b"/"):

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from concurrent.futures import Executor
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from core.apiserver.access.authorization import Attributes, authorize
@@ -11,10 +12,11 @@ from core.apiserver.http.directory import Entry
 from core.apiserver.http.incoming import Incoming
 from core.apiserver.http.negotiation import Form
 from core.apiserver.http.paths import ResourcePath
-from core.apiserver.http.responses import Answer, of_object, page_not_found, warnings
+from core.apiserver.http.responses import Answer, Response, of_object, page_not_found, warnings
 from core.apiserver.http.streams import subresources
 from core.apiserver.http.views import shown
 from core.apiserver.http.watching import WatchStream, check_room
+from core.apiserver.section.batcher import Submission
 from core.apiserver.section.trace import Stage
 from core.apiserver.server import ApiServer
 from core.kube.customresources import CustomResource
@@ -68,6 +70,23 @@ class Asked:
     pretty: bool
 
 
+@dataclass(frozen=True, slots=True)
+class Write:
+    """A decoded request that needs a transaction. `respond` turns its result into the response, or raises ApiError."""
+
+    entry: Entry
+    request: Request
+    respond: Callable[[Obj | ApiError], Response]
+
+    def submit(self) -> Response:
+        """Execute the request, and wait for its result. Raises ApiError."""
+        return self.respond(self.entry.batcher.submit(self.request))
+
+    def finish(self, submission: Submission) -> Response:
+        """Wait for the result of the request, which `Batcher.submit_all` has tried once. Raises ApiError."""
+        return self.respond(self.entry.batcher.finish(submission))
+
+
 def verb_of(incoming: Incoming, path: ResourcePath) -> str:
     """The verb, as authorization knows it. Unknown methods keep their name, which nobody may do."""
     if path.is_watch:
@@ -105,6 +124,12 @@ def is_known_version(path: ResourcePath) -> bool:
 
 def answer(asked: Asked, user: User, readers: Executor) -> Answer:
     """Raises ApiError."""
+    found = begin(asked, user, readers)
+    return found.submit() if isinstance(found, Write) else found
+
+
+def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
+    """Respond to a request, unless it is a write, which the caller executes. Raises ApiError."""
     path, verb = asked.path, asked.verb
     row = row_of(asked.entry, path)
     if isinstance(row, CustomResource) and not is_in_scope(row, path, verb):
@@ -135,13 +160,22 @@ def answer(asked: Asked, user: User, readers: Executor) -> Answer:
         server.tell(request, error, Stage.DECODE)
         raise
     server.client_clock.convert_request(request, server.offset(cluster))
-    found = perform(asked, request)
-    now = server.read_clock(cluster)
+    if request.is_read:
+        return respond(asked, request, row, told, asked.entry.batcher.read(request))
+    return Write(asked.entry, request, partial(respond, asked, request, row, told))
+
+
+def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], found: Obj | ApiError) -> Response:
+    """Encode the API server's result, with the warnings `told` of decoding. Raises ApiError."""
+    if isinstance(found, ApiError):
+        raise found
+    server = asked.entry.server
+    now = server.read_clock(asked.entry.cluster)
     found = server.client_clock.convert_response(request, found, now)
     include = str(asked.options.get("includeObject") or "Metadata")
     if asked.form.view == "Table" and include not in ("Metadata", "Object", "None"):
         raise BadRequest(BAD_INCLUDE.format(include=include))
-    content = shown(found, asked.form, row, now.client_time, include, many=verb in OF_MANY)
+    content = shown(found, asked.form, row, now.client_time, include, many=asked.verb in OF_MANY)
     response = of_object(content, asked.form, code=request.code, pretty=asked.pretty)
     response.headers += warnings((*deprecation_warnings(row), *told, *request.warnings))
     return response
@@ -212,15 +246,6 @@ def check_scope(row: Resource, path: ResourcePath, verb: str, user: User, asked:
 
 def _is_review(row: Resource) -> bool:
     return row.verbs == ("create",)
-
-
-def perform(asked: Asked, request: Request) -> Obj:
-    """Have the API server decide. Raises ApiError."""
-    batcher = asked.entry.batcher
-    answer = batcher.read(request) if request.is_read else batcher.submit(request)
-    if isinstance(answer, ApiError):
-        raise answer
-    return answer
 
 
 def passed_on(

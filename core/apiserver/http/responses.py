@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
 from email.utils import formatdate
+from functools import lru_cache
 from itertools import accumulate
 from typing import Any
 
@@ -143,12 +144,18 @@ def warnings(texts: Sequence[str]) -> list[Header]:
     ]
 
 
-def head_of(answer: Response | Stream, audit_id: str) -> list[Header]:
+@lru_cache(maxsize=1)
+def http_date(second: int) -> bytes:
+    """Return the value of a Date header."""
+    return formatdate(second, usegmt=True).encode()
+
+
+def head_of(answer: Response | Stream, audit_id: str, wall: float) -> list[Header]:
     """The headers of an answer, with those that all have."""
     headers = [
         (b"audit-id", audit_id.encode()),
         (b"content-type", answer.content_type.encode()),
-        (b"date", formatdate(usegmt=True).encode()),
+        (b"date", http_date(int(wall))),
         *answer.headers,
     ]
     if not any(name == b"cache-control" for name, _ in headers):

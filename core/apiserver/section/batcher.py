@@ -7,8 +7,8 @@ passes the lead to the first who came meanwhile. Nobody waits for company, and n
 
 import threading
 from collections import deque
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
 from core.apiserver.section.in_flight import REQUEST_TIMEOUT, Awaited, WebhookWait
 from core.apiserver.section.trace import Stage
@@ -31,12 +31,29 @@ TOO_MANY_WAITS = f"cluster-viz: {WEBHOOK_WAITS_MAX} requests are waiting for adm
 
 @dataclass(slots=True)
 class Submission:
-    """A request on the list. It is woken with an answer, or without one to take the lead."""
+    """A request on the list. Its thread is woken with an answer, or without one to take the lead.
+
+    began   wall time at which the request was submitted
+    woken   shared by the requests that one thread submits together
+    """
 
     request: Request
+    began: float
+    woken: threading.Lock
     answer: Obj | ApiError | None = None
     failure: BaseException | None = None
-    woken: threading.Event = field(default_factory=threading.Event)
+
+    @property
+    def is_final(self) -> bool:
+        """Whether `Batcher.finish` returns without waiting."""
+        return self.answer is None or not awaited(self.answer)
+
+    def result(self) -> Obj | ApiError:
+        """Return the answer of the try, or raise what made its transaction fail."""
+        if self.failure is not None:
+            raise self.failure
+        assert self.answer is not None
+        return self.answer
 
 
 class Batcher:
@@ -57,7 +74,7 @@ class Batcher:
         self.wall = wall
         self.patience = patience
         self._lock = threading.Lock()
-        self._list: deque[Submission] = deque()
+        self._list: deque[list[Submission]] = deque()  # one entry for each thread
         self._led = False
         self._moved = threading.Condition()
         self._webhook_waits = threading.Semaphore(WEBHOOK_WAITS_MAX)
@@ -69,28 +86,40 @@ class Batcher:
 
     def submit(self, request: Request) -> Obj | ApiError:
         """Answer a request, alone or together with those of other threads. Waits a while for a leader of the store."""
-        request.waiting = Waiting(self.patience)
-        request.can_wait = bool(self.patience or self._run_until)
-        answer = self._patiently(lambda: self._committed(self._once(request)))
+        return self.finish(self.submit_all([request])[0])
+
+    def submit_all(self, requests: Sequence[Request]) -> list[Submission]:
+        """Try each request once, all in one batch. Pass each submission to `finish`."""
+        for request in requests:
+            request.waiting = Waiting(self.patience)
+            request.can_wait = bool(self.patience or self._run_until)
+        return self._once(requests)
+
+    def finish(self, submission: Submission) -> Obj | ApiError:
+        """Return the answer to a submitted request. If it is not final, wait and try again."""
+        request = submission.request
+        answer = self._patiently(
+            submission.began,
+            self._committed(submission.result()),
+            lambda: self._committed(self._once([request])[0].result()),
+        )
         if isinstance(answer, ApiError) and awaited(answer):
             self.server.conclude(request, answer)
         return answer
 
     def read(self, request: Request) -> Obj | ApiError:
         """Answer a get or list, with the same patience."""
-        answer = self._patiently(lambda: self.server.read(request))
+        answer = self._patiently(self.wall(), self.server.read(request), lambda: self.server.read(request))
         if isinstance(answer, StoreTimeout):
             self.server.tell(request, answer, Stage.ETCD)
         return answer
 
-    def _patiently(self, ask: Callable[[], Obj | ApiError]) -> Obj | ApiError:
+    def _patiently(self, began: float, answer: Obj | ApiError, ask: Callable[[], Obj | ApiError]) -> Obj | ApiError:
         """Ask again until there is a leader, or what a controller was about to make is there, or patience ends.
 
         Only what certainly changed nothing is asked again. A write that no majority confirmed is answered at the end, too:
         etcd waits for its request as long.
         """
-        began = self.wall()
-        answer = ask()
         while (left := began + self._patience_with(answer) - self.wall()) > 0:
             with self._moved:
                 self._moved.wait(min(left, LOOK_AGAIN))
@@ -147,25 +176,27 @@ class Batcher:
             self._moved.wait(min(max(seconds, LOOK_SOONEST), LOOK_AGAIN))
         return True
 
-    def _once(self, request: Request) -> Obj | ApiError:
-        mine = Submission(request)
+    def _once(self, requests: Sequence[Request]) -> list[Submission]:
+        woken, began = threading.Lock(), self.wall()
+        woken.acquire()
+        mine = [Submission(request, began, woken) for request in requests]
         with self._lock:
             self._list.append(mine)
             leads = not self._led
             self._led = True
         if not leads:
-            mine.woken.wait()
-        if mine.answer is None and mine.failure is None:
+            woken.acquire()
+        if mine[0].answer is None and mine[0].failure is None:
             self._lead()
-        if mine.failure is not None:
-            raise mine.failure
-        assert mine.answer is not None
-        return mine.answer
+        return mine
 
     def _lead(self) -> None:
-        """Execute what is on the list, up to one batch; whoever leads is first on it."""
+        """Execute what is on the list, up to about one batch; whoever leads is first on it."""
         with self._lock:
-            batch = [self._list.popleft() for _ in range(min(len(self._list), ApiServer.BATCH))]
+            batch, others = list(self._list.popleft()), []
+            while self._list and len(batch) < ApiServer.BATCH:
+                others.append(self._list[0][0].woken)
+                batch += self._list.popleft()
         try:
             answers = self.server.execute([submission.request for submission in batch])
         except BaseException as failure:
@@ -175,10 +206,10 @@ class Batcher:
             for submission, answer in zip(batch, answers, strict=True):
                 submission.answer = answer
         with self._lock:
-            for submission in batch:
-                submission.woken.set()
+            for woken in others:
+                woken.release()
             if self._list:
-                self._list[0].woken.set()
+                self._list[0][0].woken.release()
             else:
                 self._led = False
 

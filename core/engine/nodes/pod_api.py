@@ -15,7 +15,7 @@ from core.apiserver.http.identity import Identities
 from core.apiserver.http.incoming import BODY_MAX, Incoming
 from core.apiserver.http.paths import resource_path, segments
 from core.apiserver.http.rates import Rates
-from core.apiserver.http.resources import STREAMING, verb_of
+from core.apiserver.http.resources import STREAMING, Write, verb_of
 from core.apiserver.http.responses import Answer, Response, of_error
 from core.apiserver.section.batcher import Batcher
 from core.apiserver.section.in_flight import WebhookWait
@@ -102,7 +102,7 @@ class PodDoor(Door):
         if self._serve_again(data):
             self._decided[data] = request, answer
 
-    def ask(self, incoming: Incoming, pretty: bool) -> Answer:
+    def ask(self, incoming: Incoming, pretty: bool) -> Answer | Write:
         """The path names no cluster. Raises ApiError or NoSuchPath."""
         parts = segments(incoming.raw_path)
         path = resource_path(parts)
