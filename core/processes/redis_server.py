@@ -32,6 +32,7 @@ stop-writes-on-bgsave-error no
 maxmemory 128mb
 maxmemory-policy noeviction
 daemonize no
+hz 4
 loglevel warning
 logfile {data}/redis.log"
 """

@@ -38,14 +38,13 @@ async def serve(application: Any, host: str, port: int, api_port: int, certifica
     pages, api = listen(host, port), listen(host, api_port)
     dashboard = Dashboard(application)
     dashboard.open(pages)
-    # An answer of the Kubernetes API has its date already.
-    kubernetes = door(application, date_header=False, tls=tls_context(certificate))
+    kubernetes = door(application, tls=tls_context(certificate))
     serving = asyncio.create_task(kubernetes.serve([api]))
     ending = asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM):
         asyncio.get_running_loop().add_signal_handler(number, ending.set)
     await ending.wait()
-    kubernetes.should_exit = True
+    kubernetes.stop()
     await asyncio.wait([serving, asyncio.create_task(dashboard.close(GRACE))], timeout=GRACE)
     for log in logs:
         log.disabled = True  # what is cut off from here on is no error

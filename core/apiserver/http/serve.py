@@ -168,6 +168,19 @@ class Door(uvicorn.Server):
         """Takes none."""
         yield
 
+    def __init__(self, config: uvicorn.Config) -> None:
+        super().__init__(config)
+        self._stopping = asyncio.Event()
+
+    def stop(self) -> None:
+        """Begin to shut down. Call it from the event loop."""
+        self.should_exit = True
+        self._stopping.set()
+
+    async def main_loop(self) -> None:
+        """Wait for `stop`. uvicorn's own loop wakes ten times a second, which an idle instance would notice."""
+        await self._stopping.wait()
+
 
 def listen(host: str, port: int) -> socket.socket:
     """A bound socket. Raises CannotListen."""
@@ -181,7 +194,7 @@ def listen(host: str, port: int) -> socket.socket:
     return opened
 
 
-def door(application: Any, *, date_header: bool, tls: ssl.SSLContext | None = None) -> Door:
+def door(application: Any, *, tls: ssl.SSLContext | None = None) -> Door:
     """Ready to serve a socket; plain HTTP without `tls`."""
     config = uvicorn.Config(
         application,
@@ -195,7 +208,7 @@ def door(application: Any, *, date_header: bool, tls: ssl.SSLContext | None = No
         access_log=False,
         proxy_headers=False,
         server_header=False,
-        date_header=date_header,
+        date_header=False,  # the application adds it
         timeout_keep_alive=IDLE_SECONDS,
     )
     config.load()
