@@ -5,6 +5,7 @@ are called right after the commit; the engine registers a publisher that wakes t
 passes on (`heard`) what other processes published.
 """
 
+import threading
 from collections.abc import Callable, Sequence
 from typing import NamedTuple, Protocol
 
@@ -53,17 +54,27 @@ class Section(Protocol):
 
 
 Listener = Callable[[Announcement], None]
-_listeners: list[Listener] = []
+_listeners: dict[int | None, tuple[Listener, ...]] = {}  # by cluster ID; None: of all clusters
+_subscribing = threading.RLock()
 _publishers: list[Listener] = []
 
 
-def on_announcement(listener: Listener) -> Callable[[], None]:
+def on_announcement(listener: Listener, cluster_id: int | None = None) -> Callable[[], None]:
     """Call `listener` when a cluster moved on, by this process or another; the returned function takes it away again.
 
-    It is called from any thread, must return at once and must not raise.
+    It is called from any thread, must return at once and must not raise. With `cluster_id`, it hears only of that cluster.
     """
-    _listeners.append(listener)
-    return lambda: _listeners.remove(listener)
+
+    def unsubscribe() -> None:
+        with _subscribing:
+            others = list(_listeners.pop(cluster_id))
+            others.remove(listener)
+            if others:
+                _listeners[cluster_id] = tuple(others)
+
+    with _subscribing:
+        _listeners[cluster_id] = (*_listeners.get(cluster_id, ()), listener)
+    return unsubscribe
 
 
 def on_commit(publisher: Listener) -> Callable[[], None]:
@@ -94,5 +105,7 @@ def _tell(said: Announcement) -> None:
 
 def heard(said: Announcement) -> None:
     """Somebody committed, maybe another process: tell everybody here."""
-    for listener in tuple(_listeners):
+    with _subscribing:
+        listeners = _listeners.get(None, ()) + _listeners.get(said.cluster_id, ())
+    for listener in listeners:
         listener(said)

@@ -84,7 +84,7 @@ class Tail:
         with self._lock:
             if not self.followers:  # and whoever followed before may have done so in another event loop
                 self._looking = asyncio.Lock()
-                self._unsubscribe = on_announcement(self._announced)
+                self._unsubscribe = on_announcement(self._announced, self.source.cluster_id)
             self.followers.add(follower)
         return follower
 

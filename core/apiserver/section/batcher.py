@@ -78,7 +78,7 @@ class Batcher:
         self._led = False
         self._moved = threading.Condition()
         self._webhook_waits = threading.Semaphore(WEBHOOK_WAITS_MAX)
-        self._unsubscribe = on_announcement(self._announced)
+        self._unsubscribe = on_announcement(self._announced, server.cluster_id)
 
     def close(self) -> None:
         """Hear of no more commits: the cluster is deleted, or has a new server."""
@@ -214,6 +214,5 @@ class Batcher:
                 self._led = False
 
     def _announced(self, announcement: Announcement) -> None:
-        if announcement.cluster_id == self.server.cluster_id:
-            with self._moved:
-                self._moved.notify_all()
+        with self._moved:
+            self._moved.notify_all()
