@@ -16,7 +16,7 @@ from weakref import WeakKeyDictionary
 
 from celery.signals import worker_init
 from django.db import close_old_connections, connection, transaction
-from django.db.models import F
+from django.db.models import F, QuerySet
 
 from cluster_viz.beat import SWEEP, SWEEP_EVERY
 from cluster_viz.celery import app
@@ -28,6 +28,7 @@ from core.engine.loop.fence import Fenced
 from core.engine.loop.host import Host
 from core.engine.roles import NODES, ROLES
 from core.models import Cluster, RoleState, WebhookCall
+from core.models.prepared import prepared
 from core.models.refusals import NotWritable, Said
 from core.models.turns import turn
 from core.processes.role_backoff import RoleBackoffs
@@ -40,7 +41,7 @@ from core.processes.watchdog import Watchdog
 logger = logging.getLogger(__name__)
 
 HOSTS_MAX = 256  # clusters whose caches one worker keeps: the largest class, and what else there is
-LOOKAHEAD = 6.0  # wall seconds: this worker's timers handle shorter delays, and the sweep handles longer ones
+LOOKAHEAD = 30.0  # wall seconds: this worker's timers handle shorter delays, and the sweep handles longer ones
 
 NOTE_EVERY = 1.0  # wall seconds
 REFUSED_EVERY = 2.0  # wall seconds between attempts while the database takes no writes
@@ -254,13 +255,20 @@ def sweep() -> None:
     close_old_connections()
     wall = time.time()
     line().note_sweep(wall)
-    suspension.suspend_idle()
-    states = {(state.cluster_id, state.role): state for state in RoleState.objects.all()}
-    for cluster in Cluster.objects.filter(paused=False, asleep=None):
-        horizon = cluster.virtual_time(wall + LOOKAHEAD / 2)
+    running = [cluster for cluster in suspension.suspend_idle() if not cluster.stands]
+    states = {(state.cluster_id, state.role): state for state in _states_of_awake_clusters()} if running else {}
+    for cluster in running:
+        now = cluster.virtual_time(wall)
         for role in ROLES:
-            if is_overdue(states.get((cluster.pk, role)), cluster.revision, horizon, wall):
+            if is_overdue(states.get((cluster.pk, role)), cluster.revision, now, wall):
                 line().try_wake(cluster.pk, role)
+
+
+@prepared
+def _states_of_awake_clusters() -> QuerySet[RoleState]:
+    return RoleState.objects.filter(cluster__asleep=None).only(
+        "cluster", "role", "due_at", "seen_revision", "driven_at"
+    )
 
 
 def is_overdue(state: RoleState | None, revision: int, horizon: float, wall: float) -> bool:

@@ -13,7 +13,7 @@ from contextlib import suppress
 from math import inf
 
 from django.conf import settings
-from django.db.models import Max
+from django.db.models import Max, QuerySet
 
 from core.engine.clock import WallClock
 from core.etcd import Group
@@ -22,6 +22,7 @@ from core.journal import announce
 from core.journal.events import ClockSet
 from core.models import Cluster, JournalEntry, Revision, RoleState
 from core.models.cluster import CLOCK_FIELDS
+from core.models.prepared import prepared
 from core.models.refusals import NotWritable
 from core.models.turns import turn
 
@@ -61,12 +62,18 @@ def suspend(cluster: Cluster) -> None:
     _turn(cluster, lambda row: row.asleep is None, falls=True)
 
 
-def suspend_idle() -> None:
-    """Suspend the clusters that are idle."""
-    wall = WallClock().wall()
-    for cluster in Cluster.objects.filter(asleep=None):
+@prepared
+def _awake() -> QuerySet[Cluster]:
+    return Cluster.objects.filter(asleep=None).defer("created_at", "signing_key", "admission", "etcd")
+
+
+def suspend_idle() -> list[Cluster]:
+    """Suspend the clusters that are idle. Return all that were awake, as they are now."""
+    wall, clusters = WallClock().wall(), _awake()
+    for cluster in clusters:
         if is_idle(cluster, wall):
             _turn(cluster, lambda row: is_idle(row, wall), falls=True)  # somebody may have come meanwhile
+    return clusters
 
 
 def is_idle(cluster: Cluster, wall: float) -> bool:
