@@ -1,5 +1,8 @@
 """What Celery's workers and beat share about the broker. Imports no Django, because beat loads none."""
 
+import base64
+import json
+import os
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
 SWEEP_MARK = "wake:sweep"
@@ -17,3 +20,21 @@ def verified(url: str) -> str:
         return url
     options = {"ssl_cert_reqs": "required"} | dict(parse_qsl(parts.query))
     return parts._replace(query=urlencode(options)).geturl()
+
+
+def task_message(task: str, arguments: list[int | str]) -> str:
+    """Return a task as it is stored in a queue in Redis: Celery's message protocol 2, in kombu's envelope.
+
+    A script can push this text in the round trip that deduplicates the task. `send_task` needs three more round trips,
+    and takes longer than a small task does.
+    """
+    id = os.urandom(16).hex()
+    return json.dumps(
+        {
+            "body": base64.b64encode(json.dumps([arguments, {}, {}]).encode()).decode(),
+            "content-encoding": "utf-8",
+            "content-type": "application/json",
+            "headers": {"lang": "py", "task": task, "id": id, "ignore_result": True},
+            "properties": {"body_encoding": "base64", "delivery_tag": id, "delivery_info": {}},
+        }
+    )

@@ -149,10 +149,11 @@ CELERY_DB_REUSE_MAX = 2**31
 # What a commit announces to the other processes (core.processes.announcements). It is not the default layer, where each
 # socket would have a channel of its own and so need Redis to open: sockets are fed by one tail per process
 # (core.journal.tail), not by group_send, so that pictures stay live while Redis is away.
+CHANNEL_PREFIX = "cluster-viz:"
 CHANNEL_LAYERS = {
     "announcements": {
         "BACKEND": "channels_redis.pubsub.RedisPubSubChannelLayer",
-        "CONFIG": {"hosts": [REDIS_URL], "prefix": "cluster-viz:"},
+        "CONFIG": {"hosts": [REDIS_URL], "prefix": CHANNEL_PREFIX},
     }
 }
 

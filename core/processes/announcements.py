@@ -7,53 +7,40 @@ bare daphne), hears from its first connection on; a worker only tells.
 
 import asyncio
 import logging
-import os
-from time import monotonic
 from typing import Any
 from weakref import WeakKeyDictionary
 
 from channels.layers import get_channel_layer  # type: ignore[import-untyped]
+from django.conf import settings
 
 from core.journal import Announcement, heard
 
 logger = logging.getLogger(__name__)
 
 LAYER = GROUP = "announcements"
-MOVED = "cluster.moved"  # the type of the only message
-SEND_SECONDS = 2.0
+MOVED = "clusters.changed"  # the type of the only message
 AGAIN_SECONDS = 0.5  # between two attempts to join the group
 
 
-class Speaker:
-    """Tells the group, from one thread at a time that has no event loop: a loop of its own keeps its connection open."""
+def publication(announcements: list[Announcement], sender: str) -> tuple[str, bytes]:
+    """Return the Redis channel and the payload that `group_send` would publish.
 
-    def __init__(self) -> None:
-        self.name = f"{os.getpid()}:{monotonic()}"
-        self._loop: asyncio.AbstractEventLoop | None = None
-
-    def say(self, announcement: Announcement) -> None:
-        """Returns when Redis has it. Raises whatever the layer does when it cannot be reached, TimeoutError included."""
-        if self._loop is None:
-            self._loop = asyncio.new_event_loop()
-        sending = get_channel_layer(LAYER).group_send(GROUP, to_message(announcement, self.name))
-        self._loop.run_until_complete(asyncio.wait_for(sending, SEND_SECONDS))
-
-    def close(self) -> None:
-        """Let its connection go; it is made anew if anything more is said."""
-        loop, self._loop = self._loop, None
-        if loop is not None:
-            loop.close()  # the layer closes its connection of this loop with it
+    The sender publishes them together with its wake-ups, and so needs neither an event loop nor a second connection.
+    """
+    return f"{settings.CHANNEL_PREFIX}__group__{GROUP}", get_channel_layer(LAYER).serialize(
+        to_message(announcements, sender)
+    )
 
 
-def to_message(said: Announcement, sender: str) -> dict[str, Any]:
-    """What the group is told; the layer carries plain values only."""
-    return {"type": MOVED, "sender": sender, **said._asdict(), "resources": sorted(said.resources)}
+def to_message(announcements: list[Announcement], sender: str) -> dict[str, Any]:
+    """Return the message for the group. The layer carries only plain values."""
+    plain = [said._asdict() | {"resources": sorted(said.resources)} for said in announcements]
+    return {"type": MOVED, "sender": sender, "announcements": plain}
 
 
-def from_message(message: dict[str, Any]) -> Announcement:
-    """What another process said, out of the message that the layer carried."""
-    fields = {name: message[name] for name in Announcement._fields}
-    return Announcement(**fields | {"resources": frozenset(fields["resources"])})
+def from_message(message: dict[str, Any]) -> list[Announcement]:
+    """Return the announcements in a message of another process."""
+    return [Announcement(**said | {"resources": frozenset(said["resources"])}) for said in message["announcements"]]
 
 
 async def listen(me: str) -> None:
@@ -70,7 +57,8 @@ async def listen(me: str) -> None:
     while True:
         message = await layer.receive(channel)  # the layer joins again by itself after Redis was away
         if message.get("type") == MOVED and message["sender"] != me:  # one's own listeners were told at the commit
-            heard(from_message(message))
+            for said in from_message(message):
+                heard(said)
 
 
 _listening: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Task[None]] = WeakKeyDictionary()

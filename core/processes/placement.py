@@ -7,8 +7,12 @@ script, so all processes decide on the same state and on the clock of Redis.
 Placement only saves work: the fence (`core.engine.loop.fence`) keeps two workers from driving the same role.
 """
 
+from collections.abc import Iterable
+
 import redis
 from django.conf import settings
+
+from cluster_viz.broker import task_message
 
 HEARTBEAT_EVERY = 1.0  # wall seconds, like the other times here
 ALIVE_SECONDS = 6  # without a heartbeat, after which a worker's clusters move
@@ -19,6 +23,7 @@ HOME_SECONDS = 600  # after which the home of a suspended or deleted cluster is 
 TOLERANCE = 0.2  # the share by which loads may differ, in addition to one cluster
 MARK_SECONDS = 10  # the longest that the mark of a lost task blocks the next wake-up
 TURN_SECONDS = 0.5  # added for each task ahead in the queue, so that a long queue causes no more tasks
+DRIVE_TASK = "core.processes.tasks.drive"
 ALIVE = "alive:"  # followed by a worker's own queue
 
 RULES = f"""
@@ -50,11 +55,22 @@ local function live_home()
   return worker
 end
 """
-CLAIM = f"""{RULES}
-local queue = live_home() or role
-if redis.call('GET', mark) == queue then return false end
-redis.call('SET', mark, queue, 'EX', math.ceil({MARK_SECONDS} + {TURN_SECONDS} * redis.call('LLEN', queue)))
-return queue
+WAKE = f"""
+local function wake(KEYS, ARGV)
+  {RULES}
+  local queue = live_home() or role
+  if redis.call('GET', mark) == queue then return '' end
+  local ahead = redis.call('LPUSH', queue, ARGV[3]) - 1
+  redis.call('SET', mark, queue, 'EX', math.ceil({MARK_SECONDS} + {TURN_SECONDS} * ahead))
+  return queue
+end
+
+local queues = {{}}
+for n = 1, #KEYS / 2 do
+  queues[n] = wake({{unpack(KEYS, 2 * n - 1, 2 * n)}}, {{unpack(ARGV, 3 * n, 3 * n + 2)}})
+end
+if ARGV[1] ~= '' then redis.call('PUBLISH', ARGV[1], ARGV[2]) end
+return queues
 """
 BEGIN = f"""{RULES}
 local me, may_move, inbox, items_max = ARGV[3], ARGV[4] == '1', KEYS[3], ARGV[5]
@@ -87,15 +103,20 @@ class Placement:
 
     def __init__(self, server: redis.Redis) -> None:
         self._server = server
-        self._claim, self._begin, self._heartbeat = map(server.register_script, (CLAIM, BEGIN, HEARTBEAT))
+        self._wake, self._begin, self._heartbeat = map(server.register_script, (WAKE, BEGIN, HEARTBEAT))
 
-    def claim(self, cluster_id: int, role: str) -> str | None:
-        """Mark a wake-up, and return the queue that needs its task. Return None if a task already waits there.
+    def wake(self, roles: Iterable[tuple[int, str]], publish: tuple[str, bytes] = ("", b"")) -> list[str]:
+        """Send a task for each cluster ID and role, and `publish` a message to a channel, all in one round trip.
 
-        While no worker is alive, this is the queue that all workers of the role share.
+        Return the queue that got each task, or an empty string if one already waits there. While no worker is alive, a
+        task goes to the queue that all workers of the role share.
         """
-        queue = self._claim([mark(cluster_id, role), home(cluster_id, role)], [cluster_id, role])
-        return queue.decode() if queue else None
+        keys: list[str] = []
+        arguments: list[int | str | bytes] = [*publish]
+        for cluster_id, role in roles:
+            keys += mark(cluster_id, role), home(cluster_id, role)
+            arguments += cluster_id, role, task_message(DRIVE_TASK, [cluster_id, role])
+        return [queue.decode() for queue in self._wake(keys, arguments)]
 
     def begin(
         self, cluster_id: int, role: str, *, may_move: bool = True, inbox: str = "", items_max: int = 0

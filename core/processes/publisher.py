@@ -1,29 +1,32 @@
-"""Telling the world of commits from a thread of its own, so that no answer waits for it.
+"""Announces commits from a thread of its own, so that no response waits for Redis.
 
-The first commit after a rest is told at once. While one is being told, and for a moment after, later ones of the same
-cluster gather into one announcement: a flood of small writes wakes the workers some fifty times a second, not once each.
-What is lost with the process costs a sweep, as every lost announcement does.
+The first commit after a quiet time is announced at once. Later ones gather during a pause, and become one announcement
+for each cluster. The pause grows while commits keep coming, because each announcement costs the workers a drive. If the
+process dies, the sweep makes up for what was not sent.
 """
 
 import atexit
 import threading
 import time
 from collections.abc import Callable, Iterable
+from itertools import chain, repeat
 
 from core.journal import Announcement
 
-PAUSE = 0.015  # wall seconds between two announcements of the same cluster
+PAUSE = 0.015  # wall seconds after the first announcement of a series
+PAUSE_FACTORS = (1, 1, 2, 2, 4)  # for each announcement of a series; the last one repeats
 
-Send = Callable[[Announcement, frozenset[str]], None]
+Commits = tuple[Announcement, frozenset[str]]  # of one cluster, and the roles that they wake
+Send = Callable[[list[Commits]], None]
 
 
 class Publisher:
-    """Calls `send(announcement, roles to wake)` for what was `put`, from its thread, merged per cluster."""
+    """Calls `send` from its thread with what was `put`, merged for each cluster."""
 
     def __init__(self, send: Send, pause: float = PAUSE) -> None:
         self._send = send
         self._pause = pause
-        self._pending: dict[int, tuple[Announcement, frozenset[str]]] = {}
+        self._pending: dict[int, Commits] = {}
         self._changed = threading.Condition()
         self._sending = threading.Lock()
         self._thread: threading.Thread | None = None
@@ -46,16 +49,19 @@ class Publisher:
         with self._sending:
             with self._changed:
                 pending, self._pending = self._pending, {}
-            for said, wake in pending.values():
-                self._send(said, wake)
+            if pending:
+                self._send(list(pending.values()))
 
     def _run(self) -> None:
         while True:
             with self._changed:
                 while not self._pending:
                     self._changed.wait()
-            self.flush()
-            time.sleep(self._pause)
+            for factor in chain(PAUSE_FACTORS, repeat(PAUSE_FACTORS[-1])):
+                self.flush()
+                time.sleep(self._pause * factor)
+                if not self._pending:
+                    break
 
 
 def merged(one: Announcement, other: Announcement) -> Announcement:

@@ -7,8 +7,8 @@ because what is due is derived from the database. While Redis is away, commits g
 A task goes to the queue of the worker that holds the role's caches (`placement.py`).
 """
 
-import atexit
 import logging
+import os
 from collections import defaultdict
 from collections.abc import Iterable
 from time import monotonic
@@ -17,19 +17,17 @@ import redis
 from django.conf import settings
 
 from cluster_viz.broker import SWEEP_MARK
-from cluster_viz.celery import app
 from core.engine.roles import NODES, ROLES, is_woken
 from core.journal import Announcement, on_commit
-from core.processes.announcements import Speaker, listen_on_this_loop
+from core.processes.announcements import listen_on_this_loop, publication
 from core.processes.placement import Placement
-from core.processes.publisher import Publisher
+from core.processes.publisher import Commits, Publisher
 from core.processes.streams.frames import LIST_SECONDS, Frame, client_list, worker_list
 
 logger = logging.getLogger(__name__)
 
 AWAY_SECONDS = 1.0  # after a failure Redis is left alone this long, so that commits do not queue behind time-outs
 FRAMES_MAX = 1000  # of streams, that one drive takes
-DRIVE_TASK = "core.processes.tasks.drive"
 SWEPT = "swept"  # the key of the last sweep's wall seconds, to look at only
 
 
@@ -42,9 +40,8 @@ class Wakeups:
         self.placement = Placement(self.redis)
         self._away_until = 0.0
         self._quiet: tuple[int, str] | None = None
-        self.speaker = Speaker()
+        self.name = f"{os.getpid()}:{monotonic()}"  # of this process, in its announcements
         self._publisher = Publisher(self._send)
-        atexit.register(self.speaker.close)  # after the publisher, which registers later, has sent its last
 
     def publish(self, announcement: Announcement) -> None:
         """After a commit: soon wake the roles it concerns, and tell the other processes."""
@@ -52,26 +49,24 @@ class Wakeups:
         woken = (role for role in ROLES if topology or is_woken(role, resources))
         self._publisher.put(announcement, [role for role in woken if self._quiet != (cluster_id, role)])
 
-    def _send(self, announcement: Announcement, roles: frozenset[str]) -> None:
+    def _send(self, commits: list[Commits]) -> None:
         if monotonic() < self._away_until:
             return
+        roles = [(said.cluster_id, role) for said, woken in commits for role in sorted(woken)]
         try:
-            for role in sorted(roles):
-                self.wake(announcement.cluster_id, role)
-            self.speaker.say(announcement)
-        except Exception as error:  # kombu wraps connection errors in classes of its own
+            self.placement.wake(roles, publication([said for said, _ in commits], self.name))
+        except redis.RedisError as error:
             self._away(error)
 
     def wake(self, cluster_id: int, role: str) -> None:
-        """Have a worker drive `role` of the cluster soon; many wake-ups before it does are one."""
-        if queue := self.placement.claim(cluster_id, role):
-            app.send_task(DRIVE_TASK, args=[cluster_id, role], queue=queue, retry=False)
+        """Have a worker drive `role` of the cluster soon; many wake-ups before it does are one. Raises RedisError."""
+        self.placement.wake([(cluster_id, role)])
 
     def try_wake(self, cluster_id: int, role: str) -> None:
         """`wake`, but a missing Redis is only noted."""
         try:
             self.wake(cluster_id, role)
-        except Exception as error:  # kombu wraps connection errors in classes of its own
+        except redis.RedisError as error:
             self._away(error)
 
     def begin(self, cluster_id: int, role: str, *, may_move: bool = True) -> list[Frame] | None:
@@ -147,4 +142,4 @@ def line() -> Wakeups:
 def start_listening() -> None:
     """Be live: tell other processes of commits and hear theirs, from now on. Called on a web server's event loop, at each
     connection: not at import, which may be before a fork. Only the first call does something."""
-    listen_on_this_loop(line().speaker.name)
+    listen_on_this_loop(line().name)

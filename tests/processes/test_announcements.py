@@ -21,7 +21,7 @@ def layer(settings: Any) -> None:
 
 @pytest.mark.parametrize("said", [SAID, Announcement(1, 0, 0, frozenset())], ids=["much", "nothing"])
 def test_announcement_survives_the_layer(said: Announcement) -> None:
-    assert from_message(to_message(said, "somebody")) == said
+    assert from_message(to_message([said, SAID], "somebody")) == [said, SAID]
 
 
 async def test_what_others_say_is_passed_on_and_ones_own_is_not() -> None:
@@ -30,7 +30,7 @@ async def test_what_others_say_is_passed_on_and_ones_own_is_not() -> None:
     listen_on_this_loop("me")
     await settled()
     for sender in ("me", "another"):
-        await get_channel_layer(LAYER).group_send(GROUP, to_message(SAID, sender))
+        await get_channel_layer(LAYER).group_send(GROUP, to_message([SAID], sender))
     await settled()
     unlisten()
     assert told == [SAID]

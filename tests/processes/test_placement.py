@@ -37,10 +37,13 @@ class Workers:
         with override_settings(WORKER_NAME=name):
             return self.placement.begin(cluster, ROLE, **options)
 
+    def wake(self, cluster: int) -> str:
+        return self.placement.wake([(cluster, ROLE)])[0]
+
     def drive(self, cluster: int, **options) -> str:
         """Wake the cluster, pass the wake-up on as a worker does, and return the worker that takes it."""
         while True:
-            name = self.placement.claim(cluster, ROLE).removeprefix(f"{ROLE}.")
+            name = self.wake(cluster).removeprefix(f"{ROLE}.")
             if self.begin(name, cluster, **options) is not None:
                 return name
 
@@ -51,7 +54,7 @@ class Workers:
 
 @pytest.fixture
 def workers(monkeypatch: pytest.MonkeyPatch) -> Iterator[Workers]:
-    for name in ("CLAIM", "BEGIN", "HEARTBEAT"):
+    for name in ("WAKE", "BEGIN", "HEARTBEAT"):
         script = getattr(placement, name).replace("'EX', ", "'EX', 600 + ").replace("'PX', ", "'PX', 600000 + ")
         monkeypatch.setattr(placement, name, script)
     with redis_server() as url:
@@ -97,7 +100,7 @@ def test_a_cluster_with_open_streams_stays(workers: Workers) -> None:
 def test_only_the_clusters_of_a_lost_worker_move_even_if_tasks_wait_for_it(workers: Workers) -> None:
     workers.start("a", "b", "c")
     before = workers.drive_all()
-    assert workers.placement.claim(before.index("c"), ROLE) == f"{ROLE}.c"
+    assert workers.wake(before.index("c")) == f"{ROLE}.c"
     workers.server.delete(f"{placement.ALIVE}{ROLE}.c")
     after = workers.drive_all()
     assert Counter(after) == {"a": 15, "b": 15}
@@ -110,9 +113,9 @@ def test_an_old_task_takes_back_neither_the_cluster_nor_its_frames(workers: Work
     with override_settings(WORKER_NAME="a"):
         workers.placement.leave(ROLE)
     workers.start("b")
-    assert workers.placement.claim(1, ROLE) == f"{ROLE}.b"
+    assert workers.wake(1) == f"{ROLE}.b"
     workers.start("a")
     workers.server.rpush("frames", b"\0frame")
     assert workers.begin("a", 1, inbox="frames", items_max=10) is None
-    assert workers.placement.claim(1, ROLE) is None, "b already has a task"
+    assert workers.wake(1) == "", "b already has a task"
     assert workers.begin("b", 1, inbox="frames", items_max=10) == [b"\0frame"]

@@ -19,9 +19,9 @@ def test_commits_during_a_send_become_one_announcement_per_cluster() -> None:
     sent: list[tuple[int, int, frozenset[str]]] = []
     sending, go_on, done = threading.Event(), threading.Event(), threading.Event()
 
-    def send(announcement: Announcement, roles: frozenset[str]) -> None:
-        sent.append((announcement.cluster_id, announcement.revision, roles))
-        if announcement.revision == 1:
+    def send(commits) -> None:
+        sent.extend((announcement.cluster_id, announcement.revision, roles) for announcement, roles in commits)
+        if len(sent) == 1:
             sending.set()
             assert go_on.wait(5)
         if len(sent) == 3:
@@ -44,7 +44,7 @@ def test_commits_during_a_send_become_one_announcement_per_cluster() -> None:
 
 def test_flush_sends_what_the_thread_has_not() -> None:
     sent: list[int] = []
-    publisher = Publisher(lambda announcement, roles: sent.append(announcement.revision), pause=60)
+    publisher = Publisher(lambda commits: sent.extend(one.revision for one, _ in commits), pause=60)
     publisher.put(said(1, 1), [])
     publisher.flush()
     publisher.put(said(1, 2), [])

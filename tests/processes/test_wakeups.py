@@ -1,13 +1,17 @@
 """Wake-ups in a real Redis: a long line makes no more of them, and moves no cluster away from its caches."""
 
+import asyncio
 from collections.abc import Iterator
 from contextlib import suppress
 
 import pytest
 import redis
 from celery import Celery
+from channels.layers import channel_layers, get_channel_layer
 
-from core.processes import placement, wakeups
+from core.journal import Announcement
+from core.processes import placement
+from core.processes.announcements import GROUP, LAYER, from_message
 from core.processes.placement import own_queue
 from core.processes.wakeups import Wakeups
 from tests.machine import eventually
@@ -20,10 +24,9 @@ CLUSTERS = range(200)
 
 
 @pytest.fixture
-def line(monkeypatch: pytest.MonkeyPatch) -> Iterator[Wakeups]:
+def line() -> Iterator[Wakeups]:
     """That of a worker which is the home of all CLUSTERS, each of which was woken."""
-    with redis_server() as url, Celery(broker=url, set_as_current=False, fixups=[]) as app:
-        monkeypatch.setattr(wakeups, "app", app)
+    with redis_server() as url:
         made = Wakeups(url)
         eventually(lambda: answers(made))
         for cluster in CLUSTERS:
@@ -73,3 +76,22 @@ def test_a_lost_task_is_sent_again(line: Wakeups) -> None:
     line.begin(CLUSTERS[1], ROLE)
     line.wake(CLUSTERS[0], ROLE)
     assert waiting(line) == (1, 0)
+
+
+def test_celery_reads_the_task_that_the_script_pushed(line: Wakeups) -> None:
+    with Celery(broker=line.url, set_as_current=False, fixups=[]) as app, app.connection_for_read() as broker:
+        message = broker.default_channel.basic_get(own_queue(ROLE), no_ack=True)
+    assert (message.headers["task"], message.decode()) == (placement.DRIVE_TASK, [[CLUSTERS[0], ROLE], {}, {}])
+
+
+async def test_the_channel_layer_receives_what_the_script_published(line: Wakeups, settings) -> None:
+    configured = settings.CHANNEL_LAYERS[LAYER]
+    settings.CHANNEL_LAYERS = {LAYER: configured | {"CONFIG": configured["CONFIG"] | {"hosts": [line.url]}}}
+    channel_layers.backends.clear()
+    layer, said = get_channel_layer(LAYER), Announcement(1, 5, 9, frozenset({"pods"}))
+    channel = await layer.new_channel()
+    await layer.group_add(GROUP, channel)
+    eventually(lambda: len(line.redis.pubsub_channels()) == 2)
+    line.publish(said)
+    assert from_message(await asyncio.wait_for(layer.receive(channel), 30)) == [said]
+    await layer.flush()

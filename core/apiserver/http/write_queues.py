@@ -6,7 +6,6 @@ interpreter lock to each other than working. The queues belong to the event loop
 
 import asyncio
 from concurrent.futures import Executor, Future
-from functools import partial
 from typing import NamedTuple
 
 from core.apiserver.http.door import Continuation, Door
@@ -46,7 +45,7 @@ class WriteQueues:
         batch, loop = queue[: ApiServer.BATCH], asyncio.get_running_loop()
         running = threads.submit(self._door.answer_all, [queued.incoming for queued in batch])
         self._queues[cluster] = queue[len(batch) :]
-        running.add_done_callback(partial(loop.call_soon_threadsafe, self._finish, cluster, threads, batch))
+        running.add_done_callback(lambda done: loop.call_soon_threadsafe(self._finish, cluster, threads, batch, done))
 
     def _finish(
         self, cluster: str, threads: Executor, batch: list[Queued], done: Future[list[Answer | Continuation]]

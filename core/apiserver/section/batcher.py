@@ -93,7 +93,7 @@ class Batcher:
         for request in requests:
             request.waiting = Waiting(self.patience)
             request.can_wait = bool(self.patience or self._run_until)
-        return self._once(requests)
+        return self._once(requests, self.wall())
 
     def finish(self, submission: Submission) -> Obj | ApiError:
         """Return the answer to a submitted request. If it is not final, wait and try again."""
@@ -101,7 +101,7 @@ class Batcher:
         answer = self._patiently(
             submission.began,
             self._committed(submission.result()),
-            lambda: self._committed(self._once([request])[0].result()),
+            lambda: self._committed(self._once([request], submission.began)[0].result()),
         )
         if isinstance(answer, ApiError) and awaited(answer):
             self.server.conclude(request, answer)
@@ -176,8 +176,8 @@ class Batcher:
             self._moved.wait(min(max(seconds, LOOK_SOONEST), LOOK_AGAIN))
         return True
 
-    def _once(self, requests: Sequence[Request]) -> list[Submission]:
-        woken, began = threading.Lock(), self.wall()
+    def _once(self, requests: Sequence[Request], began: float) -> list[Submission]:
+        woken = threading.Lock()
         woken.acquire()
         mine = [Submission(request, began, woken) for request in requests]
         with self._lock:
