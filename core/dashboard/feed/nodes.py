@@ -12,6 +12,7 @@ from core.kube.objects import Obj
 from core.kube.quantities import milli, whole
 from core.models import KernelTable
 from core.readmodel.hidden_components import hidden_in
+from core.readmodel.secrecy import INTERNALS
 
 EVERY = 3.0  # wall seconds
 NODES_MAX = 12
@@ -31,7 +32,11 @@ class NodeReader:
             self.read_at = time.monotonic()
             found = self.server.cache.all("nodes")
             nodes = {node["metadata"]["name"]: node for node in found} if len(found) <= NODES_MAX else {}
-            self.known = {"uses": self._uses(nodes), "proxies": self._proxies(nodes)}
+            hidden = hidden_in(self.server.cluster_id)
+            self.known = {
+                "uses": {} if INTERNALS in hidden else self._uses(nodes),  # a missing node would give a drill away
+                "proxies": {} if hidden else self._proxies(nodes),  # and so would the kube-proxy that lags
+            }
         return self.known
 
     def _uses(self, nodes: dict[str, Obj]) -> dict[str, list[float]]:
@@ -45,8 +50,6 @@ class NodeReader:
         return shares
 
     def _proxies(self, nodes: dict[str, Obj]) -> dict[str, int]:
-        """Node → for how many Services it has rules. Nothing while a part is hidden: the one that lags would be it."""
-        if hidden_in(self.server.cluster_id):
-            return {}
+        """Node → for how many Services it has rules."""
         tables = KernelTable.objects.filter(cluster_id=self.server.cluster_id, name=KernelTable.RULES, node__in=nodes)
         return dict(tables.values_list("node", "data__services"))
