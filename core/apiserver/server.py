@@ -229,7 +229,6 @@ class ApiServer:
         trace.conclude(answer)
         self.counts.add(trace.request, trace.code)
         self.asides.add(trace)
-        self.tail.stir()
 
     def _is_confirmed(self) -> bool:
         """Whether a read now is linearizable. While nothing is broken that is certain; otherwise the quorum is asked."""
@@ -264,7 +263,6 @@ class ApiServer:
         before, found = watch.woken, watch.poll(room)
         if watch.woken is not None and watch.woken is not before:
             self.asides.hear(watch.request.user.name, watch.woken)
-            self.tail.stir()
         return found
 
     def authenticate(self, headers: Mapping[str, str], wall: float, certificate: str = "") -> User:

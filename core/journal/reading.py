@@ -7,17 +7,23 @@ from math import inf
 from operator import attrgetter
 from typing import Any, Generic, NamedTuple, TypeVar
 
+from django.db import connection
 from django.db.models import Max, Min, QuerySet
 
 from core.journal.events import KINDS, UNTOLD, Before
 from core.journal.happening import Happening
 from core.journal.packing import unpack
 from core.models import JournalEntry
+from core.models.fields import load_json
 from core.models.prepared import prepared
 
 H = TypeVar("H", bound=Happening)
 Rows = dict[str, dict[str, Any] | None]
 COLUMNS = ("seq", "time", "kind", "data")
+BETWEEN = (
+    "SELECT seq, time, kind, data FROM core_journalentry WHERE cluster_id = %s AND seq > %s AND seq <= %s ORDER BY seq"
+)
+SENT = {name: kind for name, kind in KINDS.items() if not kind.untold}
 
 
 class Entry(NamedTuple, Generic[H]):
@@ -26,6 +32,36 @@ class Entry(NamedTuple, Generic[H]):
     seq: int
     time: float
     event: H
+
+
+class RawEntry(NamedTuple):
+    """An entry whose event is still in its JSON form, for a reader that passes it on."""
+
+    seq: int
+    time: float
+    kind: type[Happening]
+    data: dict[str, Any]
+
+    @classmethod
+    def of(cls, entry: Entry[Any]) -> "RawEntry":
+        """Return the JSON form of an entry."""
+        return cls(entry.seq, entry.time, type(entry.event), entry.event.to_wire())
+
+    def typed(self) -> Entry[Any]:
+        """Return the entry with its event as an object."""
+        return Entry(self.seq, self.time, self.kind.from_wire(self.data))
+
+
+def raw_between(cluster_id: int, seq: int, until: int) -> list[RawEntry]:
+    """Return the entries after `seq` up to `until` that browsers receive, oldest first.
+
+    The fields are not checked, so use `after` for entries that another version may have written.
+    """
+    with connection.cursor() as cursor:
+        cursor.execute(BETWEEN, [cluster_id, seq, until])
+        rows = cursor.fetchall()
+    parsed = ((last, time, kind, load_json(data)) for last, time, kind, data in rows if kind in SENT)
+    return [RawEntry(number, time, SENT[kind], data) for number, time, kind, data in unpack(parsed, seq)]
 
 
 def after(cluster_id: int, seq: int, most: int | None = None) -> list[Entry[Any]]:

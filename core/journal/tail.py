@@ -35,10 +35,10 @@ class Source(Protocol):
 class Follower:
     """Somebody who waits, in an event loop, for changes of one resource, or for anything at all when it is ''."""
 
-    def __init__(self, resource: str) -> None:
+    def __init__(self, resource: str, changed: asyncio.Event | None = None) -> None:
         self.resource = resource
         self.loop = asyncio.get_running_loop()
-        self.changed = asyncio.Event()
+        self.changed = changed or asyncio.Event()
         self._told = False
 
     def concerns(self, said: Announcement) -> bool:
@@ -51,6 +51,13 @@ class Follower:
             self._told = True
             with contextlib.suppress(RuntimeError):  # its loop may end while we are at it
                 self.loop.call_soon_threadsafe(self.changed.set)
+
+    def take(self) -> bool:
+        """Return whether it was told since the last call. Followers that share `changed` use this instead of `wait`."""
+        if not self._told:
+            return False
+        self._told = False
+        return True
 
     async def wait(self, seconds: float = POLL) -> bool:
         """Wait until told or for `seconds`; whether it was told."""
@@ -77,9 +84,9 @@ class Tail:
         self._looking = asyncio.Lock()
         self._unsubscribe: Callable[[], None] | None = None
 
-    def follow(self, resource: str = "") -> Follower:
-        """Wait for changes from now on; `leave` afterwards."""
-        follower = Follower(resource)
+    def follow(self, resource: str = "", changed: asyncio.Event | None = None) -> Follower:
+        """Wait for changes from now on; `leave` afterwards. Several followers can share the event `changed`."""
+        follower = Follower(resource, changed)
         self.is_served = True  # whoever begins was just let in; the next look shows whether that lasts
         with self._lock:
             if not self.followers:  # and whoever followed before may have done so in another event loop
@@ -105,11 +112,6 @@ class Tail:
                 self._looked = time.monotonic()
                 self.is_served = await asyncio.get_running_loop().run_in_executor(threads, self.source.look)
 
-    def stir(self) -> None:
-        """Something happened that no commit announces: wake those who follow everything."""
-        if self.followers:
-            self._tell(Announcement(self.source.cluster_id, 0, 0, frozenset()))
-
     def _is_current(self) -> bool:
         return time.monotonic() - self._looked < POLL and self.source.revision >= self._newest
 
@@ -119,9 +121,6 @@ class Tail:
         self._newest = max(self._newest, said.revision)
         if said.topology:
             self._looked = 0.0  # the cluster may be gone, or its API server down: have that looked at
-        self._tell(said)
-
-    def _tell(self, said: Announcement) -> None:
         with self._lock:
             followers = [follower for follower in self.followers if follower.concerns(said)]
         for follower in followers:

@@ -6,14 +6,17 @@ import pytest
 
 from core.apiserver.store.stored import Stored
 from core.apiserver.store.watchcache import Event
-from core.dashboard.feed.batches import STATES_MAX, Position, batch
+from core.dashboard.feed.batches import BRIEF, FULL, Position, batch
 from core.dashboard.feed.gists import gist
 from core.dashboard.feed.lineage import Lineage
-from core.dashboard.feed.telling import FINE_MAX, REPORTED_MAX
+from core.dashboard.feed.telling import journal_of, told
 from core.journal.events import Dropped, Intervened, RaftMessage, RequestAnswered
 from core.journal.happening import Happening
-from core.journal.reading import Entry
+from core.journal.reading import Entry, RawEntry
 from core.kube.objects import Key, Obj
+from core.language import speaking
+from core.models.fields import dump_json, load_json
+from tests.journal.examples import EXAMPLES
 
 
 def change(resource: str, obj: Obj, revision: int, kind: Any = "MODIFIED") -> Event:
@@ -32,7 +35,7 @@ def changed(name: str, revision: int, node: str = "", kind: str = "MODIFIED") ->
 
 def made_of(changes: list[Event], *happenings: Happening) -> dict[str, Any]:
     """The batch of these changes and of entries numbered from 1."""
-    entries = [Entry(number, 1.0, happening) for number, happening in enumerate(happenings, 1)]
+    entries = [RawEntry.of(Entry(number, 1.0, happening)) for number, happening in enumerate(happenings, 1)]
     return batch(changes, entries, Position(99, len(entries)), Lineage())
 
 
@@ -44,10 +47,10 @@ def test_every_state_of_an_object_travels_in_order() -> None:
 
 
 def test_of_a_flood_the_last_write_of_an_object_wins() -> None:
-    made = made_of([changed(name, revision) for revision, name in enumerate("ab" * STATES_MAX, 1)])
+    made = made_of([changed(name, revision) for revision, name in enumerate("ab" * FULL.states, 1)])
     assert [(row[1], row[4]) for row in made["objects"]] == [
-        ("default/a", 2 * STATES_MAX - 1),
-        ("default/b", 2 * STATES_MAX),
+        ("default/a", 2 * FULL.states - 1),
+        ("default/b", 2 * FULL.states),
     ]
 
 
@@ -61,15 +64,15 @@ MESSAGE = RaftMessage("MsgApp", "etcd-0", "etcd-1", 1)
 
 def test_what_a_flood_left_out_is_told_as_a_number() -> None:
     fault = Intervened("kill", "etcd-0")
-    made = made_of([], *[MESSAGE] * (FINE_MAX + 7), Dropped("raft.message", 10), fault)
+    made = made_of([], *[MESSAGE] * (FULL.fine + 7), Dropped("raft.message", 10), fault)
     *_, killed, dropped = made["journal"]
     assert killed["say"] == "etcd-0 was killed"
     assert (dropped["k"], dropped["of"], dropped["count"]) == ("dropped", "raft.message", 17)
-    assert len(made["journal"]) == FINE_MAX + 2
+    assert len(made["journal"]) == FULL.fine + 2
 
 
 def test_the_end_of_a_wait_is_told_in_the_thickest_flood() -> None:
-    flood = [RequestAnswered("root", "create", "pods")] * (FINE_MAX + 5)
+    flood = [RequestAnswered("root", "create", "pods")] * (FULL.fine + 5)
     waits = RequestAnswered("root", "create", "pods", waits="etcd")
     answered = RequestAnswered("root", "create", "pods", of=4, waited=1.0)
     *_, one, other, dropped = made_of([], *flood, waits, answered)["journal"]
@@ -144,6 +147,24 @@ def test_events_that_find_no_room_are_counted() -> None:
         meta = {"name": f"e{number}", "namespace": "default"}
         return change("events", {"metadata": meta, "reason": "Started", "message": "x"}, number, "ADDED")
 
-    told = made_of([event(number) for number in range(REPORTED_MAX + 3)])["journal"]
-    assert len(told) == REPORTED_MAX + 1
+    told = made_of([event(number) for number in range(FULL.events + 3)])["journal"]
+    assert len(told) == FULL.events + 1
     assert told[-1]["say"] == "3 more Events; see the panels of their objects"
+
+
+@pytest.mark.parametrize("code", ["en", "de"])
+def test_stored_json_reaches_the_browser_as_its_typed_event_would(code: str) -> None:
+    entries = [Entry(number, 1.5, event) for number, event in enumerate(EXAMPLES) if not isinstance(event, Dropped)]
+    stored = [RawEntry(seq, time, type(event), load_json(dump_json(event.to_wire()))) for seq, time, event in entries]
+    with speaking(code):
+        passed_on = journal_of(stored, Lineage(), FULL.fine)
+        assert passed_on == [told(entry, Lineage()) for entry in entries]
+    assert [event["actor"] for event in passed_on] == [entry.event.who for entry in entries]
+
+
+def test_brief_batch_has_the_newest_state_of_every_object_and_counts_what_it_leaves_out() -> None:
+    changes = [changed(name, revision) for revision, name in enumerate("ab" * BRIEF.states, 1)]
+    entries = [RawEntry.of(Entry(number, 1.0, MESSAGE)) for number in range(BRIEF.fine + 2)]
+    made = batch(changes, entries, Position(99, 99), Lineage(), detail=BRIEF)
+    assert [row[4] for row in made["objects"]] == [len(changes) - 1, len(changes)]
+    assert (len(made["journal"]), made["journal"][-1]["count"]) == (BRIEF.fine + 1, 2)

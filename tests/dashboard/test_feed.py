@@ -10,8 +10,9 @@ from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 
 from core.apiserver.server import ApiServer
-from core.dashboard.feed import scribe
-from core.dashboard.feed.broadcast import BATCH_SECONDS, QUEUE_MAX, RESET, SHARE, TICK_SECONDS, Subscriber, pause
+from core.dashboard.feed import pacing, scribe
+from core.dashboard.feed.batches import BRIEF, FULL
+from core.dashboard.feed.broadcast import QUEUE_MAX, RESET, Subscriber
 from core.dashboard.feed.consumers import NOT_SENT, ClusterConsumer
 from core.dashboard.routing import websocket_application
 from core.engine.lifecycle import suspension
@@ -220,9 +221,18 @@ async def test_slow_browser_is_told_to_start_over_instead_of_buffered() -> None:
 
 
 def test_whole_class_that_is_looked_at_leaves_most_of_the_process_to_the_api() -> None:
-    assert pause(0.005, 1) == BATCH_SECONDS
-    assert pause(0.005, 40) == 0.005 * 40 / SHARE
-    assert pause(0.5, 40) == TICK_SECONDS
+    assert pacing.interval(0.005, 1) == pacing.INTERVAL_MIN
+    assert pacing.interval(0.05, 1) == 0.05 / pacing.SHARE_OF_FEW
+    assert pacing.interval(0.05, 100) == 0.05 / pacing.SHARE_OF_MANY
+    assert pacing.interval(0.5, 100) == pacing.INTERVAL_MAX
+
+
+def test_poll_that_finds_nothing_does_not_delay_the_next_write() -> None:
+    assert pacing.interval(0.001, 1, has_sent=False) < pacing.INTERVAL_MIN / 10
+
+
+def test_batches_lose_detail_only_when_many_dashboards_overload_the_process() -> None:
+    assert [pacing.detail_after(*load) for load in ((0.5, 1), (0.05, 100), (0.5, 100))] == [FULL, FULL, BRIEF]
 
 
 async def test_page_in_the_background_lets_its_cluster_sleep_until_it_is_looked_at() -> None:

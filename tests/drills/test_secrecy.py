@@ -13,7 +13,7 @@ from django.urls import reverse
 from core.dashboard.access.rights import Permission
 from core.dashboard.api import paths as api
 from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reading import StatusReader, read_batch
+from core.dashboard.feed.reader import FeedReader
 from core.dashboard.guards.drill_routes import CLOSED_ROUTES
 from core.dashboard.guards.permissions import BY_ROUTE
 from core.dashboard.inspect import drill_panels
@@ -120,12 +120,8 @@ def everything(learner, viewer):
     responses = {url: learner.client.get(url) for url in urls}
     assert {url: each.status_code for url, each in responses.items() if each.status_code != 200} == {}
     found = {url: VARYING.sub("", each.text) for url, each in responses.items()}
-    reader = StatusReader()
-    feed = [
-        read_batch(server_of(cluster.pk), Position(cluster.revision, 0)),
-        reader.read(cluster),
-        reader.read(cluster),
-    ]
+    reader = FeedReader(server_of(cluster.pk))
+    feed = [reader.catch_up(Position(cluster.revision, 0)), reader.read(), reader.read()]
     commands = [("why",), ("why", "node/worker-2"), ("status",), ("status", "--json"), ("chaos", "list")]
     found |= {" ".join(words): command(words[0], cluster.name, *words[1:]) for words in commands}
     return found | {"feed": orjson.dumps(feed, default=list).decode()}

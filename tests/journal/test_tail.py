@@ -87,3 +87,18 @@ async def test_nobody_is_told_who_has_left() -> None:
     heard(said(2))
     await asyncio.sleep(0)
     assert not follower.changed.is_set()
+
+
+async def test_followers_that_share_an_event_know_which_of_them_was_told() -> None:
+    changed, other = asyncio.Event(), Source()
+    other.cluster_id = 8
+    tails = [Tail(Source()), Tail(Source()), Tail(other)]
+    followers = [tail.follow(changed=changed) for tail in tails]
+    heard(said(2))
+    await changed.wait()
+    assert [follower.take() for follower in followers] == [True, True, False]
+    tails[0].leave(followers[0])
+    heard(said(3))
+    assert [follower.take() for follower in followers] == [False, True, False]
+    for tail, follower in zip(tails, followers, strict=True):
+        tail.leave(follower)

@@ -12,16 +12,32 @@ from core.dashboard.feed.compact import COMPACT, compact
 from core.dashboard.feed.custom import is_custom
 from core.dashboard.feed.lineage import Lineage
 from core.dashboard.feed.story import story_of
-from core.dashboard.feed.telling import thin, told
+from core.dashboard.feed.telling import journal_of, told
 from core.dashboard.feed.timeline import counts
 from core.dashboard.feed.traffic import on_wire
 from core.journal.events import RequestsCounted
-from core.journal.reading import Entry
+from core.journal.reading import RawEntry
 from core.kube.numbers import is_number
 from core.kube.registry import BUILT_IN, Registry
 
 Batch = dict[str, Any]
-STATES_MAX = 100  # of objects, in one batch
+
+
+class Detail(NamedTuple):
+    """How much one batch holds.
+
+    states   changes of objects; of more, only the newest state of each object
+    fine     journal events of each fine kind
+    events   Kubernetes Events
+    """
+
+    states: int
+    fine: int
+    events: int
+
+
+FULL = Detail(states=100, fine=60, events=40)  # more than a small rollout has
+BRIEF = Detail(states=10, fine=12, events=12)  # for an overloaded process: still all of one write and its effects
 
 
 class Position(NamedTuple):
@@ -39,10 +55,11 @@ class Position(NamedTuple):
 
 def batch(
     changes: Sequence[WatchEvent],
-    entries: Sequence[Entry[Any]],
+    entries: Sequence[RawEntry],
     at: Position,
     lineage: Lineage,
     registry: Registry = BUILT_IN,
+    detail: Detail = FULL,
 ) -> Batch:
     """The batch that brings a browser to `at`; `lineage` has followed the changes already.
 
@@ -51,15 +68,10 @@ def batch(
     counts   changes by virtual second, without heartbeats, for the time bar
     traffic  the entries that count requests, which the event log does not show
     """
-    stories = (story for change in changes for story in story_of(change, registry))
-    traffic = [entry for entry in entries if isinstance(entry.event, RequestsCounted)]
-    entries = [entry for entry in entries if not isinstance(entry.event, RequestsCounted)]
-    made: Batch = {
-        "t": "batch",
-        "at": list(at),
-        "objects": states(changes),
-        "journal": [told(entry, lineage) for entry in (*thin(entries), *thin(stories))],
-    }
+    traffic = [entry.typed() for entry in entries if entry.kind is RequestsCounted]
+    journal = journal_of((entry for entry in entries if entry.kind is not RequestsCounted), lineage, detail.fine)
+    journal += (told(entry, lineage) for entry in story_of(changes, registry, detail.events))
+    made: Batch = {"t": "batch", "at": list(at), "objects": states(changes, detail.states), "journal": journal}
     if counted := counts(changes):
         made["counts"] = counted
     if traffic:
@@ -67,17 +79,16 @@ def batch(
     return made
 
 
-def states(changes: Iterable[WatchEvent]) -> list[list[Any]]:
-    """Each state that an object took, for the picture shows one after the other. Of a flood only the newest of each."""
+def states(changes: Iterable[WatchEvent], most: int) -> list[list[Any]]:
+    """Return each state that an object took. Of more than `most` changes, only the newest of each object is built."""
+    drawn = [change for change in changes if change.resource in COMPACT or is_custom(change.resource)]
+    if len(drawn) > most:
+        newest = {(change.resource, change.key): change for change in drawn}
+        drawn = [change for change in drawn if newest[change.resource, change.key] is change]
     found: list[list[Any]] = []
-    for change in changes:
-        if change.resource not in COMPACT and not is_custom(change.resource):
-            continue
+    for change in drawn:
         is_gone = change.type == "DELETED"
         state = None if is_gone else compact(change.resource, change.object)
         if is_gone or state is not None:
             found.append([change.resource, str(change.key), state, change.actor, change.revision])
-    if len(found) <= STATES_MAX:
-        return found
-    newest = {(resource, key): revision for resource, key, *_, revision in found}
-    return [one for one in found if newest[one[0], one[1]] == one[4]]
+    return found

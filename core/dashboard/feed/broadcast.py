@@ -1,30 +1,33 @@
-"""What the open pictures of one cluster are told: read once a process and language, and handed to every socket.
+"""Sends the batches of a cluster to its open dashboards. Each is read once for each process and language.
 
-The broadcast follows the cluster's tail (`core.journal.tail`): when there is something to see it reads everything
-since its position in a thread of its own, and puts one serialised batch into each socket's queue, at most every 50
-ms, and more rarely where a whole class is looked at. Where nothing is new a tick says so, for an open socket alone does
-not tell a browser that its server lives. The queues are bounded: a browser too slow for the flood is told to take a new
-snapshot instead of being buffered for.
-Channels' group_send is not used on purpose: it costs a thread hop per message and socket, and falls a second behind
-with a hundred sockets. A broadcast only reads: what looking writes is the scribe's (`scribe.py`).
+One task serves all broadcasts of an event loop. When commits are announced, it reads their clusters in one round on a
+thread, and puts each serialized batch into the queues of that cluster's sockets. `pacing.py` decides when the next round
+starts. A socket without news gets a tick, because an open socket does not show that the server is alive. The queues are
+bounded: a browser that is too slow is told to load a new snapshot.
+
+Channels' `group_send` is not used: it costs a thread switch for each message and socket, and falls a second behind with
+a hundred sockets. A broadcast only reads. The writes that an open dashboard causes are in `scribe.py`.
 """
 
 import asyncio
 import logging
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import Executor, ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
+from math import inf
 from typing import Any, TypeVar
 
 import orjson
 from django.db import close_old_connections
 
 from core.apiserver.server import ApiServer
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.nodes import NodeReader
-from core.dashboard.feed.reading import StatusReader, TooOld, read_batch, status_at, status_of
-from core.dashboard.feed.scribe import Scribe, mark_watched
+from core.dashboard.feed import pacing
+from core.dashboard.feed.batches import FULL, Detail, Position
+from core.dashboard.feed.reader import FeedReader
+from core.dashboard.feed.reading import TooOld
+from core.dashboard.feed.scribe import Scribe
 from core.journal.tail import POLL
 from core.kube.errors import Expired
 from core.language import language, speaking
@@ -32,12 +35,9 @@ from core.models import Cluster
 
 logger = logging.getLogger(__name__)
 
-BATCH_SECONDS = 0.05
-SHARE = 0.25  # of the process that all broadcasts together may take: the answers of the APIs come from it, too
-FEW = 10  # broadcasts; more of them ask no more often, all together, for what has to be asked for
-TICK_SECONDS = 1.0  # without news, after which the sockets are told that there is none (see static/js/pulse.js)
-WRITE_EVERY = 0.25  # seconds between two turns of the scribe
-QUEUE_MAX = 64  # batches: three seconds of a flood
+TICK_SECONDS = 1.0  # without news, after which a socket gets a tick (see static/js/pulse.js)
+CHECK_SECONDS = 0.25  # between two checks for ticks and polls that are due
+QUEUE_MAX = 64  # batches: three seconds at the highest rate
 
 RESET, GONE, TICK = '{"t":"reset"}', '{"t":"gone"}', '{"t":"tick"}'
 
@@ -75,144 +75,156 @@ class Subscriber:
 
 
 class Broadcast:
-    """Tells the sockets of one event loop about one cluster, in the language it was made in, as long as there are any."""
+    """The sockets of one event loop that show one cluster in one language. It ends with the last of them."""
 
-    def __init__(self, server: ApiServer) -> None:
+    def __init__(self, server: ApiServer, dispatcher: "Dispatcher") -> None:
         self.server = server
         self.language = language()
         self.subscribers: set[Subscriber] = set()
-        self.number = 0
-        self.at: Position | None = None
-        self.status: dict[str, Any] = {}
-        self.nodes = NodeReader(server)
-        self._cost = 0.0  # processor seconds of the last reading
-        self._read_at = 0.0
-        self._parts = StatusReader()
-        self._follower = server.tail.follow()
-        self._loop = asyncio.get_running_loop()
-        self._task = asyncio.create_task(self._run())
+        self._dispatcher = dispatcher
+        self._reader = FeedReader(server)
+        self._follower = server.tail.follow(changed=dispatcher.changed)
+        self._number = 0
+        self._sent_at = time.monotonic()
+        self._retry_at = 0.0  # after a failure; infinite once the cluster is gone
 
     async def subscribe(self, since: Position) -> Subscriber:
-        """A queue that starts with everything after `since`, or with the order to take a snapshot."""
+        """Return a queue that starts with everything after `since`, or with the order to load a snapshot."""
         subscriber = Subscriber()
         self.subscribers.add(subscriber)
         try:
-            subscriber.begin(self._text(await in_thread(lambda: self._catch_up(since))))
+            subscriber.begin(_serialize(await in_thread(partial(self._reader.catch_up, since)), self._number))
         except (TooOld, Expired):
             subscriber.begin(RESET)
         except Cluster.DoesNotExist:
             subscriber.begin(GONE)
+        self._dispatcher.changed.set()
         return subscriber
 
     def unsubscribe(self, subscriber: Subscriber) -> None:
-        """The socket was closed; with the last one the broadcast ends."""
+        """Forget a closed socket."""
         self.subscribers.discard(subscriber)
         if not self.subscribers:
-            broadcasts.pop((self._loop, self.server.cluster_id, self.language), None)
             self.server.tail.leave(self._follower)
-            self._task.cancel()
-            if not _broadcasts_in(self._loop) and self._loop in _scribes:
-                _scribes.pop(self._loop).cancel()
+            self._dispatcher.remove(self)
 
-    async def _run(self) -> None:
-        told, is_due = 0.0, True
-        while True:
-            try:
-                made = await in_thread(self._read) if is_due else None
-                if made is not None:
-                    self.number += 1
-                    self._tell(self._text(made))
-                    told = time.monotonic()
-                elif time.monotonic() - told >= TICK_SECONDS:
-                    self._tell(TICK)
-                    told = time.monotonic()
-            except Cluster.DoesNotExist:
-                self._tell(GONE)
-                return
-            except (TooOld, Expired):
-                self.at = None
-                self._tell(RESET)
-            except Exception:
-                # The picture is not the cluster: whatever went wrong with one reading, the next may do.
-                logger.exception("could not read the feed of cluster %s", self.server.cluster_id)
-                await asyncio.sleep(POLL)
-            await asyncio.sleep(pause(self._cost, len(broadcasts)))
-            is_due = await self._follower.wait() or time.monotonic() - self._read_at >= POLL * leisure()
+    def claim_read(self, slowdown: float) -> bool:
+        """Return whether a commit was announced or a poll is due. If so, the caller has to `read`."""
+        return time.monotonic() >= self._retry_at and (self._follower.take() or self._reader.is_poll_due(slowdown))
 
-    def _tell(self, text: str) -> None:
+    def read(self, slowdown: float, detail: Detail) -> str | None:
+        """Return the next message, if there is one. Call it on a thread."""
+        try:
+            with speaking(self.language):
+                made = self._reader.read(slowdown, detail)
+            if made is None:
+                return None
+            text = _serialize(made, self._number + 1)
+        except Cluster.DoesNotExist:
+            self._retry_at = inf
+            return GONE
+        except (TooOld, Expired):
+            self._reader.restart()
+            return RESET
+        except Exception:  # the other clusters of the round are not affected
+            logger.exception("could not read the feed of cluster %s", self.server.cluster_id)
+            self._retry_at = time.monotonic() + POLL
+            return None
+        self._number += 1
+        return text
+
+    def send(self, text: str) -> None:
+        """Put a message into the queue of every socket."""
+        self._sent_at = time.monotonic()
         for subscriber in tuple(self.subscribers):
             subscriber.put(text)
 
-    def _text(self, made: dict[str, Any]) -> str:
-        return orjson.dumps({**made, "n": self.number}).decode()
-
-    def _read(self) -> dict[str, Any] | None:
-        """What is new since the last reading; None when nothing is."""
-        self._read_at, began = time.monotonic(), time.thread_time()
-        try:
-            return self._made()
-        finally:
-            self._cost = time.thread_time() - began
-
-    def _made(self) -> dict[str, Any] | None:
-        cluster = Cluster.read(self.server.cluster_id)
-        if self.at is None:
-            self.at = Position(self.server.revision, cluster.journal_seq)
-        made = read_batch(self.server, self.at, cluster)
-        self.at = Position(*made["at"])
-        status = self._parts.read(cluster, leisure()) | self.nodes.read(leisure())
-        if changed := {part: value for part, value in status.items() if value != self.status.get(part)}:
-            self.status, made["status"], made["status_at"] = status, changed, list(status_at(cluster))
-        return made if made["objects"] or made["journal"] or made.keys() & {"counts", "status", "traffic"} else None
-
-    def _catch_up(self, since: Position) -> dict[str, Any]:
-        past = read_batch(self.server, since)
-        cluster = Cluster.read(self.server.cluster_id)
-        mark_watched(cluster)
-        status = status_of(cluster) | self.nodes.known
-        return past | {"status": status, "status_at": list(status_at(cluster))}
+    def tick(self, now: float) -> None:
+        """Send a tick if one is due and the cluster can be read."""
+        if now - self._sent_at >= TICK_SECONDS and now >= self._retry_at:
+            self.send(TICK)
 
 
-def leisure() -> float:
-    """How many times as rarely as if it were alone a broadcast asks for what nobody announced."""
-    return max(1, len(broadcasts) / FEW)
+def _serialize(made: dict[str, Any], number: int) -> str:
+    return orjson.dumps(made | {"n": number}).decode()
 
 
-def pause(cost: float, count: int) -> float:
-    """Wall seconds until the next batch, where one takes `cost` processor seconds and `count` clusters are looked at."""
-    return min(TICK_SECONDS, max(BATCH_SECONDS, cost * count / SHARE))
+class Dispatcher:
+    """Reads and writes for all broadcasts of one event loop, as long as there are any."""
+
+    def __init__(self) -> None:
+        self.loop = asyncio.get_running_loop()
+        self.changed = asyncio.Event()
+        self._tasks = asyncio.create_task(self._keep_reading()), asyncio.create_task(self._keep_writing())
+
+    @property
+    def broadcasts(self) -> list[Broadcast]:
+        """Oldest first. The constant order keeps the intervals between a cluster's batches even."""
+        return [broadcast for key, broadcast in broadcasts.items() if key[0] is self.loop]
+
+    def remove(self, broadcast: Broadcast) -> None:
+        """End a broadcast, and stop after the last one."""
+        broadcasts.pop((self.loop, broadcast.server.cluster_id, broadcast.language), None)
+        if not self.broadcasts:
+            _dispatchers.pop(self.loop, None)
+            for task in self._tasks:
+                task.cancel()
+
+    async def _keep_reading(self) -> None:
+        detail = FULL
+        while True:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(CHECK_SECONDS):
+                    await self.changed.wait()
+            self.changed.clear()
+            began, active = time.monotonic(), self.broadcasts
+            slowdown, cost, has_sent = pacing.slowdown(len(active)), 0.0, False
+            if due := [broadcast for broadcast in active if broadcast.claim_read(slowdown)]:
+                cost, has_sent = await in_thread(partial(self._read_round, due, slowdown, detail))
+            for broadcast in active:
+                broadcast.tick(time.monotonic())
+            detail = pacing.detail_after(cost, len(active))
+            await asyncio.sleep(began + pacing.interval(cost, len(active), has_sent=has_sent) - time.monotonic())
+
+    def _read_round(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[float, bool]:
+        """Send each batch as soon as it is read. Return the CPU seconds of the round, and whether it sent anything."""
+        began, has_sent = time.thread_time(), False
+        for broadcast in due:
+            if (text := broadcast.read(slowdown, detail)) is not None:
+                has_sent = True
+                with suppress(RuntimeError):  # the loop has ended
+                    self.loop.call_soon_threadsafe(broadcast.send, text)
+        return time.thread_time() - began, has_sent
+
+    async def _keep_writing(self) -> None:
+        scribe, held = Scribe(), 0.0
+        while True:
+            await asyncio.sleep(pacing.write_interval(held))
+            active, held = self.broadcasts, 0.0
+            watched = {broadcast.server for broadcast in active}
+            if not scribe.is_due(watched):
+                continue
+            attended = {one.server.cluster_id for one in active if not all(each.is_hidden for each in one.subscribers)}
+            try:
+                held = await in_thread(partial(scribe.write, watched, attended), _writer)
+            except Exception:
+                logger.exception("could not record which clusters have an open dashboard")
+                await asyncio.sleep(POLL)
 
 
 broadcasts: dict[tuple[asyncio.AbstractEventLoop, int, str], Broadcast] = {}
-_scribes: dict[asyncio.AbstractEventLoop, asyncio.Task[None]] = {}
+_dispatchers: dict[asyncio.AbstractEventLoop, Dispatcher] = {}
 
 
 def broadcast_of(server: ApiServer) -> Broadcast:
-    """This event loop's broadcast of the server's cluster, in the language that is spoken now."""
-    key = (asyncio.get_running_loop(), server.cluster_id, language())
+    """Return this event loop's broadcast of the server's cluster, in the current language."""
+    loop = asyncio.get_running_loop()
+    key = (loop, server.cluster_id, language())
+    if loop not in _dispatchers:
+        _dispatchers[loop] = Dispatcher()
     if key not in broadcasts:
-        broadcasts[key] = Broadcast(server)
-    if key[0] not in _scribes:
-        _scribes[key[0]] = asyncio.create_task(_keep_writing(key[0]))
+        broadcasts[key] = Broadcast(server, _dispatchers[loop])
     return broadcasts[key]
-
-
-def _broadcasts_in(loop: asyncio.AbstractEventLoop) -> list[Broadcast]:
-    return [broadcast for key, broadcast in broadcasts.items() if key[0] is loop]
-
-
-async def _keep_writing(loop: asyncio.AbstractEventLoop) -> None:
-    """Give a scribe its turns, until the last socket of the event loop is closed."""
-    scribe = Scribe()
-    while True:
-        await asyncio.sleep(WRITE_EVERY)
-        told = _broadcasts_in(loop)
-        attended = {one.server.cluster_id for one in told if not all(each.is_hidden for each in one.subscribers)}
-        try:
-            await in_thread(partial(scribe.write, {one.server for one in told}, attended), _writer)
-        except Exception:
-            logger.exception("could not record which clusters have an open dashboard")
-            await asyncio.sleep(POLL)
 
 
 async def in_thread(function: Callable[[], T], threads: Executor = _threads) -> T:

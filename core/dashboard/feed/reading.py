@@ -1,4 +1,4 @@
-"""Reading what is new of one cluster: from this process's watch cache, the journal, and the status."""
+"""Reads what is new in one cluster from the watch cache and the journal, and reads its status."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 
 from core.apiserver.server import ApiServer
 from core.client.transport import WatchEvent
-from core.dashboard.feed.batches import Batch, Position, batch
+from core.dashboard.feed.batches import FULL, Batch, Detail, Position, batch
 from core.dashboard.feed.clock import clock_of
 from core.dashboard.feed.lineage import Lineage, Link
 from core.dashboard.feed.store import drawn
@@ -19,10 +19,9 @@ from core.journal import reading
 from core.kube.resources import CHATTER
 from core.language import retold
 from core.models import Cluster, Revision
-from core.readmodel.hidden_components import etcd_shown, hidden_in, is_told, status_shown
+from core.readmodel.hidden_components import hidden_in, is_told, status_shown
 from core.readmodel.history import name_of
 
-ANEW_EVERY = 1.0  # wall seconds
 BEHIND_MAX = 5000  # changes or entries a browser may be behind and still catch up; beyond, a snapshot is cheaper
 
 
@@ -30,7 +29,7 @@ class TooOld(Exception):
     """The position asked for has fallen out of the window: take a new snapshot."""
 
 
-def read_batch(server: ApiServer, since: Position, row: Cluster | None = None) -> Batch:
+def read_batch(server: ApiServer, since: Position, row: Cluster | None = None, detail: Detail = FULL) -> Batch:
     """Everything after `since`; `row` is the cluster's, from who has just read it. Raises TooOld, Cluster.DoesNotExist;
     kube.errors.Expired means TooOld too."""
     cluster = row or Cluster.read(server.cluster_id)
@@ -38,14 +37,13 @@ def read_batch(server: ApiServer, since: Position, row: Cluster | None = None) -
         raise TooOld  # this is another cluster of the same name
     if max(cluster.revision - since.revision, cluster.journal_seq - since.seq) > BEHIND_MAX:
         raise TooOld
-    entries = [] if cluster.journal_seq == since.seq else reading.after(cluster.pk, since.seq)
-    server.cache.catch_up()
+    entries = reading.raw_between(cluster.pk, since.seq, cluster.journal_seq) if cluster.journal_seq > since.seq else []
+    server.cache.catch_up(cluster.revision)
     changes = server.cache.since(since.revision)
-    revision = changes[-1].revision if changes else since.revision
-    at = Position(revision, entries[-1].seq if entries else since.seq)
-    hidden = hidden_in(cluster.pk) if entries else ()
-    told = [entry for entry in entries if is_told(entry.event, hidden)]
-    made = batch(changes, told, at, lineage_of(server, changes), server.cache.registry)
+    at = Position(changes[-1].revision if changes else since.revision, cluster.journal_seq)
+    if entries and (hidden := hidden_in(cluster.pk)):
+        entries = [entry for entry in entries if is_told(entry.typed().event, hidden)]
+    made = batch(changes, entries, at, lineage_of(server, changes), server.cache.registry, detail)
     return made | {"now": WallClock().now(cluster)}
 
 
@@ -90,25 +88,6 @@ def status_of(cluster: Cluster) -> dict[str, Any]:
     return parts_of(status_shown(cluster, nodes=False) | {"programme": shown(cluster.pk)}) | {
         "clock": clock_of(cluster)
     }
-
-
-class StatusReader:
-    """The same, again and again. With each write only the logs of etcd change: the small tables are read anew when the
-    topology counts, and once a second for what it does not count (failures that are tried again, guesses at a drill)."""
-
-    def __init__(self) -> None:
-        self._known: Status = {}
-        self._at = (-1, 0.0)  # topology, and when that was read
-
-    def read(self, cluster: Cluster, leisure: float = 1) -> Status:
-        """As it is now. `leisure`: so many times as rarely is read what nobody announces."""
-        wall = WallClock().wall()
-        topology, read_at = self._at
-        if topology == cluster.topology and 0 <= wall - read_at < ANEW_EVERY * leisure:
-            self._known = self._known | {"etcd": drawn(etcd_shown(cluster)), "clock": clock_of(cluster)}
-        else:
-            self._known, self._at = status_of(cluster), (cluster.topology, wall)
-        return self._known
 
 
 def parts_of(status: Status) -> Status:

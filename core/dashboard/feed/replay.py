@@ -16,7 +16,7 @@ from core.dashboard.feed.store import drawn
 from core.engine.clock import WallClock
 from core.engine.history.past import Then, changes_after, cluster_then, etcd_then, moment_at, status_then
 from core.journal.events import RequestsCounted
-from core.journal.reading import Entry, after
+from core.journal.reading import Entry, RawEntry, after
 from core.kube.registry import Registry
 from core.models import Cluster
 from core.readmodel.hidden_components import as_shown, hidden_in, is_told
@@ -63,7 +63,8 @@ def _batches(
             changes[-1].revision if changes else then.revision,
             entries[-1].seq if entries else then.seq,
         )
-        made = batch(changes, entries, Position(then.revision, then.seq), lineage, registry) | {"now": then.time}
+        at = Position(then.revision, then.seq)
+        made = batch(changes, list(map(RawEntry.of, entries)), at, lineage, registry) | {"now": then.time}
         before = status
         if any(not (entry.event.fine or isinstance(entry.event, RequestsCounted)) for entry in entries):
             status = parts_of(as_shown(status_then(present, then), hidden))

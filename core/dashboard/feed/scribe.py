@@ -1,8 +1,9 @@
-"""What looking writes: that somebody watches, so that fine detail is journaled; that somebody is there, so that the cluster
-stays awake; and the requests that only read, which have no section of their own (`core.apiserver.section.asides`).
+"""The writes that open dashboards cause.
 
-A writer stands in line. So no broadcast writes, or its picture would wait behind every cluster's rollout; one scribe does it
-for all of them, in one turn.
+They mark a cluster as watched, so that fine events are journaled, and as in use, so that it is not suspended. They also
+journal the requests that only read, which have no transaction of their own (`core.apiserver.section.asides`).
+
+A writer has to queue, so a broadcast that wrote would wait behind the rollouts of all clusters. One scribe writes for all.
 """
 
 from collections import deque
@@ -18,34 +19,47 @@ from core.models.refusals import NotWritable
 from core.models.turns import turn
 
 WATCH_EVERY, WATCH_FOR = 5.0, 15.0  # wall seconds
-TURN_MAX = 0.04  # wall seconds of telling asides; those of the other clusters come first the next time
+TURN_MAX = 0.04  # wall seconds of journaling reads; the remaining clusters come first in the next turn
 
 
 class Scribe:
-    """Of the pictures of one event loop. Its methods are for a thread."""
+    """Writes for the dashboards of one event loop."""
 
     def __init__(self) -> None:
-        self._marked = monotonic()  # whoever opens a picture has marked it
+        self._marked = monotonic()  # opening a dashboard marks its cluster
         self._due: deque[ApiServer] = deque()
 
-    def write(self, watched: Collection[ApiServer], attended: Collection[int]) -> None:
-        """What is due, if anything can be written. `attended`: the clusters with a page in the foreground."""
+    def is_due(self, watched: Collection[ApiServer]) -> bool:
+        """Return whether there is anything to write. This makes no query."""
+        return self._is_mark_due or bool(self._due) or any(server.asides for server in watched)
+
+    def write(self, watched: Collection[ApiServer], attended: Collection[int]) -> float:
+        """Write what is due, and return the wall seconds for which journaling held the write lock.
+
+        `attended` has the clusters with a page in the foreground.
+        """
         with suppress(NotWritable):
-            if monotonic() - self._marked > WATCH_EVERY:
+            if self._is_mark_due:
                 self._marked = monotonic()
                 with turn():
                     _mark([server.cluster_id for server in watched])
                 touch_all(attended)
             self._due = self._due or deque(server for server in watched if server.asides)
             if self._due:
-                self._tell_asides()
+                return self._journal_reads()
+        return 0.0
 
-    def _tell_asides(self) -> None:
+    @property
+    def _is_mark_due(self) -> bool:
+        return monotonic() - self._marked > WATCH_EVERY
+
+    def _journal_reads(self) -> float:
         with turn():
-            until = monotonic() + TURN_MAX
-            while self._due and monotonic() < until:
+            began = monotonic()
+            while self._due and monotonic() - began < TURN_MAX:
                 with suppress(Cluster.DoesNotExist):
                     self._due.popleft().tell_asides()
+            return monotonic() - began
 
 
 def mark_watched(cluster: Cluster) -> None:

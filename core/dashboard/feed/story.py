@@ -3,12 +3,12 @@
 The journal does not have these, for the revisions do. Their entries are numbered by revision.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from core.client.transport import WatchEvent
 from core.dashboard.feed.gists import gist
 from core.dashboard.feed.lineage import is_person
-from core.journal.events import Bound, Reported, Written
+from core.journal.events import Bound, Dropped, Reported, Written
 from core.journal.happening import Happening
 from core.journal.reading import Entry
 from core.kube.events import about
@@ -20,15 +20,21 @@ from core.kube.resources import CHATTER
 DID = {"ADDED": "created", "MODIFIED": "changed", "DELETED": "deleted"}
 
 
-def story_of(change: WatchEvent, registry: Registry = BUILT_IN) -> Iterator[Entry[Happening]]:
-    """What there is to tell of a change beside the new state of its object."""
-    if change.resource == "events" and change.type != "DELETED":
-        yield Entry(change.revision, change.time, reported(change.object, change.actor, registry))
-    if is_person(change.actor) and change.resource not in CHATTER:
-        kind, key = change.object.get("kind", ""), str(change.key)
-        yield Entry(change.revision, change.time, Written(change.actor, did(change), kind, change.resource, key))
-    if change.resource == "pods" and (node := node_of(change.object)) and not (change.old and node_of(change.old)):
-        yield Entry(change.revision, change.time, Bound(str(change.key), node))
+def story_of(changes: Iterable[WatchEvent], registry: Registry, events_max: int) -> Iterator[Entry[Happening]]:
+    """Yield the events that changes imply. Kubernetes Events beyond `events_max` are only counted, and not parsed."""
+    events: list[WatchEvent] = []
+    for change in changes:
+        if change.resource == "events" and change.type != "DELETED":
+            events.append(change)
+            if len(events) <= events_max:
+                yield Entry(change.revision, change.time, reported(change.object, change.actor, registry))
+        if change.resource not in CHATTER and is_person(change.actor):
+            kind, key = change.object.get("kind", ""), str(change.key)
+            yield Entry(change.revision, change.time, Written(change.actor, did(change), kind, change.resource, key))
+        if change.resource == "pods" and (node := node_of(change.object)) and not (change.old and node_of(change.old)):
+            yield Entry(change.revision, change.time, Bound(str(change.key), node))
+    if len(events) > events_max:
+        yield Entry(events[-1].revision, events[-1].time, Dropped(Reported.kind, len(events) - events_max))
 
 
 def did(change: WatchEvent) -> str:

@@ -1,40 +1,32 @@
-"""Happenings as the browser gets them, and the thinning of a flood.
+"""Converts journal events to the form that the browser gets, and limits their number in a batch.
 
-What is drawn as a moving dot comes many times a second. A batch tells at most so many of each kind; how many more there were
-is a happening too (`dropped`): the picture never pretends that nothing else happened.
+Fine events, which the diagram draws as moving dots, occur many times a second. They have no sentence, so they pass from
+the database to the browser without becoming objects. A batch holds a limited number of each kind, and a `dropped` event
+counts the rest.
 """
 
-from collections import Counter
 from collections.abc import Iterable
 from typing import Any
 
 from core.dashboard.feed.lineage import Lineage
-from core.journal.events import ClockSet, Dropped, Reconciled, Reported, RequestAnswered, RuntimeCalled
+from core.journal.events import ClockSet, Dropped, Reconciled, RequestAnswered, RuntimeCalled
 from core.journal.happening import Happening
-from core.journal.reading import Entry
+from core.journal.reading import Entry, RawEntry
 from core.journal.sentences import reason, sentence
 from core.language import retold
 
-FINE_MAX = 60  # of each fine kind, which are dots, in one batch: more than a small rollout has
-REPORTED_MAX = 40  # Kubernetes Events in one batch
 NOTES: dict[type[Happening], tuple[str, ...]] = {
     ClockSet: ("did", "then"),
     Reconciled: ("note",),
     RuntimeCalled: ("detail",),
 }
-"""The fields that the picture shows as they are, and that hold words of ours."""
+"""The fields that hold stored messages, which the diagram shows in the reader's language."""
 
 
 def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
-    """Kind, number, time, author, the fields of its kind; if it has any, its sentence, its reason and whose write it follows
-    from."""
+    """Return an event as the browser gets it, with its sentence, its reason and the write that it follows from."""
     event: Happening = entry.event
-    wire = {name: value for name, value in event.to_wire().items() if name not in event.kept}
-    made = {"k": event.kind, "s": entry.seq, "at": entry.time, "actor": event.who, **wire}
-    is_read = isinstance(event, Reconciled) and event.loop == "kube-proxy"  # the picture takes a number from its note
-    for name in () if is_read else NOTES.get(type(event), ()):
-        if made.get(name):
-            made[name] = retold(made[name])
+    made = _fields(entry.seq, entry.time, type(event), event.to_wire())
     if root := lineage.root_of(entry):
         made["root"] = root
     if say := sentence(event):
@@ -44,28 +36,36 @@ def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
     return made
 
 
-def thin(entries: Iterable[Entry[Any]]) -> list[Entry[Any]]:
-    """As many of each kind as there is room for, in order; then, of each kind that had more, how many."""
-    kept: list[Entry[Any]] = []
-    left: dict[str, Entry[Dropped]] = {}
-    seen: Counter[str] = Counter()
+def _fields(seq: int, time: float, kind: type[Happening], data: dict[str, Any]) -> dict[str, Any]:
+    made = {"k": kind.kind, "s": seq, "at": time, "actor": data.get(kind.author.rstrip("_"), ""), **data}
+    for name in kind.kept:
+        made.pop(name, None)
+    if kind in NOTES and made.get("loop") != "kube-proxy":  # the diagram reads a number from kube-proxy's note
+        for name in NOTES[kind]:
+            if made.get(name):
+                made[name] = retold(made[name])
+    return made
+
+
+def journal_of(entries: Iterable[RawEntry], lineage: Lineage, fine_max: int) -> list[dict[str, Any]]:
+    """Return the entries as the browser gets them: up to `fine_max` of each fine kind, then the numbers of the rest."""
+    journal = []
+    seen: dict[type[Happening], int] = {}
+    dropped: dict[str, tuple[int, float, int]] = {}
     for entry in entries:
-        event: Happening = entry.event
-        kind, count = (event.of, event.count) if isinstance(event, Dropped) else (event.kind, 1)
-        seen[event.kind] += 1
-        if not isinstance(event, Dropped) and (seen[event.kind] <= _room(type(event)) or is_kept(event)):
-            kept.append(entry)
+        seq, time, kind, data = entry
+        seen[kind] = number = seen.get(kind, 0) + 1
+        if not kind.fine:
+            journal.append(told(entry.typed(), lineage))
+        elif kind is not Dropped and (number <= fine_max or _is_about_waiting(entry)):
+            journal.append(_fields(seq, time, kind, data))
         else:
-            before = left[kind].event.count if kind in left else 0
-            left[kind] = Entry(entry.seq, entry.time, Dropped(kind, before + count))
-    return [*kept, *left.values()]
+            name, count = (data["of"], data["count"]) if kind is Dropped else (kind.kind, 1)
+            dropped[name] = seq, time, count + (dropped[name][2] if name in dropped else 0)
+    counts = (Entry(seq, time, Dropped(name, count)) for name, (seq, time, count) in dropped.items())
+    return journal + [told(entry, lineage) for entry in counts]
 
 
-def _room(kind: type[Happening]) -> float:
-    """How many of a kind one batch tells."""
-    return FINE_MAX if kind.fine else REPORTED_MAX if kind is Reported else float("inf")
-
-
-def is_kept(event: Happening) -> bool:
-    """Whether it is told however many there are: that a request waits, and that it does no longer."""
-    return isinstance(event, RequestAnswered) and (event.waits is not None or event.of is not None)
+def _is_about_waiting(entry: RawEntry) -> bool:
+    """The start and the end of a request's wait are never dropped: the diagram shows the request until the end."""
+    return entry.kind is RequestAnswered and (entry.data.get("waits"), entry.data.get("of")) != (None, None)

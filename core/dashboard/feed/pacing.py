@@ -1,0 +1,37 @@
+"""The share of a web process that its dashboards get. Pure.
+
+The process reads all clusters that have news in one round. The more CPU time a round takes, the later the next one starts,
+so busy dashboards get larger and rarer batches, which cost less for each write.
+"""
+
+from core.dashboard.feed.batches import BRIEF, FULL, Detail
+
+INTERVAL_MIN, INTERVAL_MAX = 0.05, 1.0  # wall seconds from the start of a round to the start of the next
+FEW = 10  # broadcasts
+SHARE_OF_FEW, SHARE_OF_MANY = 0.25, 0.06  # of one core; many dashboards mean many API clients too
+OVERLOAD_SHARE = 0.12
+WRITE_INTERVAL_MIN, WRITE_SHARE = 0.25, 0.04
+
+
+def slowdown(broadcasts: int) -> float:
+    """Return how many times less often each broadcast polls, so that all together poll no more than `FEW` would."""
+    return max(1, broadcasts / FEW)
+
+
+def interval(cost: float, broadcasts: int, *, has_sent: bool = True) -> float:
+    """Return the wall seconds from the start of a round that took `cost` CPU seconds to the start of the next.
+
+    There is no minimum after a round that sent nothing, so that a poll does not delay the next write.
+    """
+    share = max(SHARE_OF_MANY, SHARE_OF_FEW / slowdown(broadcasts))
+    return min(INTERVAL_MAX, max(INTERVAL_MIN if has_sent else 0.0, cost / share))
+
+
+def write_interval(held: float) -> float:
+    """Return the wall seconds until the scribe's next turn, after one that held the write lock for `held` seconds."""
+    return min(INTERVAL_MAX, max(WRITE_INTERVAL_MIN, held / WRITE_SHARE))
+
+
+def detail_after(cost: float, broadcasts: int) -> Detail:
+    """Return the detail of the next round's batches. It is reduced only when the longest interval is not enough."""
+    return BRIEF if broadcasts > FEW and cost > OVERLOAD_SHARE * INTERVAL_MAX else FULL
