@@ -152,7 +152,7 @@ CELERY_DB_REUSE_MAX = 2**31
 CHANNEL_PREFIX = "cluster-viz:"
 CHANNEL_LAYERS = {
     "announcements": {
-        "BACKEND": "channels_redis.pubsub.RedisPubSubChannelLayer",
+        "BACKEND": "cluster_viz.channel_layer.ChannelLayer",
         "CONFIG": {"hosts": [REDIS_URL], "prefix": CHANNEL_PREFIX},
     }
 }
