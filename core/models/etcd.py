@@ -2,12 +2,15 @@
 
 A Raft entry is stored once per cluster as one or more `Revision` rows, because (index, term) names one entry for ever
 (Raft's log-matching property). A member's log is then only the list of runs of terms it holds.
+
+Each index of `Revision` and `ClusterObject` adds a page to every commit. All of them start with the cluster, so its foreign
+key needs none of its own.
 """
 
 from django.db import models
 
 from core.models.cluster import Cluster
-from core.models.fields import JSONField
+from core.models.fields import JSONField, RowIdField
 from core.models.journal import ACTOR_MAX
 from core.models.states import State
 
@@ -52,7 +55,8 @@ class Revision(models.Model):
     apart by `sub`. `revision` is given when the entry is applied; what never committed has none.
     """
 
-    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="revisions")
+    id = RowIdField(primary_key=True)
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="revisions", db_index=False)
     term = models.BigIntegerField()
     index = models.BigIntegerField()
     sub = models.PositiveSmallIntegerField(default=0)
@@ -86,7 +90,8 @@ class Revision(models.Model):
 class ClusterObject(models.Model):
     """The current state of one Kubernetes object: the newest applied version of its key."""
 
-    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="objects_now")
+    id = RowIdField(primary_key=True)
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="objects_now", db_index=False)
     key = models.CharField(max_length=640)
     resource = models.CharField(max_length=253, help_text='as kubectl names it: "pods", "deployments.apps"')
     namespace = models.CharField(max_length=63, blank=True)

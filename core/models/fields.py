@@ -1,4 +1,4 @@
-"""How JSON and text reach the database, so that no value can fail a transaction.
+"""Field types, and how JSON and text reach the database so that no value can fail a transaction.
 
 PostgreSQL stores no NUL character in `jsonb` or `text`, and no database stores a lone surrogate. Both can come from a user:
 from a Secret, or from the output of a script. All nodes of a cluster are saved in one transaction, so one such value would
@@ -85,6 +85,18 @@ class JSONField(models.JSONField):
         name, _, args, kwargs = super().deconstruct()
         del kwargs["encoder"], kwargs["decoder"]
         return name, "django.db.models.JSONField", args, kwargs
+
+
+class RowIdField(models.BigAutoField):
+    """The primary key of a table that every write adds to, and whose IDs nothing refers to.
+
+    On SQLite it has no AUTOINCREMENT, which costs a lookup for each row and a page for each commit. A new row still gets
+    a higher ID than every existing one, but that can be the ID of a deleted row.
+    """
+
+    def db_type_suffix(self, connection: BaseDatabaseWrapper) -> str | None:
+        """Leave out AUTOINCREMENT."""
+        return None if connection.vendor == "sqlite" else super().db_type_suffix(connection)
 
 
 def adapt_text(connection: BaseDatabaseWrapper, **kwargs: Any) -> None:

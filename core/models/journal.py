@@ -3,7 +3,7 @@
 from django.db import models
 
 from core.models.cluster import Cluster
-from core.models.fields import JSONField
+from core.models.fields import JSONField, RowIdField
 
 ACTOR_MAX = 253
 """Characters of a user name that the history records. An impersonated name can be longer."""
@@ -15,7 +15,8 @@ class JournalEntry(models.Model):
     A row can also hold several Raft messages or commits: see `core.journal.packing`.
     """
 
-    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="journal")
+    id = RowIdField(primary_key=True)
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="journal", db_index=False)
     seq = models.BigIntegerField()
     time = models.FloatField(help_text="virtual seconds")
     revision = models.BigIntegerField(help_text="etcd revision at the time of the event")

@@ -242,11 +242,11 @@ class WatchCache:
             self._weigh()
 
     def _rows(self) -> Iterator[tuple[str, Key, bytes, int]]:
-        """Resource, key, text and revision of every object, as the store has it."""
+        """Resource, key, text and revision of every object, as the store has it, in the order of their creation."""
+        ids = ClusterObject.objects.filter(cluster_id=self.cluster_id).values("pk")
+        rows = ClusterObject.objects.filter(pk__in=ids).order_by("pk")  # the subquery spares sorting whole rows
         columns = ("resource", "namespace", "name", "value", "revision")
-        for resource, namespace, name, value, revision in ClusterObject.objects.filter(
-            cluster_id=self.cluster_id
-        ).values_list(*columns):
+        for resource, namespace, name, value, revision in rows.values_list(*columns):
             yield resource, Key(namespace, name), value.encode(), revision
 
     def _weigh(self) -> None:

@@ -173,8 +173,10 @@ def _compacted(own: Table, revision: int) -> Table:
 
 
 def _rows_of(model: type[Model], column: str, value: int, also: str = "", given: Sequence[int] = ()) -> Table:
+    table = model._meta.db_table
+    ids = f"SELECT id FROM {table} WHERE {column} = %s{also}"  # the subquery spares sorting whole rows
     with connection.cursor() as cursor:
-        cursor.execute(f"SELECT * FROM {model._meta.db_table} WHERE {column} = %s{also} ORDER BY id", [value, *given])
+        cursor.execute(f"SELECT * FROM {table} WHERE id IN ({ids}) ORDER BY id", [value, *given])
         return Table(tuple(column[0] for column in cursor.description), tuple(cursor.fetchall()))
 
 

@@ -22,6 +22,7 @@ from django.db.models import AutoField, Field, JSONField, Model
 
 from core.hosting.backup.archive import BackupError
 from core.hosting.backup.progress import Progress
+from core.models.fields import RowIdField
 from core.models.schema import newer_migrations
 
 FILE_ALIAS = "backup"
@@ -168,7 +169,11 @@ def _copy_rows(
             with target.cursor() as cursor:
                 cursor.executemany(insert, values)
             progress.advance(len(batch))
-        if isinstance(model._meta.pk, AutoField):
+        if isinstance(model._meta.pk, RowIdField):
+            with target.cursor() as cursor:
+                for statement in target.ops.sequence_reset_sql(no_style(), [model]):  # none for SQLite
+                    cursor.execute(statement)
+        elif isinstance(model._meta.pk, AutoField):
             _copy_sequence(model._meta.db_table, str(model._meta.pk.column), source, target)
 
 
