@@ -10,10 +10,10 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels test test-fast scenarios soak compare lint format types bench bench-ui bench-class bench-lecture profile assets messages docs pictures check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-fast scenarios soak compare lint format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release profile assets messages docs pictures check clean
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-14s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: setup-run ## start the dashboard (PORT) and the Kubernetes API (API_PORT) with a demo cluster, storing all state in DATA
 	@exec $(PY) manage.py up --port $(PORT) --api-port $(API_PORT) --data "$$DATA"
@@ -78,9 +78,18 @@ bench-ui: setup ## benchmark the dashboard in a browser: frame rate, CPU per fra
 bench-class: setup ## benchmark a class of STUDENTS (40) that start a rollout at once, their drills, a gradebook, and the time to wake a cluster
 	@STUDENTS=$(or $(STUDENTS),40) $(PY) -m bench wake_s class_join_s class_api_p95_ms class_event_to_browser_p95_ms class_verdict_p95_ms class_console_s class_rollout_s class_rss_mib gradebook_s drill_open_s drill_verdict_s drill_verdicts_together_s
 
+bench-sizing: setup ## benchmark a class of STUDENTS (40) in ROUNDS (3): its latencies, and the CPU, memory and writes per student
+	@$(PY) -m bench.sizing
+
 bench-lecture: setup ## benchmark a class of STUDENTS (200) on PostgreSQL with four workers; takes about 15 minutes
 	@tests/prepare
 	@STUDENTS=$(or $(STUDENTS),200) $(PY) -m bench.lecture
+
+bench-peer: setup ## compare the API's speed with a real API server: PEER=its kubeconfig, or one that is installed and started for you
+	@$(PY) -m bench.peer $(if $(PEER),"$(PEER)") $(OPTIONS)
+
+bench-release: setup ## compare with RELEASE (a commit or a folder) in ROUNDS (3): all figures, or FIGURES="pods api class idle"
+	@$(PY) -m bench.release "$(or $(RELEASE),6d0b96d3)" $(FIGURES)
 
 profile: setup ## profile an API write, stage by stage
 	@$(PY) -m bench.profile

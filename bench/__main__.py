@@ -1,11 +1,12 @@
-"""Start the machine as `make run` does, measure each figure through its doors, print the table, write results.json."""
+"""`make bench`: starts an instance as `make run` does, measures each figure, prints the table and writes results.json."""
 
 import sys
 from pathlib import Path
 
 import orjson
 
-from bench.figures import BUDGETS, measure
+from bench.budgets import BUDGETS
+from bench.figures import measure
 
 RESULTS = Path(__file__).parent / "results.json"
 
@@ -17,8 +18,7 @@ def main() -> int:
     for name, value in measure(wanted):
         results[name] = round(value, 3)
         budget = BUDGETS[name]
-        verdict = "reached" if budget.is_met(value) else "not yet reached"
-        print(f"{name:36} {value:12.2f} {budget.text:>12}  {verdict}", flush=True)
+        print(f"{name:36} {value:12.2f} {budget.text:>12}  {budget.verdict(value)}", flush=True)
     for name, budget in BUDGETS.items():
         if name not in results and not wanted:
             print(f"{name:36} {'–':>12} {budget.text:>12}  not measured yet", flush=True)

@@ -5,7 +5,9 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
-from bench.classroom import MERGE, STUDENTS, Browser, p95
+from bench.classroom import STUDENTS, p95
+from bench.student import MERGE
+from bench.visitor import Browser
 from tests.machine import Machine
 
 DRILL = "service-unreachable"

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Iterator
 
-from bench.classroom import Browser
+from bench.visitor import Browser
 from tests.machine import Machine
 
 STUDENTS, ASSIGNMENTS, LOADS = 200, 30, 5

@@ -2,9 +2,9 @@
 
 import statistics
 import time
-from collections.abc import Callable, Iterator
-from pathlib import Path
+from collections.abc import Iterator
 
+from bench.usage import cpu_percent
 from tests.machine import ClusterClient, Machine, eventually, is_ready
 
 MEMBERS = WORKERS = 3
@@ -12,12 +12,12 @@ CLUSTERS = 10  # of each layout: a single idle cluster costs less than the insta
 SETTLE, WINDOW = 40, 60  # seconds; the window is a multiple of the period of the Leases
 
 
-def figures(machine: Machine, pids: Callable[[], list[int]]) -> Iterator[tuple[str, float]]:
+def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     """The median time from the request until all nodes and system Pods are ready, and the ratio of the idle costs."""
-    idle = {"": _idle_cost(pids)}
+    idle = {"": _idle_cost(machine)}
     for layout in ("managed", "kubeadm"):
         seconds = [_ready_seconds(machine, f"{layout}-{number}", layout) for number in range(CLUSTERS)]
-        idle[layout] = _idle_cost(pids) - idle[""]
+        idle[layout] = _idle_cost(machine) - idle[""]
         machine.delete_clusters()
     yield "kubeadm_ready_s", statistics.median(seconds)
     yield "kubeadm_idle_ratio", idle["kubeadm"] / idle["managed"]
@@ -35,13 +35,6 @@ def _is_ready(cluster: ClusterClient, nodes: int) -> bool:
     return ready == nodes and all(map(is_ready, cluster.pods("kube-system")))
 
 
-def _idle_cost(pids: Callable[[], list[int]]) -> float:
-    """CPU nanoseconds of all processes in the window."""
+def _idle_cost(machine: Machine) -> float:
     time.sleep(SETTLE)
-    before = sum(map(_nanoseconds, processes := pids()))
-    time.sleep(WINDOW)
-    return sum(map(_nanoseconds, processes)) - before
-
-
-def _nanoseconds(pid: int) -> int:
-    return sum(int(path.read_text().split()[0]) for path in Path(f"/proc/{pid}/task").glob("*/schedstat"))
+    return cpu_percent(machine, WINDOW)

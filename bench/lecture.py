@@ -6,10 +6,10 @@ from tests.scaleout import ROLES, scaled_out
 
 def main() -> None:
     """The figures, and then whatever the processes complained of."""
-    print(f"{classroom.STUDENTS} students join, one a second; then they work", flush=True)
+    print(f"{classroom.STUDENTS} students join, and then work", flush=True)
     with scaled_out(ROLES | {"more-control-plane": "control-plane"}) as machine:
         try:
-            classroom.tell(f"http://127.0.0.1:{machine.port}", classroom.STUDENTS)
+            classroom.report(f"http://127.0.0.1:{machine.port}", classroom.STUDENTS)
         finally:
             print(machine.log())
 

@@ -2,7 +2,7 @@
 
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack, suppress
 
 import requests
@@ -10,6 +10,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Origin
 
+from bench.usage import cpu_percent
 from tests.machine import ClusterClient, Machine, eventually
 
 PICTURES = 100
@@ -19,8 +20,7 @@ AGE = 1800.0  # virtual seconds of past among which the moments lie
 WEB = "/apis/apps/v1/namespaces/default/deployments/web"
 
 
-def figures(machine: Machine, cpu_percent: Callable[[float], float]) -> Iterator[tuple[str, float]]:
-    """`cpu_percent` tells what all processes take of one core in so many seconds."""
+def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     eventually(lambda: "demo" in machine.manage("cluster", "list"), 60, 0.5)
     demo, url = machine.cluster("demo"), f"http://127.0.0.1:{machine.port}"
     eventually(lambda: len(demo.ready_pods()) == 4, 60, 0.2)
@@ -36,7 +36,7 @@ def figures(machine: Machine, cpu_percent: Callable[[float], float]) -> Iterator
             socket = connect(f"ws://127.0.0.1:{machine.port}/ws/clusters/demo/?since={since}", origin=Origin(url))
             threading.Thread(target=listen, args=[sockets.enter_context(socket)], daemon=True).start()
         threading.Thread(target=breathe, args=[demo], daemon=True).start()
-        yield "pictures_100_cpu_percent", cpu_percent(SECONDS)
+        yield "pictures_100_cpu_percent", cpu_percent(machine, SECONDS)
     machine.manage("cluster", "speed", "demo", "60")
     eventually(lambda: (told := picture().json())["now"] - told["started"] > AGE, 120, 2)
     machine.manage("cluster", "speed", "demo", "1")

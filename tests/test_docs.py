@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from django.core.management import get_commands, load_command_class
 
-from bench.figures import BUDGETS, Budget
+from bench.budgets import BUDGETS, Budget
 from cluster_viz.paths import SCRIPT_PATH
 from docs.packages import manual_of
 from tests.world import World

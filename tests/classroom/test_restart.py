@@ -2,8 +2,9 @@
 
 import pytest
 
-from bench.classroom import Browser, Student
 from bench.restarting import kill_all
+from bench.student import Student
+from bench.visitor import Browser
 from tests.machine import Machine
 
 pytestmark = pytest.mark.slow

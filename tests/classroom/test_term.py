@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from bench.classroom import MERGE
 from bench.restarting import kill_all
+from bench.student import MERGE
 from core.classroom import dates
 from core.labs.drills.steps import Cause
 from core.labs.registry import lab_named

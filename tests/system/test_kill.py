@@ -2,7 +2,7 @@
 
 import pytest
 
-from bench.figures import config_map
+from bench.manifests import config_map
 from tests.machine import Machine, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]

@@ -1,0 +1,81 @@
+"""The bound that each figure must meet. docs/performance.md lists the same."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Budget:
+    """A bound: at least (`low`) or at most (`high`)."""
+
+    low: float | None = None
+    high: float | None = None
+
+    @property
+    def text(self) -> str:
+        return f">= {self.low:g}" if self.low is not None else f"<= {self.high:g}"
+
+    def verdict(self, value: float) -> str:
+        is_met = value >= self.low if self.low is not None else value <= (self.high or 0)
+        return "reached" if is_met else "not yet reached"
+
+
+BUDGETS = {
+    "first_picture_s": Budget(high=5),
+    "demo_running_s": Budget(high=10),
+    "idle_cpu_percent": Budget(high=3),
+    "rss_mib": Budget(high=450),
+    "create_p50_ms": Budget(high=8),
+    "create_p99_ms": Budget(high=24),
+    "members_7_create_p50_ms": Budget(high=12),
+    "members_7_create_ratio": Budget(high=1.5),
+    "creates_per_second_8": Budget(low=600),
+    "custom_create_ratio": Budget(low=0.5),
+    "watch_event_ms": Budget(high=13),
+    "exec_round_trip_ms": Budget(high=100),
+    "loggers_1000_cpu_percent": Budget(high=5),
+    "load_generator_cpu_percent": Budget(high=20),
+    "pods_per_second": Budget(low=150),
+    "pods_deleted_per_second": Budget(low=250),
+    "list_6600_ms": Budget(high=169),
+    "mib_per_node": Budget(high=0.2),
+    "restart_ready_s": Budget(high=8),
+    "kubeadm_ready_s": Budget(high=2),
+    "kubeadm_idle_ratio": Budget(high=1.5),
+    "event_to_pixel_p99_ms": Budget(high=100),
+    "fps": Budget(low=30),
+    "cpu_ms_per_frame": Budget(high=33),
+    "fps_20_nodes": Budget(low=58),
+    "cpu_ms_per_frame_20_nodes": Budget(high=16),
+    "fps_20_nodes_overview": Budget(low=58),
+    "cpu_ms_per_frame_20_nodes_overview": Budget(high=16),
+    "key_echo_p95_frames": Budget(high=1),
+    "first_paint_1000_nodes_s": Budget(high=2),
+    "page_kib": Budget(high=400),
+    "pods_per_second_1000_nodes": Budget(low=75),
+    "rss_mib_1000_nodes_10000_pods": Budget(high=1536),
+    "clusters_40_idle_cpu_percent": Budget(high=50),
+    "clusters_40_rss_mib": Budget(high=1024),
+    "fork_demo_s": Budget(high=1),
+    "reset_demo_s": Budget(high=1),
+    "export_demo_s": Budget(high=1),
+    "import_demo_s": Budget(high=1),
+    "fork_1000_pods_s": Budget(high=5),
+    "reset_1000_pods_s": Budget(high=5),
+    "export_1000_pods_s": Budget(high=5),
+    "import_1000_pods_s": Budget(high=10),
+    "prediction_s": Budget(high=3),
+    "pictures_100_cpu_percent": Budget(high=50),
+    "scrub_max_ms": Budget(high=300),
+    "class_join_s": Budget(high=2),
+    "class_api_p95_ms": Budget(high=500),
+    "class_event_to_browser_p95_ms": Budget(high=2000),
+    "class_verdict_p95_ms": Budget(high=1000),
+    "class_console_s": Budget(high=2),
+    "class_rollout_s": Budget(high=30),
+    "class_rss_mib": Budget(high=1536),
+    "gradebook_s": Budget(high=1),
+    "wake_s": Budget(high=1),
+    "drill_open_s": Budget(high=2),
+    "drill_verdict_s": Budget(high=3),
+    "drill_verdicts_together_s": Budget(high=10),
+}

@@ -1,0 +1,120 @@
+"""`make bench-release`: compares this working tree with an earlier release. This tree generates the load for both."""
+
+import argparse
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from functools import partial
+from pathlib import Path
+
+from bench import api, classroom, pods, sizing
+from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
+from bench.usage import rss_mib, usage
+from tests.machine import ROOT, Machine, eventually
+
+OURS, RELEASE = "this tree", "release"
+IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
+CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
+
+
+class Checkout(Machine):
+    """An instance of the source tree in `folder`, with that tree's virtual environment."""
+
+    def __init__(self, folder: Path, *options: str) -> None:
+        super().__init__(*options)
+        self.cwd, self.command = folder, (str(folder / ".venv" / "bin" / "python"), "manage.py")
+
+
+def main() -> None:
+    groups: dict[str, Callable[[Mapping[str, Path]], Samples]] = {
+        "pods": partial(_alternate, _pod_figures),
+        "api": partial(_alternate, _api_figures),
+        "class": partial(_alternate, _class_figures),
+        "idle": _idle_samples,
+    }
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("release", help="a commit, or a folder with a source tree")
+    parser.add_argument("groups", nargs="*", help=f"the groups of figures: {', '.join(groups)} (default: all)")
+    options = parser.parse_args()
+    if unknown := set(options.groups) - set(groups):
+        parser.error(f"unknown group {min(unknown)}; choose from {', '.join(groups)}")
+    with source_tree(options.release) as folder:
+        sides = {OURS: ROOT, RELEASE: folder}
+        for group in options.groups or groups:
+            samples = groups[group](sides)
+            column = {figure: f"{ratio:.2f}" for figure, ratio in ratios(samples, OURS, RELEASE).items()}
+            print_table(samples, sides, f"{OURS} / {RELEASE}", column)
+
+
+@contextmanager
+def source_tree(release: str) -> Iterator[Path]:
+    """Yield the folder `release`, or a temporary export of that commit. Create its virtual environment if it has none."""
+    with tempfile.TemporaryDirectory(prefix="cluster-viz-release-") as export:
+        folder = Path(release if Path(release, "manage.py").exists() else export).resolve()
+        if not (folder / "manage.py").exists():
+            archive = subprocess.run(["git", "archive", release], cwd=ROOT, stdout=subprocess.PIPE, check=False)
+            if archive.returncode:
+                sys.exit(f"{release} is neither a commit nor a folder with a source tree")
+            subprocess.run(["tar", "-x"], cwd=folder, input=archive.stdout, check=True)
+        if not (folder / ".venv").exists():
+            subprocess.run(["make", "setup"], cwd=folder, check=True)
+        yield folder
+
+
+def _alternate(measure: Callable[[Machine], Figures], sides: Mapping[str, Path]) -> Samples:
+    def on_new_instance(folder: Path) -> Iterator[tuple[str, float]]:
+        with Checkout(folder, "--no-demo") as machine:
+            yield from measure(machine)
+
+    return alternate(sides, on_new_instance)
+
+
+def _pod_figures(machine: Machine) -> Figures:
+    return pods.figures(pods.create_cluster(machine))
+
+
+def _api_figures(machine: Machine) -> Figures:
+    cluster = pods.create_cluster(machine)
+    yield from api.latency_figures(*api.create_latencies(cluster))
+    yield from api.write_figures(cluster)
+    yield "list_6600_ms", api.list_ms(cluster, 6600)
+
+
+def _class_figures(machine: Machine) -> Figures:
+    """Only this tree runs shells and traffic, because a release may have neither."""
+    with classroom.lesson(f"http://127.0.0.1:{machine.port}") as running:
+        count, before = len(running.students), usage(machine)
+        yield from running.work().items()
+        yield "class_cpu_percent", (usage(machine) - before).cpu_percent
+        yield "class_mib_per_student", rss_mib(machine) / count
+        if machine.cwd == ROOT:
+            sizing.start_shells_and_traffic(running)
+            yield "class_mib_per_student_with_shells", rss_mib(machine) / count
+
+
+def _idle_samples(sides: Mapping[str, Path]) -> Samples:
+    """Measure the demo with and without its clients. Idle instances do not compete, so all run in the same windows."""
+    samples, machines = new_samples(), {}
+    with ExitStack() as stack:
+        for figure in ("idle_no_traffic_cpu_percent", "idle_cpu_percent"):
+            for side, folder in sides.items():
+                machines[figure, side] = stack.enter_context(Checkout(folder))
+        for (figure, _), machine in machines.items():
+            demo = pods.running_demo(machine)
+            if "no_traffic" in figure:
+                demo.session.delete(demo.url + CLIENTS, timeout=30)  # 404 if the release's demo has no clients
+                eventually(lambda demo=demo: not demo.pods("clients"), 60, 0.5)
+        time.sleep(IDLE_SETTLE)
+        for _ in range(ROUNDS):
+            before = {key: usage(machine) for key, machine in machines.items()}
+            time.sleep(IDLE_WINDOW)
+            for (figure, side), machine in machines.items():
+                samples[figure][side].append((usage(machine) - before[figure, side]).cpu_percent)
+    return samples
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,70 @@
+"""The HTTP requests of one person's browser."""
+
+import time
+from http import HTTPStatus
+from typing import Any
+
+import requests
+from requests.adapters import HTTPAdapter
+
+from bench.connection import Connection
+
+WAIT_MAX = 120  # seconds on the waiting page
+
+
+class SourceAddress(HTTPAdapter):
+    def __init__(self, address: str) -> None:
+        self.address = address
+        super().__init__()
+
+    def init_poolmanager(self, *arguments: Any, **options: Any) -> None:
+        super().init_poolmanager(*arguments, source_address=(self.address, 0), **options)
+
+
+class Browser(requests.Session):
+    """A session with the instance at `url`, from the local address `source`."""
+
+    def __init__(self, url: str, source: str | None = None) -> None:
+        super().__init__()
+        self.trust_env = False
+        self.url = url
+        self.tags: dict[str, str | None] = {}  # the ETag of each cached path
+        self.polling = Connection(url, {"Accept-Encoding": "gzip"}, source=source)
+        if source:
+            self.mount("http://", SourceAddress(source))
+
+    @property
+    def cookie_header(self) -> str:
+        return "; ".join(f"{cookie.name}={cookie.value}" for cookie in self.cookies)
+
+    def look(self, path: str, **headers: str) -> requests.Response:
+        """Load a page, revalidating a cached copy."""
+        reply = self.get(f"{self.url}{path}", headers={**headers, "If-None-Match": self.tags.get(path)}, timeout=60)
+        reply.raise_for_status()
+        self.tags[path] = reply.headers.get("ETag")
+        return reply
+
+    def poll(self, path: str, **headers: str) -> None:
+        """Like `look`, for a fraction of its CPU time. It stores no cookies. Raises HttpError or OSError."""
+        if tag := self.tags.get(path):
+            headers["If-None-Match"] = tag
+        reply = self.polling.request("GET", path, headers=headers | {"Cookie": self.cookie_header})
+        self.tags[path] = reply.headers["ETag"]
+
+    def press(self, path: str, **fields: Any) -> str:
+        """Submit a form, and return the path that it redirects to. If that is a waiting page, wait there."""
+        headers = {"X-CSRFToken": self.cookies.get("csrftoken", "")}
+        reply = self.post(f"{self.url}{path}", fields, headers=headers, timeout=120, allow_redirects=False)
+        if reply.status_code == HTTPStatus.SEE_OTHER and "Retry-After" in reply.headers:
+            reply = self._wait_in_line(reply.headers["Location"])
+        assert reply.status_code == HTTPStatus.FOUND, reply.text
+        return str(reply.headers["Location"])
+
+    def _wait_in_line(self, path: str) -> requests.Response:
+        deadline = time.monotonic() + WAIT_MAX
+        while (
+            reply := self.get(self.url + path, timeout=120, allow_redirects=False)
+        ).status_code == HTTPStatus.ACCEPTED:
+            assert time.monotonic() < deadline, f"the server had no capacity for another student within {WAIT_MAX} s"
+            time.sleep(float(reply.headers["Retry-After"]))
+        return reply
