@@ -8,9 +8,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from core.kube.objects import Obj, key_of, labels_of
-from core.kube.pods import ANY_ADDRESS, BEST_EFFORT, host_ports, is_extended, qos_class, requests_of
+from core.kube.pods import ANY_ADDRESS, BEST_EFFORT, host_ports, is_extended, qos_class
 from core.kube.quantities import counts
 from core.kube.taints import MEMORY_PRESSURE, NO_EXECUTE, NO_SCHEDULE, first_untolerated, tolerates
+from core.kubelet.pod.sizes import size_of
 
 REJECTED = "Pod was rejected: "
 NOT_ENOUGH = "Node didn't have enough resource: {resource}, requested: {requested}, used: {used}, capacity: {capacity}"
@@ -37,7 +38,7 @@ class Rejection:
 class Demand:
     """What a pod takes of its node: millicores, bytes and numbers by resource, and ports of the host."""
 
-    requests: dict[str, int]
+    requests: Mapping[str, int]
     ports: list[HostPort]
 
 
@@ -75,7 +76,7 @@ class Occupancy:
 
 def demand_of(pod: Obj) -> Demand:
     """What the pod's spec asks for."""
-    return Demand(requests_of(pod), host_ports(pod["spec"]))
+    return Demand(size_of(pod["spec"]).requests, host_ports(pod["spec"]))
 
 
 def refuse_under_pressure(pod: Obj, pressures: Sequence[str]) -> Rejection | None:

@@ -14,6 +14,7 @@ from core.kube import controlplane
 from core.kube.conditions import new_condition, renewed
 from core.kube.definitions import VERSION
 from core.kube.objects import Obj
+from core.kube.remembering import remembered
 from core.kube.storage import DISK_DRIVER
 from core.kube.taints import NO_SCHEDULE, UNINITIALIZED
 from core.kube.times import timestamp
@@ -72,6 +73,7 @@ def ordinal(name: str) -> int:
     return (int(match.group(1)) if match else zlib.crc32(name.encode())) % NODES_MAX
 
 
+@remembered(2048)
 def internal_ip(name: str) -> str:
     """172.18.0.2 for worker-1: the node network is 172.18.0.0/15 (its first address is the gateway)."""
     if controlplane.is_control_plane(name):

@@ -23,6 +23,15 @@ def accounts_of(image: Image) -> Accounts:
 
 def user_of(image: Image, context: Mapping[str, Any]) -> User | None:
     """Whom the container runs as; `context`: its security context over the pod's. None: nobody knows."""
+    return _user_of(image, context) if context else _default_user(image)
+
+
+@lru_cache(maxsize=256)
+def _default_user(image: Image) -> User | None:
+    return _user_of(image, {})
+
+
+def _user_of(image: Image, context: Mapping[str, Any]) -> User | None:
     name, _, group = image.user.partition(":")
     asked, accounts = context.get("runAsUser"), accounts_of(image)
     if asked is None:

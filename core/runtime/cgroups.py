@@ -7,8 +7,12 @@ contended, a cpu limit a quota per period of 100 ms, a memory limit the point at
 from dataclasses import dataclass
 from typing import Any
 
+import orjson
+
 from core.kube.objects import Obj
+from core.kube.packing import packed
 from core.kube.quantities import count
+from core.kube.remembering import remembered
 
 PERIOD = 100_000  # microseconds
 PIDS_MAX = 4096  # podPidsLimit of this cluster's kubelets
@@ -52,7 +56,12 @@ class Limits:
 
 def limits_of(container: Obj) -> Limits:
     """Of a container of a pod's spec."""
-    resources: dict[str, Any] = container.get("resources") or {}
+    return _limits(packed(container.get("resources") or {}))
+
+
+@remembered(256)
+def _limits(text: bytes) -> Limits:
+    resources: dict[str, Any] = orjson.loads(text)
     requests, limits = resources.get("requests") or {}, resources.get("limits") or {}
 
     def read(source: dict[str, Any], name: str) -> int | None:

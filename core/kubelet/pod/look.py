@@ -53,7 +53,7 @@ class Slot:
         return self.state(now) in (State.CREATED, State.RUNNING)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # not frozen: that makes it five times as slow to build, and each sync builds several
 class Look:
     """What the rules go by.
 

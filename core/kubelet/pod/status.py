@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 
 from core.kube.conditions import disruption, with_condition
 from core.kube.objects import Obj
-from core.kube.pods import as_written, qos_class, resources_of
+from core.kube.pods import qos_class
 from core.kube.times import timestamp
 from core.kubelet.node import internal_ip
 from core.kubelet.pod.actions import Action
@@ -16,6 +16,7 @@ from core.kubelet.pod.conditions import FAILED, SUCCEEDED, conditions_of
 from core.kubelet.pod.containerstatus import container_status
 from core.kubelet.pod.look import Kind, Look
 from core.kubelet.pod.rules.end import End
+from core.kubelet.pod.sizes import size_of
 from core.kubelet.pod.standing import ContainerFacts, inits_of, mains_of, standings
 from core.runtime.records import State
 
@@ -54,7 +55,7 @@ def pod_status(look: Look, waits: Iterable[Action] = (), end: End | None = None)
     ordered = sorted(mains, key=lambda each: each.slot.name)
     status["containerStatuses"] = [container_status(each, has_inits=bool(inits)) for each in ordered]
     status["qosClass"] = old.get("qosClass") or qos_class(pod["spec"])
-    if asked := _asked_by_the_pod(pod["spec"]):
+    if asked := size_of(pod["spec"]).resources:
         if "requests" in asked:
             status["allocatedResources"] = asked["requests"]
         status["resources"] = asked
@@ -103,12 +104,3 @@ def phase_of(every: Sequence[ContainerFacts], *, done: bool) -> str:
     if waiting:
         return PENDING
     return RUNNING if running or stopped else PENDING
-
-
-def _asked_by_the_pod(spec: Obj) -> Obj:
-    """What is set aside for the pod as a whole, all containers together (KEP-5419); none for one that asks for none."""
-    asked: Obj = {}
-    for field in ("limits", "requests"):
-        if amounts := resources_of(spec, field):
-            asked[field] = as_written(amounts, spec)
-    return asked
