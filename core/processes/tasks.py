@@ -91,10 +91,12 @@ def drive(cluster_id: int, role: str) -> None:
     close_old_connections()
     wakeups = line()
     frames = wakeups.begin(cluster_id, role, may_move=not relays.get((cluster_id, role)))  # a move ends streams
-    if frames is None:
-        let_go((cluster_id, role))
-        return
     try:
+        if frames is None:  # the role has moved to another worker
+            if (cluster_id, role) in drivers:
+                drivers[cluster_id, role].flush()
+            let_go((cluster_id, role))
+            return
         left = backoffs.left(cluster_id, role)
         if left > 0:
             wake_after(cluster_id, role, left)
@@ -215,7 +217,7 @@ def finish(driver: Driver, role: str, next_due: float | None, *, busy: bool, wit
     """Record when the role is due next, and arrange for it. Its streams need it `within` wall seconds."""
     host, wall = driver.host, time.time()
     note(driver, role, host.now() if busy else next_due, wall)
-    subject = (host.cluster_id, role)
+    subject, within = (host.cluster_id, role), min(within, driver.detail_delay())
     delay = 0.0 if busy else host.cluster.wall_delay(next_due, wall) if next_due is not None else float("inf")
     if busy:
         line().try_wake(host.cluster_id, role)

@@ -1,5 +1,7 @@
 """With the wall clock, Events and journal events that only follow up on a write can wait for a later transaction."""
 
+from math import inf
+
 import pytest
 
 from bench.manifests import deployment
@@ -41,12 +43,11 @@ def test_a_burst_waits_for_one_transaction(workers):
     change(workers, "first")
     second, third = change(workers, "second"), change(workers, "third")
     assert not second()
-    due = workers.drivers[CONTROL_PLANE].next_due()
-    assert due == pytest.approx(workers.now(workers.row) + DETAIL_DELAY - 0.1, abs=1e-3)
+    assert workers.drivers[CONTROL_PLANE].detail_delay() == pytest.approx(DETAIL_DELAY - 0.1, abs=1e-3)
     workers.run(DETAIL_DELAY, [CONTROL_PLANE])
     assert second()
     assert third()
-    assert workers.drivers[CONTROL_PLANE].next_due() > workers.now(workers.row)
+    assert workers.drivers[CONTROL_PLANE].detail_delay() == inf
 
 
 def test_a_write_takes_the_waiting_detail_along(workers):

@@ -108,11 +108,16 @@ class Driver:
         return done
 
     def next_due(self) -> float | None:
-        """Return the virtual time at which a control loop or a process has to run next, or detail has to be saved."""
-        return min(filter(None, (self.host.agenda.next_due(), self._processes_due(), self._detail_due)), default=None)
+        """Return the virtual time at which a control loop or a process has to run next."""
+        return min(filter(None, (self.host.agenda.next_due(), self._processes_due())), default=None)
+
+    def detail_delay(self) -> float:
+        """Return the wall seconds until a drive has to save the detail that waits; infinite if none does."""
+        due = self._detail_due
+        return inf if due is None else self.host.cluster.wall_delay(due, self.host.clock.wall())
 
     def flush(self) -> None:
-        """Store the detail and the Events that wait for a transaction, because the clock was paused and none will come."""
+        """Store the detail and the Events that wait for a transaction, because this driver will not run again soon."""
         host = self.host
         if self._detail_due is not None or host.outbox:
             self._detail_due = None
