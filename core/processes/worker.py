@@ -21,8 +21,9 @@ from core.processes.placement import HEARTBEAT_EVERY, Placement, own_queue
 from core.processes.supervisor import COMMANDS
 
 GC_THRESHOLDS = 20_000, 20, 20
-M_TRIM_THRESHOLD, M_ARENA_MAX = -1, -8  # <malloc.h>
-TRIM_BYTES, ARENAS = 131_072, 2
+M_TRIM_THRESHOLD, M_MMAP_THRESHOLD, M_ARENA_MAX = -1, -3, -8  # <malloc.h>
+# uvloop allocates 256 KiB for each read from TLS. With lower thresholds, every request would map and unmap memory.
+TRIM_BYTES, MMAP_BYTES, ARENAS = 2 << 20, 1 << 20, 2
 
 
 def spare_memory() -> None:
@@ -35,6 +36,7 @@ def spare_memory() -> None:
     if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):  # only glibc has it
         mallopt(M_ARENA_MAX, ARENAS)
         mallopt(M_TRIM_THRESHOLD, TRIM_BYTES)
+        mallopt(M_MMAP_THRESHOLD, MMAP_BYTES)
     gc.collect()
     gc.freeze()
     gc.set_threshold(*GC_THRESHOLDS)
