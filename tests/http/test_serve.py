@@ -15,8 +15,10 @@ from core.apiserver.http.serve import (
     DISCARD_SECONDS,
     HEAD_MAX,
     HEAD_SECONDS,
+    JOINED_MAX,
     LINGER_SECONDS,
     BoundedProtocol,
+    JoiningTransport,
     WebSocketProtocol,
     is_ours,
 )
@@ -182,3 +184,22 @@ def test_a_refused_handshake_knows_the_certificate_and_logs_no_error(loop: Clock
     assert line.heard.startswith(b"HTTP/1.1 405 ")
     assert {"tls", "websocket.http.response"} <= scopes[0]["extensions"].keys()
     assert [record.message for record in caplog.records if record.levelno >= logging.ERROR] == []
+
+
+SIZED, CHUNKED = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n", b"HTTP/1.1 200 OK\r\n\r\n"
+
+
+@pytest.mark.parametrize(
+    ("written", "sent"),
+    [
+        pytest.param([SIZED, b"{}"], [SIZED + b"{}"], id="small"),
+        pytest.param([SIZED, b"x" * (JOINED_MAX + 1)], [SIZED, b"x" * (JOINED_MAX + 1)], id="large"),
+        pytest.param([CHUNKED, SIZED], [CHUNKED, SIZED], id="a stream whose data looks like a head"),
+    ],
+)
+def test_a_head_waits_only_for_a_body_of_known_length(written: list[bytes], sent: list[bytes]) -> None:
+    writes: list[bytes] = []
+    transport = JoiningTransport(SimpleNamespace(write=writes.append, close=None, is_closing=None))
+    for data in written:
+        transport.write(data)
+    assert writes == sent

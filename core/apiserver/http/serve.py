@@ -28,11 +28,35 @@ DISCARD_SECONDS = 300.0  # for the rest of a refused body; many clients read the
 LINGER_SECONDS = 2.0  # of silence that end a refused request with `Connection: close`
 HEAD_SECONDS = 20.0  # from a connection, or from the first byte of a later request, to the end of the head
 IDLE_SECONDS = 120  # longer than Go's clients keep an idle connection: who closes second can never lose a request
+JOINED_MAX = 16_384  # bytes of a body that are copied to join its head; a TLS record holds no more
 CANNOT_LISTEN = "cannot listen on {host}:{port}: {why}"
 
 
 class CannotListen(OSError):
     """The message says which address, and why."""
+
+
+class JoiningTransport:
+    """The transport of one response. It sends a head that announces a length together with the start of the body.
+
+    Two writes would be two TLS records and two packets, each of which wakes the client.
+    """
+
+    def __init__(self, transport: asyncio.Transport) -> None:
+        self.close, self.is_closing, self._write = transport.close, transport.is_closing, transport.write
+        self._head: bytes | None = None  # None until the first write
+
+    def write(self, data: bytes) -> None:
+        """Send `data`, unless it is such a head."""
+        if self._head is None and b"\r\ncontent-length: " in data:
+            self._head = data
+            return
+        head, self._head = self._head or b"", b""
+        if head and len(data) <= JOINED_MAX:
+            data = head + data
+        elif head:
+            self._write(head)
+        self._write(data)
 
 
 class BoundedProtocol(HttpToolsProtocol):
@@ -81,7 +105,11 @@ class BoundedProtocol(HttpToolsProtocol):
         self._have_head()
         previous = self.cycle
         super().on_headers_complete()
-        if self.cycle is not previous and not self.cycle.keep_alive:
+        if self.cycle is previous:
+            return
+        if self.scope["method"] != "HEAD":
+            self.cycle.transport = JoiningTransport(self.transport)  # type: ignore[assignment]
+        if not self.cycle.keep_alive:
             self.close_after_body = self.cycle.keep_alive = True
 
     def on_body(self, body: bytes) -> None:
