@@ -6,6 +6,7 @@ clock was set, a component was stopped), and after a second anyway.
 
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import NamedTuple
 
 from django.conf import settings
@@ -21,17 +22,19 @@ Lookup = Callable[[str], ApiServer]
 """The API server of the cluster of that name. Raises Cluster.DoesNotExist."""
 
 REMEMBERED = 1.0  # wall seconds
+LOOKUP_EVERY = 5.0  # wall seconds between two full lookups, which also record that the cluster is in use
 PLACES_UNKNOWN = 200  # half of the server's, so that a flood before the first lookup leaves room for other clusters
 
 
 class Entry(NamedTuple):
-    """A cluster that can be asked. `until` is monotonic; `is_whole`: no member is down and no wire cut."""
+    """A cluster that can be asked. `until` and `looked_up` are monotonic; `is_whole`: no member is down and no wire cut."""
 
     server: ApiServer
     batcher: Batcher
     cluster: Cluster
     until: float
     is_whole: bool
+    looked_up: float = 0.0
 
     @property
     def is_at_clock_limit(self) -> bool:
@@ -52,7 +55,7 @@ class Directory:
         """Raises NotFound, which names the clusters there are, and Unavailable."""
         entry = self._entries.get(name)
         if entry is None or entry.until < time.monotonic() or entry.is_at_clock_limit:
-            entry = self._entries[name] = self._look(name)
+            entry = self._entries[name] = (entry and self._renewed(entry)) or self._look(name)
         return entry
 
     def places(self, name: str) -> float:
@@ -79,6 +82,17 @@ class Directory:
         said = Cluster.unknown(name, tells_others=not settings.IS_SHARED)
         return NotFound(said, details={"name": name, "kind": "clusters"})
 
+    def _renewed(self, entry: Entry) -> Entry | None:
+        """Return the entry with a fresh row, or None if more than that may have changed."""
+        now = time.monotonic()
+        if now > entry.looked_up + LOOKUP_EVERY:
+            return None
+        with suppress(Cluster.DoesNotExist):
+            cluster = Cluster.read(entry.cluster.pk)
+            if cluster.topology == entry.cluster.topology:
+                return entry._replace(cluster=cluster, until=now + REMEMBERED)
+        return None
+
     def _look(self, name: str) -> Entry:
         try:
             server = self.lookup(name)
@@ -87,7 +101,8 @@ class Directory:
             raise self.missing(name) from None
         if not server.is_served():
             raise outage_error(cluster, server.now)
-        return Entry(server, self._batcher(server), cluster, time.monotonic() + REMEMBERED, not server.is_broken())
+        now = time.monotonic()
+        return Entry(server, self._batcher(server), cluster, now + REMEMBERED, not server.is_broken(), now)
 
     def _batcher(self, server: ApiServer) -> Batcher:
         batcher = self._batchers.get(server.cluster_id)
