@@ -168,3 +168,30 @@ def test_brief_batch_has_the_newest_state_of_every_object_and_counts_what_it_lea
     made = batch(changes, entries, Position(99, 99), Lineage(), detail=BRIEF)
     assert [row[4] for row in made["objects"]] == [len(changes) - 1, len(changes)]
     assert (len(made["journal"]), made["journal"][-1]["count"]) == (BRIEF.fine + 1, 2)
+
+
+def test_batch_leaves_no_parsed_version_in_the_watch_cache() -> None:
+    pod = changed("a", 1, "worker-1")
+    stored = Stored(dump_json(pod.object).encode(), 1)
+    assert made_of([pod._replace(now=stored)]) == made_of([pod])
+    assert stored.peek() is not stored.peek()
+    assert stored.peek() == stored.object
+    assert stored.peek() is stored.object
+
+
+@pytest.mark.parametrize(
+    ("kind", "actor", "before", "count"),
+    [
+        ("MODIFIED", "system:kube-scheduler", "", 1),
+        ("MODIFIED", "system:kube-controller-manager", "worker-1", 0),
+        ("MODIFIED", "system:node:worker-1", "worker-1", 0),
+        ("ADDED", "system:node:worker-1", None, 1),
+        ("DELETED", "system:kube-controller-manager", "worker-1", 0),
+    ],
+)
+def test_only_the_change_that_gives_a_pod_its_node_is_a_binding(
+    kind: str, actor: str, before: str | None, count: int
+) -> None:
+    then = None if before is None else changed("a", 1, before).now
+    made = made_of([changed("a", 2, "worker-1", kind)._replace(actor=actor, then=then)])
+    assert [event["k"] for event in made["journal"]] == ["bound"] * count

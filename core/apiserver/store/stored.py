@@ -41,6 +41,15 @@ class Stored:
         self._text = self._like = None
         return obj
 
+    def peek(self) -> Obj:
+        """Return the object without keeping it, for a reader that needs a version once. Read-only."""
+        text = self._text
+        if text is None:
+            return self.object
+        obj: Obj = orjson.loads(text)
+        obj["metadata"]["resourceVersion"] = str(self.revision)
+        return obj
+
     def is_still(self, text: bytes) -> bool:
         """Whether it was made of this text."""
         return self._sum == crc32(text)

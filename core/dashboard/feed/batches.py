@@ -7,7 +7,7 @@ any process, also after a restart of the server.
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-from core.client.transport import WatchEvent
+from core.apiserver.store.watchcache import Event
 from core.dashboard.feed.compact import COMPACT, compact
 from core.dashboard.feed.custom import is_custom
 from core.dashboard.feed.lineage import Lineage
@@ -15,6 +15,7 @@ from core.dashboard.feed.story import story_of
 from core.dashboard.feed.telling import journal_of, told
 from core.dashboard.feed.timeline import counts
 from core.dashboard.feed.traffic import on_wire
+from core.dashboard.feed.versions import Versions
 from core.journal.events import RequestsCounted
 from core.journal.reading import RawEntry
 from core.kube.numbers import is_number
@@ -54,7 +55,7 @@ class Position(NamedTuple):
 
 
 def batch(
-    changes: Sequence[WatchEvent],
+    changes: Sequence[Event],
     entries: Sequence[RawEntry],
     at: Position,
     lineage: Lineage,
@@ -68,10 +69,16 @@ def batch(
     counts   changes by virtual second, without heartbeats, for the time bar
     traffic  the entries that count requests, which the event log does not show
     """
+    versions = Versions()
     traffic = [entry.typed() for entry in entries if entry.kind is RequestsCounted]
     journal = journal_of((entry for entry in entries if entry.kind is not RequestsCounted), lineage, detail.fine)
-    journal += (told(entry, lineage) for entry in story_of(changes, registry, detail.events))
-    made: Batch = {"t": "batch", "at": list(at), "objects": states(changes, detail.states), "journal": journal}
+    journal += (told(entry, lineage) for entry in story_of(changes, versions, registry, detail.events))
+    made: Batch = {
+        "t": "batch",
+        "at": list(at),
+        "objects": states(changes, versions, detail.states),
+        "journal": journal,
+    }
     if counted := counts(changes):
         made["counts"] = counted
     if traffic:
@@ -79,7 +86,7 @@ def batch(
     return made
 
 
-def states(changes: Iterable[WatchEvent], most: int) -> list[list[Any]]:
+def states(changes: Iterable[Event], versions: Versions, most: int) -> list[list[Any]]:
     """Return each state that an object took. Of more than `most` changes, only the newest of each object is built."""
     drawn = [change for change in changes if change.resource in COMPACT or is_custom(change.resource)]
     if len(drawn) > most:
@@ -88,7 +95,7 @@ def states(changes: Iterable[WatchEvent], most: int) -> list[list[Any]]:
     found: list[list[Any]] = []
     for change in drawn:
         is_gone = change.type == "DELETED"
-        state = None if is_gone else compact(change.resource, change.object)
+        state = None if is_gone else compact(change.resource, versions[change.now])
         if is_gone or state is not None:
             found.append([change.resource, str(change.key), state, change.actor, change.revision])
     return found

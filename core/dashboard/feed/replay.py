@@ -9,7 +9,7 @@ from typing import Any
 
 from core.apiserver.server import ApiServer
 from core.apiserver.store.retained import RetainedObjects
-from core.client.transport import WatchEvent
+from core.apiserver.store.watchcache import Event
 from core.dashboard.feed.batches import Batch, Position, batch
 from core.dashboard.feed.reading import lineage_then, link_of, parts_of
 from core.dashboard.feed.store import drawn
@@ -26,7 +26,7 @@ BATCHES = 25  # in one answer
 AHEAD = 4000  # changes, and entries of the journal, that are looked at for them
 STEPS = (0.02, 10.0)  # virtual seconds in one batch, the least and the most
 
-Happened = WatchEvent | Entry[Any]
+Happened = Event | Entry[Any]
 
 
 def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:

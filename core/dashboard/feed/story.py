@@ -5,9 +5,10 @@ The journal does not have these, for the revisions do. Their entries are numbere
 
 from collections.abc import Iterable, Iterator
 
-from core.client.transport import WatchEvent
+from core.apiserver.store.watchcache import Event
 from core.dashboard.feed.gists import gist
 from core.dashboard.feed.lineage import is_person
+from core.dashboard.feed.versions import Versions
 from core.journal.events import Bound, Dropped, Reported, Written
 from core.journal.happening import Happening
 from core.journal.reading import Entry
@@ -15,32 +16,42 @@ from core.kube.events import about
 from core.kube.objects import Obj, is_deleting
 from core.kube.pods import node_of
 from core.kube.registry import BUILT_IN, Registry
+from core.kube.requests import NODE
 from core.kube.resources import CHATTER
 
 DID = {"ADDED": "created", "MODIFIED": "changed", "DELETED": "deleted"}
 
 
-def story_of(changes: Iterable[WatchEvent], registry: Registry, events_max: int) -> Iterator[Entry[Happening]]:
+def story_of(
+    changes: Iterable[Event], versions: Versions, registry: Registry, events_max: int
+) -> Iterator[Entry[Happening]]:
     """Yield the events that changes imply. Kubernetes Events beyond `events_max` are only counted, and not parsed."""
-    events: list[WatchEvent] = []
+    events: list[Event] = []
     for change in changes:
         if change.resource == "events" and change.type != "DELETED":
             events.append(change)
             if len(events) <= events_max:
-                yield Entry(change.revision, change.time, reported(change.object, change.actor, registry))
+                yield Entry(change.revision, change.time, reported(versions[change.now], change.actor, registry))
         if change.resource not in CHATTER and is_person(change.actor):
-            kind, key = change.object.get("kind", ""), str(change.key)
-            yield Entry(change.revision, change.time, Written(change.actor, did(change), kind, change.resource, key))
-        if change.resource == "pods" and (node := node_of(change.object)) and not (change.old and node_of(change.old)):
+            yield Entry(change.revision, change.time, written(change, versions[change.now]))
+        if change.resource == "pods" and (node := bound_to(change, versions)):
             yield Entry(change.revision, change.time, Bound(str(change.key), node))
     if len(events) > events_max:
         yield Entry(events[-1].revision, events[-1].time, Dropped(Reported.kind, len(events) - events_max))
 
 
-def did(change: WatchEvent) -> str:
-    """What somebody did by a change. Who deletes what has to end first only marks it: that is a deletion, too."""
-    is_marked = change.type == "MODIFIED" and is_deleting(change.object)
-    return DID["DELETED" if is_marked else change.type]
+def written(change: Event, obj: Obj) -> Written:
+    """Describe a person's write. Marking an object for deletion counts as deleting it."""
+    did = DID["DELETED" if change.type == "MODIFIED" and is_deleting(obj) else change.type]
+    return Written(change.actor, did, obj.get("kind", ""), change.resource, str(change.key))
+
+
+def bound_to(change: Event, versions: Versions) -> str:
+    """Return the node that this change gave a Pod, if it did. Most changes come from kubelets, which cannot bind."""
+    if change.type == "DELETED" or (change.type == "MODIFIED" and change.actor.startswith(NODE)):
+        return ""
+    node = node_of(versions[change.now])
+    return "" if not node or (change.then and node_of(versions[change.then])) else node
 
 
 def reported(event: Obj, actor: str = "", registry: Registry = BUILT_IN) -> Reported:
