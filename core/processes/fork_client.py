@@ -17,11 +17,17 @@ from typing import Any
 
 from django.conf import settings
 
+from core.processes.fork_server import WORKING
+
 POLL_INTERVAL = 0.25  # wall seconds between checks that the caller is still waiting
 
 
 class NoResult(Exception):
-    """The child has crashed or taken too long, or the caller has stopped waiting."""
+    """The child has crashed, or the caller has stopped waiting."""
+
+
+class NoProgress(NoResult):
+    """The child has not started, or has got next to no CPU time."""
 
 
 class ForkClient:
@@ -39,18 +45,25 @@ class ForkClient:
     def results(
         self, request: tuple[Any, ...], timeout: float, is_wanted: Callable[[], bool] = lambda: True
     ) -> Iterator[Any]:
-        """Yield the results of a request, for at most `timeout` wall seconds. Raises NoResult."""
+        """Yield the results of a request. Raises NoResult, or NoProgress after `timeout` wall seconds without progress.
+
+        A slow child is waited for. Its limit on CPU time does not depend on the machine's load.
+        """
         try:
             with self.connect() as connection:
                 connection.send(request)
                 deadline = time.monotonic() + timeout
                 while True:
                     while not connection.poll(POLL_INTERVAL):
-                        if time.monotonic() > deadline or not is_wanted():
+                        if not is_wanted():
                             raise NoResult
+                        if time.monotonic() > deadline:
+                            raise NoProgress
                     if (result := connection.recv()) is None:
                         return
-                    yield result
+                    deadline = time.monotonic() + timeout
+                    if result is not WORKING:
+                        yield result
         except (OSError, EOFError):
             raise NoResult from None
 

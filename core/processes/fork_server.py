@@ -1,7 +1,8 @@
 """A server process that imports everything once, and then forks a child for each request. `fork_client` starts it.
 
 A child works in an in-memory database, sends its results and exits. It has limits on CPU time and memory, runs at a low
-priority, and exits as soon as the client closes the connection.
+priority, and exits as soon as the client closes the connection. On a busy machine it can take long, so it sends WORKING
+while it gets CPU time.
 """
 
 import gc
@@ -11,6 +12,7 @@ import signal
 import socket
 import sys
 import threading
+import time
 from collections.abc import Callable, Iterable
 from multiprocessing.connection import Connection
 from typing import Any
@@ -21,6 +23,9 @@ IDLE = 900.0  # seconds without a message after which the process exits
 NICE = 5
 MEMORY_MAX = 4 << 30  # bytes of address space of one child
 CPU_MAX = 30  # seconds of one child
+WORKING = ...  # sent in place of a result
+WORKING_EVERY = 2.0  # wall seconds
+WORK_MIN = 0.01  # seconds of CPU time in that interval; a child that hangs uses less
 APPS = ["django.contrib.auth", "django.contrib.contenttypes", "core"]  # it serves no pages, and starts in half the time
 
 Handler = Callable[..., Iterable[Any]]
@@ -68,13 +73,18 @@ def set_up_django() -> None:
 def serve_request(client: Connection, handler: Handler) -> None:
     """In a child: receive one request, send each result and then None, and exit."""
     limit_self({resource.RLIMIT_AS: MEMORY_MAX, resource.RLIMIT_CPU: CPU_MAX})
-    code = 1
+    code, sending = 1, threading.Lock()
+
+    def send(message: object) -> None:
+        with sending:
+            client.send(message)
+
     try:
         request = client.recv()
-        threading.Thread(target=exit_on_disconnect, args=(client,), daemon=True).start()
+        threading.Thread(target=exit_on_disconnect, args=(client, send), daemon=True).start()
         for result in handler(*request):
-            client.send(result)
-        client.send(None)
+            send(result)
+        send(None)
         code = 0
     except BaseException:
         sys.excepthook(*sys.exc_info())
@@ -83,9 +93,18 @@ def serve_request(client: Connection, handler: Handler) -> None:
         os._exit(code)
 
 
-def exit_on_disconnect(client: Connection) -> None:
-    """Exit when the client disconnects. It sends nothing after its request, so any readable event means that."""
+def exit_on_disconnect(client: Connection, send: Callable[[object], None]) -> None:
+    """Report progress, and exit when the client disconnects."""
     try:
-        client.poll(None)
+        report_progress(client, send)
     finally:
         os._exit(1)
+
+
+def report_progress(client: Connection, send: Callable[[object], None]) -> None:
+    """Return when the client disconnects. It sends nothing after its request, so any readable event means that."""
+    used = time.process_time()
+    while not client.poll(WORKING_EVERY):
+        before, used = used, time.process_time()
+        if used - before >= WORK_MIN:
+            send(WORKING)

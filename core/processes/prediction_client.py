@@ -12,15 +12,16 @@ from core.engine.lifecycle import checkpoint
 from core.language import noted
 from core.models import Cluster, JournalEntry
 from core.processes import prediction_server
-from core.processes.fork_client import ForkClient, NoResult
+from core.processes.fork_client import ForkClient, NoProgress, NoResult
 from core.processes.fork_client import ServerProcess as ServerProcess
 
 BUDGET = 8.0  # wall seconds of simulation; the last estimate by then is the result
-TIMEOUT = 30.0  # wall seconds for a whole request, including the start of the server on a busy machine
+TIMEOUT = 30.0  # wall seconds without progress; the start of the server on a busy machine counts
 REQUESTS_MAX = 2  # concurrent requests; each one occupies a core
 HISTORY_MAX = 60_000  # rows of a cluster; copying a larger one would take longer than the prediction
 
 BUSY = noted("the server is busy with other predictions; try again in a moment")
+NO_PROGRESS = noted("the server is too busy for a prediction; try again in a moment")
 TOO_LARGE = noted("this cluster is too large to copy for a prediction ({rows} rows)")
 NO_RESULT = noted("the prediction ended without a result; see the server log")
 
@@ -56,6 +57,8 @@ def estimates(
             if isinstance(result, str):
                 raise NoForecast(result)
             yield result
+    except NoProgress:
+        raise NoForecast(NO_PROGRESS) from None
     except NoResult:
         raise NoForecast(NO_RESULT) from None
     finally:

@@ -12,16 +12,17 @@ from core.labs.drills import proofs, server, setup, verdict
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.script import Script
 from core.language import noted
-from core.processes.fork_client import ForkClient, NoResult
+from core.processes.fork_client import ForkClient, NoProgress, NoResult
 
 T = TypeVar("T")
 
 AT_ONCE = min(os.cpu_count() or 1, 4)  # set-ups, and as many checks
-TIMEOUT = 120.0  # wall seconds, including the start of the server on a busy machine
+TIMEOUT = 120.0  # wall seconds without progress; the start of the server on a busy machine counts
 PROOF_TIMEOUT = 600.0
 LEAD = 120.0  # virtual seconds before the current minute at which a cluster starts; a set-up takes about that long
 
 NO_RESULT = noted("the simulation ended without a result; see the server log")
+NO_PROGRESS = noted("the server is too busy for the simulation; try again in a moment")
 
 forks = ForkClient(server.__name__)
 set_up_slots = threading.BoundedSemaphore(AT_ONCE)
@@ -61,6 +62,8 @@ def call(function: Callable[..., T], *arguments: Any) -> T:
     """Return the result of a module-level function, which runs in a child. Raises JobFailed."""
     try:
         (result,) = forks.results((function, *arguments), TIMEOUT)
+    except NoProgress:
+        raise JobFailed(NO_PROGRESS) from None
     except NoResult:
         raise JobFailed(NO_RESULT) from None
     if isinstance(result, Exception):
