@@ -1,4 +1,4 @@
-"""A database that takes no writes: a file system mounted read-only, a full disk, a replica. Said in one sentence, and once.
+"""A database that takes no writes: a read-only file system, a full disk, a replica, or a lock that is held for too long.
 
 Everything else that a database can raise is a mistake of ours or a loss of connection, and stays what it is. Work goes on
 by itself once writes are taken again: whoever failed tries anew, from what the database says.
@@ -19,8 +19,15 @@ logger = logging.getLogger(__name__)
 READ_ONLY = noted("the database is read-only, so changes fail until you make it writable")
 FULL = noted("the database's disk is full, so changes fail until you free some space")
 DISK_FULL = noted("the server's disk is full, so the server cannot write a file until you free some space")
+BUSY = noted("the server is too busy to write to its database; try again in a moment")
 AGAIN = "the database accepts writes again"
-SQLITE = {"SQLITE_READONLY": READ_ONLY, "SQLITE_FULL": FULL, "SQLITE_IOERR_WRITE": FULL, "SQLITE_IOERR_FSYNC": FULL}
+SQLITE = {
+    "SQLITE_READONLY": READ_ONLY,
+    "SQLITE_FULL": FULL,
+    "SQLITE_IOERR_WRITE": FULL,
+    "SQLITE_IOERR_FSYNC": FULL,
+    "SQLITE_BUSY": BUSY,
+}
 POSTGRES = {"25006": READ_ONLY, "53100": FULL}  # read_only_sql_transaction, disk_full
 
 

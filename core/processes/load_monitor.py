@@ -45,6 +45,8 @@ class PageWaits:
 
 
 page_waits = PageWaits()
+overloaded = threading.Event()
+"""Set while `is_overloaded` was true at the last sample, for code that must not query the database."""
 
 
 def episode_of(load: ServerLoad) -> Episode:
@@ -84,6 +86,10 @@ def _run() -> None:
         time.sleep(SAMPLE_EVERY)
         try:
             take_sample()
+            if is_overloaded():
+                overloaded.set()
+            else:
+                overloaded.clear()
         except DatabaseError as error:
             logger.debug("cannot sample the load: %s", error)  # requests and workers report the same error
         finally:

@@ -9,7 +9,7 @@ from core.cost.telling import Bill
 from core.engine.analysis import predictions
 from core.engine.analysis.forecast import Wish
 from core.models import Prediction
-from core.processes import prediction_client
+from core.processes import load_monitor, prediction_client
 
 ABANDONED_AFTER = 4.0  # seconds without a poll after which a prediction is canceled
 PROBLEM = "problem"  # key of the error message that is stored instead of an impact report
@@ -51,4 +51,5 @@ def _compute(prediction: Prediction) -> None:
 
 
 def _is_wanted(pk: int) -> bool:
-    return time.monotonic() - _polled[pk] < ABANDONED_AFTER
+    """On an overloaded server, the poll of a page that is still open may be waiting for a thread."""
+    return time.monotonic() - _polled[pk] < ABANDONED_AFTER or load_monitor.overloaded.is_set()

@@ -9,6 +9,7 @@ from core.kubectl.cli.invocation import Failed, told
 from core.kubectl.cli.line import Refused
 from core.kubectl.process import Process
 from core.language import marked, tr
+from core.processes import load_monitor
 
 T = TypeVar("T")
 
@@ -18,6 +19,7 @@ TIMED_OUT = 124  # the exit status of timeout(1)
 
 COMPLETION = marked("# Completion is built into this terminal: press Tab.\n")
 TOO_LONG = marked("\n[stopped: time limit exceeded]\n")
+OVERLOADED = marked("[the server is over capacity; this is not a fault in the cluster]")
 
 
 async def within(seconds: float, work: Awaitable[T]) -> T:
@@ -26,7 +28,8 @@ async def within(seconds: float, work: Awaitable[T]) -> T:
         async with asyncio.timeout(seconds):
             return await work
     except TimeoutError:
-        raise Failed(tr(TOO_LONG).removesuffix("\n"), TIMED_OUT) from None
+        message = tr(TOO_LONG) + (tr(OVERLOADED) if load_monitor.overloaded.is_set() else "")
+        raise Failed(message.removesuffix("\n"), TIMED_OUT) from None
 
 
 async def report_failure(process: Process, work: Awaitable[int], prefix: str = "error: ") -> int:

@@ -25,6 +25,7 @@ from core.labs.registry import UnknownLab, lab_named
 from core.labs.steps import Broken
 from core.language import phrase, tr
 from core.models import Cluster, DrillEvent, ExamTask, LabRun
+from core.models.turns import turn
 
 logger = logging.getLogger(__name__)
 
@@ -152,7 +153,7 @@ class DrillSession:
     def _locked(self) -> Iterator[None]:
         """Read the records, let the caller change them, and store them with what follows from them."""
         run = self.run
-        with transaction.atomic():
+        with turn(), transaction.atomic():
             row = LabRun.objects.select_for_update().get(pk=run.pk)
             run.steps, run.moved, before = row.steps, row.moved, result_of(row)
             yield

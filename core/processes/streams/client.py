@@ -30,7 +30,9 @@ from core.processes.wakeups import line
 logger = logging.getLogger(__name__)
 
 TOO_MANY = "cluster-viz: {who} can have {count} open streams"
-NO_WORKER = "cluster-viz: the worker that runs the nodes is not responding"
+NO_WORKER = (
+    "cluster-viz: the server is busy, or the worker that runs the nodes has stopped; the cluster is not at fault"
+)
 FRAMES_AT_ONCE = 256
 
 
