@@ -7,12 +7,14 @@ clock was set, a component was stopped), and after a second anyway.
 import time
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from typing import NamedTuple
 
 from django.conf import settings
 
 from core.apiserver.availability import outage_error
 from core.apiserver.section.batcher import Batcher
+from core.apiserver.section.host_delay import HostDelay
 from core.apiserver.server import ApiServer
 from core.journal import Announcement, on_announcement
 from core.kube.errors import NotFound
@@ -109,7 +111,8 @@ class Directory:
         if batcher is None or batcher.server is not server:
             if batcher is not None:
                 batcher.close()
-            batcher = self._batchers[server.cluster_id] = Batcher(server, time.monotonic)
+            host_delay = partial(HostDelay, server.cluster_id, server.now)
+            batcher = self._batchers[server.cluster_id] = Batcher(server, time.monotonic, host_delay=host_delay)
         return batcher
 
     def _announced(self, announcement: Announcement) -> None:

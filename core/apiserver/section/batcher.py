@@ -10,12 +10,13 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from core.apiserver.section.host_delay import BUSY_WAIT, SERVER_BUSY, HostDelay, blame_server
 from core.apiserver.section.in_flight import REQUEST_TIMEOUT, Awaited, WebhookWait
 from core.apiserver.section.trace import Stage
 from core.apiserver.section.waits import PREMATURE, awaited
 from core.apiserver.server import ApiServer
 from core.journal import Announcement, on_announcement
-from core.kube.errors import ApiError, StoreTimeout, TooManyRequests
+from core.kube.errors import ApiError, StoreTimeout, TooManyRequests, Unavailable
 from core.kube.objects import Obj
 from core.kube.requests import Request, Waiting
 from core.models import Cluster
@@ -60,6 +61,7 @@ class Batcher:
     """The entry point for requests from threads. `wall` is the wall clock, in seconds from any origin.
 
     run_until   runs a cluster that has a manual clock up to a virtual time, while a write waits for its commit
+    host_delay  makes a `HostDelay`, if the cluster follows the wall clock
     """
 
     def __init__(
@@ -68,8 +70,9 @@ class Batcher:
         wall: Callable[[], float],
         patience: float = PATIENCE,
         run_until: Callable[[float], object] | None = None,
+        host_delay: Callable[[], HostDelay] | None = None,
     ) -> None:
-        self._run_until = run_until
+        self._run_until, self._host_delay = run_until, host_delay
         self.server = server
         self.wall = wall
         self.patience = patience
@@ -118,14 +121,25 @@ class Batcher:
         """Ask again until there is a leader, or what a controller was about to make is there, or patience ends.
 
         Only what certainly changed nothing is asked again. A write that no majority confirmed is answered at the end, too:
-        etcd waits for its request as long.
+        etcd waits for its request as long. Patience does not end while a busy server explains the error.
         """
-        while (left := began + self._patience_with(answer) - self.wall()) > 0:
+        delay = self._begin_waiting() if self._patience_with(answer) else None
+        is_behind = delay is not None
+        while isinstance(answer, ApiError) and (patience := self._patience_with(answer)):
+            waited = self.wall() - began
+            if waited >= patience and not is_behind:
+                break
+            if waited >= max(patience, BUSY_WAIT) and delay and delay.explains(answer, patience):
+                return blame_server(answer)
             with self._moved:
-                self._moved.wait(min(left, LOOK_AGAIN))
+                self._moved.wait(min(patience - waited, LOOK_AGAIN) if waited < patience else LOOK_AGAIN)
+            is_behind = delay is not None and delay.explains(answer, patience)  # first, so the last try is on time
             if not isinstance(answer, StoreTimeout) or answer.is_untouched:
                 answer = ask()
         return answer
+
+    def _begin_waiting(self) -> HostDelay | None:
+        return self._host_delay() if self._host_delay else None
 
     def _patience_with(self, answer: Obj | ApiError) -> float:
         """Seconds from its beginning for which a request with this answer waits; 0: the answer is final."""
@@ -137,20 +151,24 @@ class Batcher:
         """Wait until a write in flight is committed or overdue. With the clock paused, wait as long as for a leader."""
         if not isinstance(answer, Awaited):
             return answer
-        began = self.wall()
+        began, delay = self.wall(), self._begin_waiting()
         while isinstance(answer, Awaited) and not answer.is_overdue:
             if isinstance(answer, WebhookWait):
-                answer, began = self._after_webhooks(answer), self.wall()
+                answer = self._after_webhooks(answer, delay)
+                began, delay = self.wall(), self._begin_waiting()
                 continue
             if self._run_until is not None:
                 self._run_until(answer.check_at)
             elif not self._sleep_until(answer.check_at, began):
-                break
+                return blame_server(answer) if delay and delay.has_lost_time(WAIT_MAX) else answer
             (answer,) = self.server.follow_up([answer])
         return answer
 
-    def _after_webhooks(self, wait: WebhookWait) -> Obj | ApiError:
-        """Return the request's next answer. Its calls time out early if the clock is paused or slow."""
+    def _after_webhooks(self, wait: WebhookWait, delay: HostDelay | None) -> Obj | ApiError:
+        """Return the request's next answer. Its calls time out early if a user has paused or slowed the clock.
+
+        A busy server refuses the request instead, because a timeout would blame the webhook or even skip it.
+        """
         server, began = self.server, self.wall()
         if not self._webhook_waits.acquire(blocking=False):
             server.webhooks.cancel(wait.calls)
@@ -162,6 +180,8 @@ class Batcher:
                     self._run_until(time)
                 elif not self._sleep_until(time, began):
                     server.webhooks.cancel(wait.calls)
+                    if delay and delay.has_lost_time(WAIT_MAX):
+                        return Unavailable(SERVER_BUSY)
         finally:
             self._webhook_waits.release()
         return answer

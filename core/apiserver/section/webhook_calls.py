@@ -12,10 +12,11 @@ from typing import Protocol
 import orjson
 from django.db import transaction
 
+from core.apiserver.section.host_delay import BUSY_WAIT, has_workers
 from core.etcd import Group
 from core.journal import announce
 from core.kube.webhooks import DEADLINE_EXCEEDED, Outcome, Post
-from core.models import WebhookCall
+from core.models import Cluster, WebhookCall
 from core.models.turns import turn
 
 WEBHOOK_CALLS = "webhook calls"  # stands among the resources of an announcement, to wake the other side
@@ -79,10 +80,15 @@ class StoredDispatcher:
         _delete(list(ended))
 
     def finish(self, calls: Sequence[PendingCall]) -> None:
-        """Wait for as many wall seconds as the longest timeout has virtual ones."""
+        """Wait for as many wall seconds as the longest timeout has virtual ones, and longer for a worker.
+
+        A worker reports a timeout itself, so if it has not, it is late.
+        """
         if not self._may_block:
             return
         deadline = time.monotonic() + max(call.post.timeout for call in calls)
+        if has_workers(Cluster.read(self._group.cluster_id)):
+            deadline += BUSY_WAIT
         while any(call.outcome is None for call in calls) and time.monotonic() < deadline:
             time.sleep(POLL_EVERY)  # noqa: TID251
             self.poll(calls)
