@@ -45,6 +45,8 @@ class Plugin:
     """The resources it looks at, as kubectl names them; None: all."""
     verbs: ClassVar[frozenset[str]] = frozenset({"create"})
     subresources: ClassVar[frozenset[str]] = frozenset({""})
+    configured_by: ClassVar[str] = ""
+    """The resource without whose objects it admits everything. It is not called while the cluster has none."""
     on_by_default: ClassVar[bool] = True
     is_built_in: ClassVar[bool] = False
     """Whether a real API server does the same without a plugin, so that nobody can do without it."""

@@ -14,6 +14,8 @@ from core.kube.objects import Obj
 from core.kube.requests import Request
 from core.kube.resources import Resource
 
+MUTATING, VALIDATING = Stage.MUTATING, Stage.VALIDATING
+
 
 class Asked(NamedTuple):
     """The plugins that want to see one kind of request."""
@@ -25,17 +27,15 @@ class Asked(NamedTuple):
 def mutate(attempt: Attempt, batch: Batch) -> None:
     """Let the plugins complete the object, twice if a policy or webhook changed it. Raises what a plugin refuses with."""
     plugins = _chain(batch.switched, attempt.row.name, attempt.subresource, attempt.verb).mutating
-    for plugin in plugins:
-        _ask(plugin, Stage.MUTATING, attempt, batch)
+    _ask(plugins, MUTATING, attempt, batch)
     if attempt.reinvocations and any(state.has_changed for state in attempt.reinvocations.values()):
-        for plugin in plugins:
-            _ask(plugin, Stage.MUTATING, attempt, batch, default=None)
+        _ask(plugins, MUTATING, attempt, batch, default=None)
 
 
 def validate(attempt: Attempt, batch: Batch) -> None:
     """Let the plugins object. Raises what a plugin refuses with."""
-    for plugin in _chain(batch.switched, attempt.row.name, attempt.subresource, attempt.verb).validating:
-        _ask(plugin, Stage.VALIDATING, attempt, batch)
+    plugins = _chain(batch.switched, attempt.row.name, attempt.subresource, attempt.verb).validating
+    _ask(plugins, VALIDATING, attempt, batch)
 
 
 def admit_subresource(row: Resource, request: Request, batch: Batch, body: Obj, old: Obj | None = None) -> Obj:
@@ -50,16 +50,22 @@ def admit_subresource(row: Resource, request: Request, batch: Batch, body: Obj, 
     return obj
 
 
-def _ask(plugin: Plugin, stage: Stage, attempt: Attempt, batch: Batch, default: str | None = ADMITTED) -> None:
-    """Call one plugin and trace its verdict. `default` is the verdict of a plugin that returns none."""
-    try:
-        verdict = plugin.mutate(attempt, batch) if stage is Stage.MUTATING else plugin.validate(attempt, batch)
-    except ApiError as error:
-        if batch.trace.refused is None:
-            batch.trace.refuse(stage, error.message, plugin.name)
-        raise
-    if not plugin.writes_trace and (verdict := verdict or default):
-        batch.trace.note(stage, verdict, plugin.name)
+def _ask(
+    plugins: tuple[Plugin, ...], stage: Stage, attempt: Attempt, batch: Batch, default: str | None = ADMITTED
+) -> None:
+    """Call the plugins in order and trace their verdicts. `default` is the verdict of a plugin that returns none."""
+    trace = batch.trace
+    for plugin in plugins:
+        verdict = None
+        if not plugin.configured_by or batch.has_any(plugin.configured_by):
+            try:
+                verdict = plugin.mutate(attempt, batch) if stage is MUTATING else plugin.validate(attempt, batch)
+            except ApiError as error:
+                if trace.refused is None:
+                    trace.refuse(stage, error.message, plugin.name)
+                raise
+        if trace.is_told and not plugin.writes_trace and (verdict := verdict or default):
+            trace.note(stage, verdict, plugin.name)
 
 
 @lru_cache(maxsize=4096)

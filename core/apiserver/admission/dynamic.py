@@ -4,7 +4,6 @@ Reference: `admission.k8s.io/v1`, and apiserver `pkg/admission/plugin/webhook/re
 """
 
 from functools import cache
-from typing import ClassVar
 
 from core.apimachinery.causes import invalid, invalid_value
 from core.apimachinery.conversion import from_stored, spoken_row, to_stored
@@ -36,7 +35,6 @@ OPTIONS = {
 class DynamicPlugin(Plugin):
     """A plugin that the objects of the resource `configured_by` configure."""
 
-    configured_by: ClassVar[str]
     writes_trace = True
 
     @classmethod
@@ -46,7 +44,7 @@ class DynamicPlugin(Plugin):
 
     def configurations(self, attempt: Attempt, batch: Batch) -> list[Obj]:
         """Return the configuring objects by name."""
-        if not batch.has_any(self.configured_by) or _is_indirect(attempt, batch):
+        if _is_indirect(attempt, batch):
             return []
         return sorted(batch.all(self.configured_by), key=lambda obj: obj["metadata"]["name"])
 

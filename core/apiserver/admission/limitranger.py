@@ -31,6 +31,7 @@ class LimitRanger(Plugin):
 
     name = "LimitRanger"
     resources = frozenset({"pods", "persistentvolumeclaims"})
+    configured_by = "limitranges"
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
         """Set the defaults, and say so in an annotation."""

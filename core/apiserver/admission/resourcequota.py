@@ -28,6 +28,7 @@ class ResourceQuota(Plugin):
 
     name = "ResourceQuota"
     verbs = frozenset({"create", "update"})
+    configured_by = QUOTAS
 
     def validate(self, attempt: Attempt, batch: Batch) -> str | None:
         """Charge each quota that covers the object, or name the first that has too little left."""
