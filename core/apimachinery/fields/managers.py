@@ -185,6 +185,8 @@ def _shares(entries: Any) -> Shares | None:
 
 def _capped(shares: Shares) -> Shares:
     """With few enough managers that update: the oldest become one."""
+    if len(shares) <= UPDATES_MAX:
+        return shares
     updates = sorted((author for author in shares if author.operation == "Update"), key=lambda a: shares[a].time)
     excess = updates[: max(0, len(updates) - UPDATES_MAX + 1)] if len(updates) > UPDATES_MAX else []
     for author in excess:

@@ -45,24 +45,14 @@ def write(paths: Iterable[Path]) -> dict[str, Any]:
     for path in sorted(paths):  # a node comes before what is below it
         node = tree
         for element in path[:-1]:
-            below = node.setdefault(element, {})
-            if not below:
-                node[element] = below
+            below = node.get(element)
+            if below is None:
+                below = node[element] = {}
+            elif not below:  # it was written as a member, and now becomes an inner node
+                below[SELF] = {}
             node = below
         node.setdefault(path[-1], {})
-    members = frozenset(paths)
-    _mark(tree, (), members)
     return tree
-
-
-def _mark(tree: dict[str, Any], above: Path, members: Paths) -> None:
-    """Put "." into the inner nodes that are members themselves."""
-    for element, below in tree.items():
-        path = (*above, element)
-        if below:
-            _mark(below, path, members)
-            if path in members:
-                tree[element] = {SELF: {}} | below
 
 
 def text(path: Path) -> str:

@@ -52,14 +52,21 @@ def children(value: Any, schema: Definition) -> list[Child] | None:
 
 
 def _fields(value: dict[str, Any], schema: Definition) -> list[Child] | None:
+    if (schemas := _field_schemas(schema)) is None:
+        return None
+    properties, below = schemas
+    return [Child(FIELD + name, part, properties.get(name, below), name in properties) for name, part in value.items()]
+
+
+def _field_schemas(schema: Definition) -> tuple[dict[str, Definition], Definition] | None:
+    """The schemas of the declared fields, and that of all others. None if a map of this schema is one value."""
     known = resolve(schema)
     if "atomic" in (schema.get(MAP_TYPE), known.get(MAP_TYPE)):
         return None
     properties, others = known.get("properties", {}), known.get("additionalProperties")
-    if not properties and not isinstance(others, dict):
-        return None
-    below = others if isinstance(others, dict) else {}
-    return [Child(FIELD + name, part, properties.get(name, below), name in properties) for name, part in value.items()]
+    if isinstance(others, dict):
+        return properties, others
+    return (properties, {}) if properties else None
 
 
 def _items(value: list[Any], schema: Definition) -> list[Child] | None:
@@ -159,6 +166,16 @@ def compare(old: Any, new: Any, schema: Definition) -> Difference:
 def _compare(old: Any, new: Any, schema: Definition, path: Path, difference: Difference) -> None:
     if old == new:
         return
+    if type(old) is type(new) is dict and (schemas := _field_schemas(schema)) is not None:
+        properties, others = schemas
+        for name, part in new.items():
+            if name not in old:
+                _collect(part, properties.get(name, others), (*path, FIELD + name), difference.added)
+            elif old[name] != part:
+                _compare(old[name], part, properties.get(name, others), (*path, FIELD + name), difference)
+        for name in old.keys() - new.keys():
+            _collect(old[name], properties.get(name, others), (*path, FIELD + name), difference.removed)
+        return
     before, after = _children_beside(old, new, schema), _children_beside(new, old, schema)
     if before is None or after is None or (type(old) is not type(new) and None not in (old, new)):
         difference.modified.add(path)
@@ -168,11 +185,11 @@ def _compare(old: Any, new: Any, schema: Definition, path: Path, difference: Dif
         below = (*path, child.element)
         other = gone.pop(child.element, None)
         if other is None:
-            difference.added.update(_nodes(child, below))
+            _collect(child.value, child.schema, below, difference.added)
         else:
             _compare(other.value, child.value, child.schema, below, difference)
     for child in gone.values():
-        difference.removed.update(_nodes(child, (*path, child.element)))
+        _collect(child.value, child.schema, (*path, child.element), difference.removed)
 
 
 def _children_beside(value: Any, other: Any, schema: Definition) -> list[Child] | None:
@@ -182,13 +199,19 @@ def _children_beside(value: Any, other: Any, schema: Definition) -> list[Child] 
     return children(value, schema)
 
 
-def _nodes(child: Child, path: Path) -> Iterator[Path]:
-    """The paths of a part that came or went, and of all below it. A struct that Go always writes neither comes nor goes:
-    both sides are complete (`kube.structs`).
+def _collect(value: Any, schema: Definition, path: Path, found: set[Path]) -> None:
+    """Add the paths of a part that came or went, and of all below it. A struct that Go always writes neither comes nor
+    goes: both sides are complete (`apimachinery.structs`).
     """
-    yield path
-    for part in children(child.value, child.schema) or ():
-        yield from _nodes(part, (*path, part.element))
+    found.add(path)
+    if isinstance(value, dict):
+        if (schemas := _field_schemas(schema)) is not None:
+            properties, others = schemas
+            for name, part in value.items():
+                _collect(part, properties.get(name, others), (*path, FIELD + name), found)
+    elif isinstance(value, list):
+        for item in _items(value, schema) or ():
+            _collect(item.value, item.schema, (*path, item.element), found)
 
 
 def merge(live: Any, wanted: Any, schema: Definition) -> Any:

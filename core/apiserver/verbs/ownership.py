@@ -55,7 +55,7 @@ def record(row: Resource, request: Request, old: Obj | None, new: Obj, batch: Ba
         new["metadata"].pop("managedFields", None)
         return
     author = Author(_manager(request), "Update", row.api_version, request.subresource)
-    before, after = (completed(row, obj) for obj in (old or {"metadata": {}}, new))
+    before, after = completed(row, old or {"metadata": {}}), completed(row, new)
     update(before, after, _schema(row), author, timestamp(batch.now))
     new["metadata"] = after["metadata"]
 
