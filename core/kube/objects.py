@@ -33,6 +33,11 @@ def clone(obj: Obj) -> Obj:
     return copy
 
 
+def with_own_metadata(obj: Obj) -> Obj:
+    """A copy in which you can set top-level fields and those of the metadata. It shares their values with `obj`."""
+    return obj | {"metadata": dict(obj["metadata"])}
+
+
 def take_over(target: Obj, source: Obj, names: Iterable[str]) -> None:
     """Make the fields `names` of `target` what they are in `source`, absence included."""
     for name in names:

@@ -155,7 +155,7 @@ def _remove_finalizer(obj: Obj, batch: Batch) -> None:
 def _set_terminating(obj: Obj, state: tuple[str, str, str], batch: Batch) -> None:
     value, reason, message = state
     condition = new_condition("Terminating", value, timestamp(batch.now), reason, message)
-    obj["status"]["conditions"] = with_condition(obj["status"].get("conditions"), condition)
+    obj["status"] = obj["status"] | {"conditions": with_condition(obj["status"].get("conditions"), condition)}
 
 
 def _by_server(request: Request) -> Request:

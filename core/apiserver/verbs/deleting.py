@@ -18,7 +18,7 @@ from core.apiserver.strategies import strategy_of
 from core.apiserver.strategies.base import Strategy
 from core.apiserver.verbs.reading import find
 from core.kube.errors import Conflict, success
-from core.kube.objects import Obj, clone, finalizers_of, is_deleting
+from core.kube.objects import Obj, finalizers_of, is_deleting, with_own_metadata
 from core.kube.requests import ACCEPTED, Request
 from core.kube.resources import CRDS, Resource
 from core.kube.times import parse_timestamp, timestamp
@@ -52,7 +52,7 @@ def delete(row: Resource, request: Request, batch: Batch) -> Obj:
     attempt = Attempt("delete", row, "", request.namespace, request.name, user, None, old, request.is_dry_run)
     admission.mutate(attempt, batch)
     admission.validate(attempt, batch)
-    new = clone(old)
+    new = with_own_metadata(old)
     strategy.clean_up(new, batch, request)
     grace = strategy.grace_seconds(old, options)
     pending = _mark(new, _policy(strategy, old, options), grace, options, batch)

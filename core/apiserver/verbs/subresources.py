@@ -18,7 +18,7 @@ from core.apiserver.verbs.scale import get_scale, patch_scale, update_scale
 from core.apiserver.verbs.writing import check_preconditions, decoded, patched, replace
 from core.kube.conditions import new_condition, with_condition
 from core.kube.errors import BadRequest, Conflict, MethodNotAllowed, success
-from core.kube.objects import Obj, clone, is_deleting
+from core.kube.objects import Obj, annotations_of, is_deleting, with_own_metadata
 from core.kube.requests import CREATED, Request
 from core.kube.resources import REGISTRY, Resource
 from core.kube.times import timestamp
@@ -62,12 +62,11 @@ def bind(row: Resource, request: Request, batch: Batch) -> Obj:
         raise _binding_conflict(name, ASSIGNED.format(name=name, node=old["spec"]["nodeName"]))
     if old["spec"].get("schedulingGates"):
         raise _binding_conflict(name, IS_GATED.format(name=name))
-    new = clone(old)
-    new["spec"]["nodeName"] = node
-    new["metadata"].setdefault("annotations", {}).update(meta.get("annotations") or {})
+    status = dict(old.get("status") or {})
+    new = with_own_metadata(old) | {"spec": old["spec"] | {"nodeName": node}, "status": status}
+    new["metadata"]["annotations"] = annotations_of(old) | dict(meta.get("annotations") or {})
     if not new["metadata"]["annotations"]:
         del new["metadata"]["annotations"]
-    status = new.setdefault("status", {})
     scheduled = new_condition("PodScheduled", "True", timestamp(batch.now), lastProbeTime=None)
     status["conditions"] = with_condition(status.get("conditions"), scheduled)
     status.pop("nominatedNodeName", None)  # it has been kept (KEP-5278)
