@@ -22,6 +22,11 @@ QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity"
 INT_OR_STRING = "io.k8s.apimachinery.pkg.util.intstr.IntOrString"
 TIMES = (f"{META}Time", f"{META}MicroTime")
 QUANTITY_PATTERN = r"^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][-+]?[0-9]{1,3})?$"
+PLAIN_TIME_PATTERN = (
+    r"^[0-9]{4}-((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30))"
+    r"T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]{6})?Z$"
+)
+"""Most timestamps. The validator accepts these without calling `is_timestamp`, which is Python."""
 NOT_ZERO: dict[str, Definition] = {
     "string": {"minLength": 1},
     "integer": {"not": {"enum": [0]}},
@@ -59,7 +64,7 @@ def _compact(name: str) -> Definition:
     if name == INT_OR_STRING:
         return {"type": ["string", "integer"]}
     if name in TIMES:
-        return {"type": "string", "format": "time"}
+        return {"type": "string", "anyOf": [{"pattern": PLAIN_TIME_PATTERN}, {"format": "time"}]}
     compact = _compact_field(definitions()[name])
     for field in times_of(name):  # Go writes null where they are zero: a null there is nothing to mend
         compact["properties"][field] = {"anyOf": [compact["properties"][field], {"type": "null"}]}

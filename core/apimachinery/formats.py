@@ -25,6 +25,9 @@ _LABEL_1035: Final = re.compile(_LABEL_1035_PATTERN)
 _QUALIFIED: Final = re.compile(_QUALIFIED_PATTERN)
 _VALUE: Final = re.compile(_VALUE_PATTERN)
 _CONFIG_KEY: Final = re.compile(_CONFIG_KEY_PATTERN)
+_IPV4: Final = re.compile(r"\.".join(["(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"] * 4))
+PRIVATE_PREFIXES = ("10.", "172.", "192.")
+"""How the addresses of Pods and nodes start. None of these is special, and `ipaddress` is slow."""
 
 EMPTY = "must be non-empty"
 TOO_LONG = "must be no more than {most} characters"
@@ -201,9 +204,10 @@ def port_name(text: str) -> str | None:
     return PORT_NAME_EDGES if text[0] == "-" or text[-1] == "-" else None
 
 
-@remembered(1024)
 def ip_address(text: str) -> str | None:
     """Of version 4 or 6."""
+    if _IPV4.fullmatch(text):
+        return None
     try:
         ipaddress.ip_address(text)
     except ValueError:
@@ -263,6 +267,8 @@ def user_id(value: int) -> str | None:
 
 def special_address(text: str) -> str | None:
     """An address nobody else can reach: endpoints and external IPs must not be such. `text` is an address."""
+    if text.startswith(PRIVATE_PREFIXES):
+        return None
     ip = ipaddress.ip_address(text)
     if ip.is_unspecified:
         return UNSPECIFIED.format(ip=text)

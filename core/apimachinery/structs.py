@@ -133,13 +133,13 @@ def completed(resource: Resource, obj: Obj) -> Obj:
     """`obj`, which conforms to its kind, with all that Go would have written; the same object if nothing was missing."""
     if isinstance(resource, CustomResource):
         return obj
-    name = definition_name(resource)
-    return obj if _checker(name).is_valid(obj) else _struct(obj, shape(name))
+    return obj if _checker(resource).is_valid(obj) else _struct(obj, shape(definition_name(resource)))
 
 
 @cache
-def _checker(name: str) -> Any:
+def _checker(resource: Resource) -> Any:
     """Whether an object of this type is complete, yes or no: most are, and a compiled schema knows it in microseconds."""
+    name = definition_name(resource)
     found: dict[str, Definition] = {}
     return jsonschema_rs.Draft4Validator({"allOf": [_described(shape(name), name, found)], "definitions": found})
 

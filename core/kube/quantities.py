@@ -80,8 +80,12 @@ def _saturated(value: Decimal) -> Decimal:
 
 def canonical(text: Quantity) -> str:
     """The form the API server stores: `0.5` → `500m`, `1024Mi` → `1Gi`. Raises BadQuantity."""
-    value, family = _parsed(str(text))
-    return write(value, family)
+    return _canonical(str(text))
+
+
+@remembered(1024, REMEMBERED_MAX)
+def _canonical(text: str) -> str:
+    return write(*_parsed(text))
 
 
 def write(value: Decimal, family: str = "decimal") -> str:

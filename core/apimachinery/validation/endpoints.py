@@ -3,7 +3,6 @@
 Reference: kubernetes `pkg/apis/core/validation` (ValidateEndpoints), `pkg/apis/discovery/validation`.
 """
 
-import ipaddress
 from collections.abc import Iterator
 
 from core.apimachinery import formats
@@ -36,13 +35,13 @@ def endpoints(obj: Obj) -> Iterator[Cause]:
 
 
 def _address(address: Obj, field: str) -> Iterator[Cause]:
-    if formats.ip_address(address.get("ip", "")):
-        yield invalid_value(f"{field}.ip", address.get("ip", ""), formats.IP_ADDRESS)
+    if fault := formats.ip_address(address.get("ip", "")):
+        yield invalid_value(f"{field}.ip", address.get("ip", ""), fault)
     if address.get("hostname"):
         yield from checked(f"{field}.hostname", address["hostname"], formats.dns_label)
     if "nodeName" in address:
         yield from checked(f"{field}.nodeName", address["nodeName"], formats.dns_subdomain)
-    if not formats.ip_address(address.get("ip", "")):
+    if not fault:
         yield from checked(f"{field}.ip", address["ip"], formats.special_address)
 
 
@@ -117,7 +116,7 @@ def _of_type(field: str, address: str, kind: str) -> Iterator[Cause]:
     if kind == "FQDN":
         yield from domain_name(field, address)
     elif kind in NOT_OF_FAMILY:
-        if not formats.ip_address(address) and ipaddress.ip_address(address).version != int(kind[-1]):
+        if not formats.ip_address(address) and (":" in address) != (kind == "IPv6"):
             yield invalid_value(field, address, NOT_OF_FAMILY[kind])
         yield from reachable_address(field, address)
 
