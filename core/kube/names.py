@@ -18,6 +18,7 @@ SUFFIX_LENGTH = 5
 NAME_LENGTH_MAX = 63
 HASHED_MAX = 65_536  # bytes of a template whose hash is remembered
 FNV_OFFSET, FNV_PRIME = 2166136261, 16777619
+UUID_FIXED_BITS, UUID_VERSION_4 = 0xF000_C000 << 48, 0x4000_8000 << 48  # the version and the variant
 
 
 def suffix(random: Random, length: int = SUFFIX_LENGTH) -> str:
@@ -28,6 +29,12 @@ def suffix(random: Random, length: int = SUFFIX_LENGTH) -> str:
 def generated(prefix: str, random: Random) -> str:
     """A name for `generateName: prefix`, cut so that it stays a DNS label."""
     return prefix[: NAME_LENGTH_MAX - SUFFIX_LENGTH] + suffix(random)
+
+
+def uid(random: Random) -> str:
+    """Return a UUID of version 4. It equals that of `uuid.UUID`, which takes three times as long."""
+    digits = f"{random.getrandbits(128) & ~UUID_FIXED_BITS | UUID_VERSION_4:032x}"
+    return f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
 
 
 def safe_encode(text: str) -> str:

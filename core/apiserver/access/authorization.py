@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from core.apiserver.access.attributes import Attributes, Decision, attributes_of
-from core.apiserver.access.nodeauthorizer import authorize_node
+from core.apiserver.access.nodeauthorizer import ALLOW, authorize_node
 from core.apiserver.store.watchcache import WatchCache
 from core.kube.errors import NotAuthorized
 from core.kube.objects import Obj
@@ -89,7 +89,7 @@ class Authorizer:
     def decide(self, user: User, attributes: Attributes) -> Decision:
         """Never raises: `authorize` does, with the words a client is told."""
         if MASTERS in user.groups:
-            return Decision(True, "")
+            return ALLOW
         node = node_name_of(user)
         by_node = authorize_node(self.cache, node, attributes) if node is not None else None
         if by_node is not None and by_node.allowed:

@@ -6,7 +6,6 @@ one is the section's plus the operations so far); should etcd number them otherw
 Of a dry run nothing is staged: that is seen to here, and no handler has to think of it.
 """
 
-import uuid
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from random import Random
@@ -24,6 +23,7 @@ from core.etcd import Op, Section
 from core.etcd.space import Quota
 from core.kube.customresources import CustomResource
 from core.kube.errors import Forbidden, StoreFull
+from core.kube.names import uid
 from core.kube.objects import Key, Obj
 from core.kube.packing import packed
 from core.kube.registry import Registry
@@ -54,11 +54,11 @@ class Batch:
     staged: dict[str, dict[Key, Obj | None]] = field(default_factory=dict)
     ops: list[Op] = field(default_factory=list)
     written: list[Obj | None] = field(default_factory=list)  # the object each op puts; None where it deletes
-    trace: Trace = field(default_factory=lambda: Trace(Request("", "")))
+    trace: Trace = field(init=False)  # set by `begin`
     switched: tuple[tuple[str, bool], ...] = ()
     work: Work | None = None
     has_drawn: bool = False
-    _shared_random: Random = field(init=False)
+    _shared_random: Random | None = None  # seeding takes a while, and updates draw nothing
     _own_random: Random | None = None
     _undo: list[tuple[str, Key, bool, Obj | None]] = field(default_factory=list)
     _event_bytes_put: int = 0  # an upper bound of how much this batch adds to the Events
@@ -68,7 +68,6 @@ class Batch:
 
     def __post_init__(self) -> None:
         self._quota = Quota(self.section)
-        self._shared_random = Random(self.seed)
         self.switched = tuple(sorted(self.section.cluster.admission.items()))
 
     @property
@@ -81,6 +80,8 @@ class Batch:
         """The source of names, addresses and UIDs. A deferred request has its own, which repeats with each attempt."""
         self.has_drawn = True
         if self.work is None:
+            if self._shared_random is None:
+                self._shared_random = Random(self.seed)
             return self._shared_random
         if self._own_random is None:
             self._own_random = Random(self.work.seed)
@@ -127,9 +128,8 @@ class Batch:
         """As this batch leaves it: what it has written so far goes before what is committed. None when there is none,
         or no longer.
         """
-        key = Key(namespace, name)
         table = self.staged.get(resource)
-        if table is not None and key in table:
+        if table and (key := Key(namespace, name)) in table:
             return table[key]
         return self.cache.get(resource, namespace, name)
 
@@ -149,7 +149,7 @@ class Batch:
 
     def new_uid(self) -> str:
         """Of the form that a real server gives, but drawn from the cluster's seed, so that runs repeat."""
-        return str(uuid.UUID(int=self.random.getrandbits(128), version=4))
+        return uid(self.random)
 
     def put(self, row: Resource, obj: Obj, old: Obj | None, request: Request) -> Obj:
         """Stage `obj` over `old` (None: it must not exist). It becomes shared: do not change it afterwards.
@@ -171,14 +171,16 @@ class Batch:
         if not self._quota.admits(len(value)):
             raise StoreFull
         key = Key(meta.get("namespace", ""), meta["name"])
-        growth = len(value) - self.cache.size(row.name, key)
+        cache, cluster = self.cache, self.section.cluster
         if row.name == EVENTS:
             self._event_bytes_put += len(value)
-            if self.cache.event_bytes + self._event_bytes_put > self.section.cluster.limits.events:
-                self._make_room_for_event(row, key, growth)
-        elif growth > 0 and self.cache.stored - self.cache.event_bytes + growth > self.section.cluster.limits.stored:
+            if cache.event_bytes + self._event_bytes_put > cluster.limits.events:
+                self._make_room_for_event(row, key, len(value) - cache.size(EVENTS, key))
+        elif (growth := len(value) - cache.size(row.name, key)) > 0 and (
+            cache.stored - cache.event_bytes + growth > cluster.limits.stored
+        ):
             raise StoreFull
-        elif old is None and self.section.cluster.guest:
+        elif old is None and cluster.guest:
             self._check_number(row, meta["name"])
         if old is None and row.name == "pods":
             self._check_pods(meta["name"])

@@ -71,10 +71,11 @@ def admit(request: Request, view: Batch | ReadSource) -> Resource:
     row = REGISTRY.get(request.resource) or view.registry.find(request.resource, request.version)
     if row is None:
         raise NotFound
-    known_by = Credential.NONE if request.user == ANONYMOUS else request.credential
-    view.trace.note(Stage.AUTHENTICATION, known_by, request.user.name)
-    decision = authorize(view.authorizer, request.user, attributes_of(request))
-    view.trace.note(Stage.AUTHORIZATION, ALLOWED, decision.reason)
+    trace, user = view.trace, request.user
+    if trace.is_told:
+        trace.note(Stage.AUTHENTICATION, Credential.NONE if user == ANONYMOUS else request.credential, user.name)
+    decision = authorize(view.authorizer, user, attributes_of(request))
+    trace.note(Stage.AUTHORIZATION, ALLOWED, decision.reason)
     return row
 
 

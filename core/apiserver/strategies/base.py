@@ -66,7 +66,7 @@ class Strategy:
 
     def content(self, obj: Obj) -> Any:
         """What, when it differs, counts as a new generation."""
-        return {name: value for name, value in obj.items() if name not in ("metadata", "status")}
+        return obj | {"metadata": None, "status": None}
 
     def settle(self, new: Obj | None, old: Obj | None, batch: Batch, request: Request) -> None:
         """Write what has to change with the object, once that is staged; `new` is None when it is gone."""

@@ -171,7 +171,8 @@ def _create_by_apply(row: Resource, request: Request, batch: Batch) -> Obj:
 def decoded(row: Resource, request: Request, batch: Batch) -> Obj:
     """The object in the request's body."""
     obj = decoding.decode(row, request)
-    batch.trace.note(Stage.DECODE, noted("decoded as {kind}", kind=row.kind))
+    if batch.trace.is_told:
+        batch.trace.note(Stage.DECODE, noted("decoded as {kind}", kind=row.kind))
     return obj
 
 
@@ -292,8 +293,10 @@ def _warn_as_kubernetes(row: Resource, request: Request, new: Obj, old: Obj | No
 def _validate(batch: Batch, check: Callable[..., list[Cause]], row: Resource, obj: Obj, *more: object) -> None:
     """Raises Invalid, with every cause there is."""
     causes = batch.outside(check, row, obj, *more) if can_be_slow(row, obj) else check(row, obj, *more)
-    batch.trace.request.warnings += [str(cause) for cause in causes if cause.reason == WARNING]
-    if causes := [cause for cause in causes if cause.reason != WARNING]:
+    if causes:
+        batch.trace.request.warnings += [str(cause) for cause in causes if cause.reason == WARNING]
+        causes = [cause for cause in causes if cause.reason != WARNING]
+    if causes:
         error = invalid(row, obj["metadata"].get("name", ""), causes)
         batch.trace.refuse(Stage.VALIDATION, error.message)
         raise error
