@@ -1,5 +1,7 @@
 """Formats of names, numbers and addresses."""
 
+import ipaddress
+from random import Random
 from typing import Any
 
 import pytest
@@ -66,3 +68,17 @@ def test_a_fault_is_told_in_the_real_words(check: Any, text: str, told: str) -> 
 def test_every_check_takes_any_text(text: str) -> None:
     for check in (formats.dns_subdomain, formats.qualified_name, formats.port_name, formats.ip_address, formats.cidr):
         assert check(text) is None or check(text)
+
+
+def test_the_pattern_for_ipv4_agrees_with_the_standard_library() -> None:
+    random = Random(1)
+    parts = ["0", "1", "10", "99", "127", "172", "192", "249", "255"] * 4 + ["256", "01", "", "1\n", "٣", "300"]
+    for _ in range(2000):
+        text = ".".join(random.choices(parts, k=random.choice([3, 4, 4, 4, 5])))
+        try:
+            address = ipaddress.ip_address(text)
+        except ValueError:
+            assert formats.ip_address(text) == formats.IP_ADDRESS
+        else:
+            assert formats.ip_address(text) is None
+            assert bool(formats.special_address(text)) == (address.is_loopback or address.is_unspecified)

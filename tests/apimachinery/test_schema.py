@@ -5,10 +5,11 @@ from typing import Any
 import pytest
 
 from core.apimachinery import schema
+from core.apimachinery.compiled import validator
 from core.kube.errors import BadRequest
 from core.kube.objects import Obj, clone
 from core.kube.resources import REGISTRY, TABLE, Resource
-from core.kube.times import parse_timestamp
+from core.kube.times import is_timestamp, parse_timestamp
 
 PODS, SECRETS, EVENTS = (REGISTRY[name] for name in ("pods", "secrets", "events"))
 POD: Obj = {
@@ -161,3 +162,10 @@ def test_times_of_every_zone_are_read(text: str, seconds: float) -> None:
 def test_what_is_no_time_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r".*"):
         parse_timestamp(text)
+
+
+def test_the_compiled_schema_accepts_exactly_the_valid_timestamps() -> None:
+    days = [f"{year}-{month:02}-{day:02}" for year in (2026, 2028) for month in range(14) for day in range(33)]
+    times = ["23:59:59Z", "24:00:00Z", "00:60:00Z", "00:00:60Z", "00:00:00.123456Z", "00:00:00+01:00", "00:00:00Z\n"]
+    for text in (f"{day}T{time}" for day in days for time in times):
+        assert validator(EVENTS).is_valid({"lastTimestamp": text}) == is_timestamp(text), text

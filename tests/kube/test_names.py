@@ -1,9 +1,10 @@
 """Names the cluster makes up: hashes, suffixes."""
 
 from random import Random
+from uuid import UUID
 
 from core.apimachinery import formats
-from core.kube.names import ALPHABET, fnv32a, generated, safe_encode, template_hash
+from core.kube.names import ALPHABET, fnv32a, generated, safe_encode, template_hash, uid
 
 
 def test_hash_is_fnv_1a() -> None:
@@ -30,3 +31,8 @@ def test_generated_names_stay_labels() -> None:
     assert len(name) == 63
     assert formats.dns_label(name) is None
     assert generated("web-", Random(7)) == generated("web-", Random(7))
+
+
+def test_a_uid_is_the_uuid_of_the_same_random_bits() -> None:
+    ours, theirs = Random(1), Random(1)
+    assert [uid(ours) for _ in range(200)] == [str(UUID(int=theirs.getrandbits(128), version=4)) for _ in range(200)]
