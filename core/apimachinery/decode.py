@@ -142,11 +142,14 @@ def check(value: Any) -> str | None:
     return None
 
 
+def has_nul(text: bytes) -> bool:
+    """Return whether JSON may hold a NUL."""
+    return text.find(rb"\u0000") >= 0
+
+
 def without_nul(text: bytes) -> bytes:
     """Replace each NUL in JSON by U+FFFD. For what a component writes, such as a container's termination message."""
-    if rb"\u0000" not in text:
-        return text
-    return NUL_ESCAPE.sub(lambda match: match[1] or rb"\ufffd", text)
+    return NUL_ESCAPE.sub(lambda match: match[1] or rb"\ufffd", text) if has_nul(text) else text
 
 
 def _number_fault(number: float) -> str | None:

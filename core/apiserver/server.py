@@ -16,6 +16,7 @@ from core.apiserver.access.authentication import authenticate, by_certificate
 from core.apiserver.access.authorization import Authorizer
 from core.apiserver.clientclock import ClientClock, ClockReading
 from core.apiserver.section import pipeline
+from core.apiserver.section.admitted import AdmissionCache
 from core.apiserver.section.asides import Asides
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.decisions import Decision, decide_all, settle, want_newest, withdraw_reads
@@ -96,6 +97,7 @@ class ApiServer:
         self.asides = Asides()
         self.watches: set[Watch] = set()
         self.authorizer = Authorizer(self.cache)
+        self.admitted = AdmissionCache(self.cache)
         self.now = now
         self.offset = offset
         self.client_clock = ClientClock(self.cache)
@@ -352,7 +354,7 @@ class ApiServer:
         is_timed, is_told = section.is_timed, self.watched(section.cluster)
         # Sections with writes in flight share a revision, and must not draw the same names and UIDs.
         seed = f"{section.cluster.seed}:{section.revision}:{attempt}{section.log_end if is_timed else ''}"
-        batch = Batch(section, self.cache, self.authorizer, seed, self.kubelets)
+        batch = Batch(section, self.cache, self.authorizer, self.admitted, seed, self.kubelets)
         traces = [Trace(request, self.stopwatch, is_told) for request in requests]
         decisions = decide_all(traces, batch, isolated=is_timed and can_wait)
         outcomes = section.propose(batch.ops)

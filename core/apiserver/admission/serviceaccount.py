@@ -5,16 +5,19 @@ The volume `kube-api-access-…` is projected: the kubelet asks for the token it
 Reference: plugin/pkg/admission/serviceaccount/admission.go.
 """
 
+from random import Random
 from typing import Any
 
 from core.apiserver.admission.base import PODS, Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.kube.names import suffix
+from core.kube.objects import Obj
 from core.kube.wellknown import MIRROR
 from core.language import noted
 
 DEFAULT = "default"
 MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"
+VOLUME_PREFIX = "kube-api-access-"
 TOKEN_SECONDS = 3607  # an hour and a bit: odd on purpose, so that it can be told from what a person asked for
 NOT_FOUND = 'error looking up service account {namespace}/{name}: serviceaccount "{name}" not found'
 
@@ -54,11 +57,28 @@ class ServiceAccount(Plugin):
         ]
         if not containers:
             return
-        volume = "kube-api-access-" + suffix(batch.random)
+        volume = VOLUME_PREFIX + suffix(batch.random)
         for container in containers:
             mounts = container.get("volumeMounts") or []
             container["volumeMounts"] = [*mounts, {"name": volume, "readOnly": True, "mountPath": MOUNT_PATH}]
         spec["volumes"] = [*(spec.get("volumes") or ()), {"name": volume, "projected": _projection()}]
+
+
+def with_new_volume_name(spec: Obj, random: Random) -> Obj:
+    """Return an admitted spec as the plugin makes it for another Pod. The result shares the unchanged parts."""
+    volumes = spec.get("volumes")
+    if not volumes or not (old := volumes[-1]["name"]).startswith(VOLUME_PREFIX):
+        return spec
+    renamed = {"name": VOLUME_PREFIX + suffix(random)}
+    spec = spec | {"volumes": [*volumes[:-1], volumes[-1] | renamed]}
+    for kind in ("initContainers", "containers"):
+        if kind in spec:
+            spec[kind] = containers = list(spec[kind])
+            for index, container in enumerate(containers):
+                *others, last = container["volumeMounts"]
+                if last["name"] == old:
+                    containers[index] = container | {"volumeMounts": [*others, last | renamed]}
+    return spec
 
 
 def _projection() -> dict[str, Any]:

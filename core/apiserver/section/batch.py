@@ -13,6 +13,7 @@ from typing import TypeVar, TypeVarTuple
 
 from core.apimachinery.customversions import convert
 from core.apiserver.access.authorization import Authorizer
+from core.apiserver.section.admitted import AdmissionCache
 from core.apiserver.section.deferred import Call, Deferred, Work
 from core.apiserver.section.trace import Stage, Trace
 from core.apiserver.section.webhook_calls import PendingCall
@@ -49,6 +50,7 @@ class Batch:
     section: Section
     cache: WatchCache
     authorizer: Authorizer
+    admitted: AdmissionCache
     seed: int | str
     kubelets: Kubelets | None = None
     staged: dict[str, dict[Key, Obj | None]] = field(default_factory=dict)

@@ -17,7 +17,7 @@ from core.apiserver.section.batch import Batch
 from core.apiserver.section.deferred import Deferred
 from core.apiserver.section.trace import Stage
 from core.apiserver.store.listing import ReadSource
-from core.apiserver.verbs import computed, deleting, measuring, reading, writing
+from core.apiserver.verbs import computed, deleting, measuring, reading, repeated, writing
 from core.apiserver.verbs.customresources import check_request
 from core.apiserver.verbs.reviews import REVIEWS
 from core.apiserver.verbs.subresources import SUBRESOURCES, create_binding
@@ -52,7 +52,7 @@ MEASURES: dict[str, Handler] = {"get": measuring.get, "list": measuring.list_met
 def decide(request: Request, view: Batch | ReadSource) -> Obj:
     """Answer one request, staging what it changes; a `ReadSource` is enough for a read. Raises ApiError."""
     row = admit(request, view)
-    handler = handler_of(row, request)
+    handler = repeated.HANDLERS.get((request.verb, row.name, request.subresource)) or handler_of(row, request)
     options.check(request)
     request.code, request.warnings = CREATED if request.verb == "create" else OK, []
     try:

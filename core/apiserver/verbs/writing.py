@@ -79,7 +79,7 @@ def _create(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
     for name in SYSTEM_FIELDS:
         meta.pop(name, None)
     if not meta.get("name") and meta.get("generateName"):
-        meta["name"] = _generate(row, request, batch, meta["generateName"])
+        meta["name"] = generate_name(row, request, batch, meta["generateName"])
     if not request.is_apply:
         _record_created(row, request, batch, obj)
     if isinstance(row, CustomResource):
@@ -171,9 +171,14 @@ def _create_by_apply(row: Resource, request: Request, batch: Batch) -> Obj:
 def decoded(row: Resource, request: Request, batch: Batch) -> Obj:
     """The object in the request's body."""
     obj = decoding.decode(row, request)
+    note_decoded(row, batch)
+    return obj
+
+
+def note_decoded(row: Resource, batch: Batch) -> None:
+    """Add the line of the decoding stage to the trace."""
     if batch.trace.is_told:
         batch.trace.note(Stage.DECODE, noted("decoded as {kind}", kind=row.kind))
-    return obj
 
 
 def patched(row: Resource, request: Request, current: Obj, batch: Batch) -> Obj:
@@ -303,7 +308,7 @@ def _validate(batch: Batch, check: Callable[..., list[Cause]], row: Resource, ob
     batch.trace.note(Stage.VALIDATION, VALID)
 
 
-def _generate(row: Resource, request: Request, batch: Batch, prefix: str) -> str:
+def generate_name(row: Resource, request: Request, batch: Batch, prefix: str) -> str:
     """A free name: the prefix and five characters."""
     for _ in range(GENERATE_TRIES):
         name = generated(prefix, batch.random)
