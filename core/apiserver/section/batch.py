@@ -56,7 +56,7 @@ class Batch:
     staged: dict[str, dict[Key, Obj | None]] = field(default_factory=dict)
     ops: list[Op] = field(default_factory=list)
     written: list[Obj | None] = field(default_factory=list)  # the object each op puts; None where it deletes
-    trace: Trace = field(init=False)  # set by `begin`
+    trace: Trace = field(default_factory=lambda: Trace(Request("", "")))
     switched: tuple[tuple[str, bool], ...] = ()
     work: Work | None = None
     has_drawn: bool = False

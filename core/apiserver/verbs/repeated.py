@@ -5,7 +5,7 @@ result from `section/admitted.py`, and do only what differs between them. The re
 draws equal those of the general path, which also handles every request that is unusual or invalid.
 """
 
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable
 from typing import Any
 
 import orjson
@@ -153,7 +153,7 @@ def _create_again(row: Resource, request: Request, batch: Batch, obj: Obj, admit
     return batch.put(row, obj, None, request)
 
 
-HANDLERS = {
+HANDLERS: dict[tuple[str, str, str], Callable[[Resource, Request, Any], Obj]] = {
     ("create", "pods", ""): create_pod,
     ("create", "events", ""): create_event,
     # These kinds have no defaults in their status, and no plugin mutates it.

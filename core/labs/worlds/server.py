@@ -7,6 +7,7 @@ from typing import Any, NamedTuple, cast
 
 from core.apiserver.access.authorization import Authorizer
 from core.apiserver.admission.serviceaccount import ServiceAccount
+from core.apiserver.section.admitted import AdmissionCache
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.pipeline import decide
 from core.apiserver.store.watchcache import WatchCache
@@ -48,7 +49,7 @@ class Server:
         cluster = SimpleNamespace(admission=switched, etcd={}, limits=ALONE, guest=False)
         self._section = SimpleNamespace(cluster=cluster, now=START, revision=0)
         cache = _Nothing(0)
-        self._batch = _Unlocked(cast("Any", self._section), cache, Authorizer(cache), seed=1)
+        self._batch = _Unlocked(cast("Any", self._section), cache, Authorizer(cache), AdmissionCache(cache), seed=1)
         self._heard = heard
         self.execute(Request("create", "namespaces", body={"metadata": {"name": NAMESPACE}}))
 

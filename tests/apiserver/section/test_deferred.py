@@ -19,6 +19,7 @@ def review(monkeypatch):
                 batch.outside(function, attempt.name, (attempt.obj or attempt.old).get("data"), batch.now)
 
         monkeypatch.setattr(ResourceQuota, "validate", validate)
+        monkeypatch.setattr(ResourceQuota, "configured_by", "")
 
     return install
 
