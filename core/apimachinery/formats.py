@@ -204,6 +204,7 @@ def port_name(text: str) -> str | None:
     return PORT_NAME_EDGES if text[0] == "-" or text[-1] == "-" else None
 
 
+@remembered(1024)
 def ip_address(text: str) -> str | None:
     """Of version 4 or 6."""
     if _IPV4.fullmatch(text):
