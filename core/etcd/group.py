@@ -3,6 +3,8 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from django.db import connection
+
 from core.etcd.lock import locked
 from core.etcd.roster import Roster
 from core.etcd.section import Section
@@ -27,16 +29,21 @@ class Group:
         self.cluster_id = cluster_id
         self._now = now
         self._watched = watched
-        self._roster = Roster(cluster_id)
+        self._roster: Roster | None = None  # None during a section, so that a rollback leaves nothing behind
 
     @contextmanager
     def transaction(self) -> Iterator[Section]:
         """One critical section. Raises Cluster.DoesNotExist; an exception inside rolls everything back."""
+        is_nested = connection.in_atomic_block  # then it can be rolled back later, without this object noticing
         try:
             with locked(self.cluster_id) as cluster:
-                section = Section(cluster, self._now(cluster), self._roster, watched=self._watched(cluster))
+                roster, self._roster = self._roster or Roster(self.cluster_id), None
+                section = Section(cluster, self._now(cluster), roster, watched=self._watched(cluster))
                 yield section
                 section.save()
+                if not is_nested:
+                    roster.keep(cluster)
+                self._roster = roster
         except BaseException:
-            self._roster = Roster(self.cluster_id)  # what it holds in memory did not happen
+            self._roster = None  # the commit may have failed
             raise

@@ -18,6 +18,9 @@ Row = tuple[Any, ...]
 
 DISK = 'term, vote, "commit", snapshot_index, snapshot_term, runs, configurations, blank'
 COLUMNS = f"id, name, node_id, state, {DISK}, memory"
+PK, NODE_ID, STATE, COMMIT, RUNS, MEMORY = map(
+    COLUMNS.split(", ").index, ("id", "node_id", "state", '"commit"', "runs", "memory")
+)
 
 MEMBERS_MAX = 7  # each more makes every write slower
 CONFIGURATIONS_CACHED = 64  # most clusters never change their members, and share one
@@ -111,6 +114,18 @@ class Member:
         """Give a stopped member the data directory of a restored snapshot."""
         self.log = log
         self._disk = HardState(log.last_term, 0, log.commit, False)
+
+    def grow(self, before: Row, row: Row) -> bool:
+        """Take in the entries that another process stored, where only commit, runs and memory can differ between the rows.
+
+        Return False if its memory differs, as a leader's does: then it has to be built anew.
+        """
+        log = self.log
+        if self.raft is None or row[MEMORY] != before[MEMORY] or row[COMMIT] < log.commit or log.is_changing:
+            return False
+        log.runs, log.commit = [(term, first, last) for term, first, last in orjson.loads(row[RUNS])], row[COMMIT]
+        self.raft.ready()  # the other process has carried out these duties
+        return True
 
     def take_snapshot(self) -> None:
         """Compact a log that has grown long; what a slow follower may still ask for is kept."""

@@ -31,17 +31,23 @@ class Minutes:
 
     def record(self, happening: Happening) -> None:
         """Give it the next number."""
-        cluster = self.cluster
-        shared = (self.time, cluster.revision, happening.kind)
+        if happening.packed:
+            self.record_packed(happening.kind, happening.to_wire())
+            return
+        if self._pack:
+            self._close_pack()
+        cluster, actor, data = self.cluster, happening.who[:ACTOR_MAX], dump_json(happening.to_wire())
+        cluster.journal_seq += 1
+        self._rows.append((cluster.pk, cluster.journal_seq, self.time, cluster.revision, happening.kind, actor, data))
+
+    def record_packed(self, kind: str, data: dict[str, Any]) -> None:
+        """Record an event of a packed kind from its JSON form, which is five times cheaper than building the object."""
+        shared = (self.time, self.cluster.revision, kind)
         if self._pack and shared != self._shared:
             self._close_pack()
-        cluster.journal_seq += 1
-        if happening.packed:
-            self._pack.append(happening.to_wire())
-            self._shared, self._last = shared, cluster.journal_seq
-        else:
-            actor, data = happening.who[:ACTOR_MAX], dump_json(happening.to_wire())
-            self._rows.append((cluster.pk, cluster.journal_seq, *shared, actor, data))
+        self.cluster.journal_seq += 1
+        self._pack.append(data)
+        self._shared, self._last = shared, self.cluster.journal_seq
 
     def save(self) -> None:
         """Write them, in plain SQL as all that every section writes."""

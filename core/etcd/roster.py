@@ -1,7 +1,8 @@
 """All members of one cluster, kept from one section to the next.
 
-They are rebuilt only when their rows are not what was last written from here, that is, when another process or a fault
-changed them: parsing three members costs more than the rest of a small section.
+Every change to a member's row also advances the cluster's revision, journal or topology (`Section.save` sees to that). So
+the rows are read only if one of those numbers has moved since this process committed, and a member is rebuilt only if its
+row differs from what was last written from here.
 """
 
 from operator import itemgetter
@@ -12,8 +13,8 @@ from django.db import connection
 
 from core.etcd.conditions import Conditions
 from core.etcd.growth import has_only_grown
-from core.etcd.members import COLUMNS, Member, Row, text
-from core.models import EtcdMember
+from core.etcd.members import COLUMNS, COMMIT, MEMORY, NODE_ID, PK, RUNS, STATE, Member, Row, text
+from core.models import Cluster, EtcdMember
 
 READ = f"SELECT {COLUMNS} FROM core_etcdmember WHERE cluster_id = %s"
 WRITE = (
@@ -21,10 +22,12 @@ WRITE = (
     " snapshot_term = %s, runs = %s, configurations = %s, blank = %s, memory = %s, applied = %s WHERE id = %s"
 )
 WRITE_GROWTH = 'UPDATE core_etcdmember SET "commit" = %s, applied = %s, runs = %s, memory = %s WHERE id = %s'
+_growth = itemgetter(COMMIT, COMMIT, RUNS, MEMORY, PK)
 
 
 class Roster:
-    """`conditions` are as of the cluster's topology number `conditions_at`."""
+    """`conditions` are as of the cluster's topology number `conditions_at`. `is_settled`: whether the members were settled
+    when they were saved, and nothing has changed since."""
 
     def __init__(self, cluster_id: int) -> None:
         self.cluster_id = cluster_id
@@ -33,15 +36,29 @@ class Roster:
         self.members: list[Member] = []
         self.conditions = Conditions()
         self.conditions_at = -1
+        self.is_settled = False
+        self._saved_at: tuple[int, int, int] | None = None
 
-    def load(self, seed: int) -> list[Member]:
+    def load(self, cluster: Cluster) -> list[Member]:
         """The members by id, as their rows are now."""
+        saved_at, self._saved_at = self._saved_at, None
+        if saved_at == _position(cluster):
+            return self.members
         rows = read_rows(self.cluster_id)
-        self.seed = seed
-        if rows != self.rows:
-            self.rows = rows
-            self.members = members_of(rows, seed)
+        self.seed, self.is_settled = cluster.seed, False
+        if has_only_grown(self.rows, rows):
+            self.members = [
+                member if row == before or member.grow(before, row) else Member(row, member.seed)
+                for member, before, row in zip(self.members, self.rows, rows, strict=True)
+            ]
+        else:
+            self.members = members_of(rows, cluster.seed)
+        self.rows = rows
         return self.members
+
+    def keep(self, cluster: Cluster) -> None:
+        """Trust the saved members for as long as the cluster's numbers stay as they are now."""
+        self._saved_at = _position(cluster)
 
     def admit(self, name: str, id: int) -> Member:
         """Start a member on an empty disk; the group does not know of it yet. Ids only grow, so it is the last."""
@@ -66,9 +83,9 @@ class Roster:
         if changed:
             with connection.cursor() as cursor:
                 if has_only_grown(self.rows, rows):
-                    cursor.executemany(WRITE_GROWTH, [(row[6], row[6], row[9], row[12], row[0]) for row in changed])
+                    cursor.executemany(WRITE_GROWTH, list(map(_growth, changed)))
                 else:
-                    cursor.executemany(WRITE, [(*row[3:], row[6], row[0]) for row in changed])
+                    cursor.executemany(WRITE, [(*row[STATE:], row[COMMIT], row[PK]) for row in changed])
         self.rows = rows
 
 
@@ -76,7 +93,7 @@ def read_rows(cluster_id: int) -> list[Row]:
     """The rows of a cluster's members by id, comparable with what `Member.row` answers."""
     with connection.cursor() as cursor:
         cursor.execute(READ, [cluster_id])
-        rows = sorted(cursor.fetchall(), key=itemgetter(2))  # cheaper than ORDER BY node_id
+        rows = sorted(cursor.fetchall(), key=itemgetter(NODE_ID))  # cheaper than ORDER BY node_id
     if connection.vendor == "sqlite":  # gives back the very text
         return [(*row[:11], bool(row[11]), row[12]) for row in rows]
     return [(*row[:9], _json(row[9]), _json(row[10]), bool(row[11]), _json(row[12])) for row in rows]
@@ -85,6 +102,10 @@ def read_rows(cluster_id: int) -> list[Row]:
 def members_of(rows: list[Row], seed: int) -> list[Member]:
     """Members made anew from their rows. `seed` is the cluster's: it decides their election timeouts."""
     return [Member(row, f"{seed}:etcd") for row in rows]
+
+
+def _position(cluster: Cluster) -> tuple[int, int, int]:
+    return cluster.revision, cluster.journal_seq, cluster.topology
 
 
 def _json(value: Any) -> str:

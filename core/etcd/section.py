@@ -40,7 +40,7 @@ class Section:
     def __init__(self, cluster: Cluster, now: float, roster: Roster, *, watched: bool = False) -> None:
         self.cluster = cluster
         self.now = now
-        self.members = roster.load(cluster.seed)
+        self.members = roster.load(cluster)
         self.minutes = Minutes(cluster, now)
         self.wires = Wires(roster, cluster, self.minutes, watched=watched)
         self._roster = roster
@@ -50,7 +50,7 @@ class Section:
         self._ticking = Ticking(self.wires, self.minutes, now, self._move)
         self._reads = 0
         self._found = tuple(roster.rows)
-        self._was_settled = is_settled = self._ticking.is_settled
+        self._was_settled = is_settled = roster.is_settled or self._ticking.is_settled
         self._had_quorum = is_settled or has_quorum(self.members, self.wires.conditions)
         if not is_settled:
             self._ticking.catch_up()
@@ -224,6 +224,7 @@ class Section:
             history.write_empty(self.cluster.pk, self.wires.opened, self.now)
         self.wires.flush()
         self._roster.save()
+        self._roster.is_settled = is_settled
         self._note_members(is_settled=is_settled)
         self.minutes.save()
         if self.changes or self.minutes:
@@ -234,9 +235,13 @@ class Section:
                 )
 
     def _note_members(self, *, is_settled: bool) -> None:
-        """Keep what cannot be worked out later: how the members were before this section."""
+        """Keep what cannot be worked out later: how the members were before this section.
+
+        Growth needs no record, unless nothing else tells other processes that the rows have changed (`roster`).
+        """
         before, after = self._found, self._roster.rows
-        if (is_settled and self._was_settled and growth.has_only_grown(before, after)) or list(before) == after:
+        is_plain = is_settled and self._was_settled and (self.changes or self.minutes)
+        if (is_plain and growth.has_only_grown(before, after)) or list(before) == after:
             return
         self.record(Before(growth.MEMBERS, growth.noted(before, after)))
 

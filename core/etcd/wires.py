@@ -53,6 +53,7 @@ class Wires:
         """Read the faults. Call this after you change them within a section."""
         self.roster.conditions = conditions_now(self.cluster.pk, self.members)
         self.roster.conditions_at = self.cluster.topology
+        self.roster.is_settled = False
 
     @property
     def conditions(self) -> Conditions:
@@ -135,7 +136,7 @@ class Wires:
                 arrives = self._post(message, line)
             elif arrives:
                 line.append(message)
-            if self.watched and not self._is_routine(message, arrives=arrives):
+            if self.watched and not (conditions.needs_heartbeats and self._is_routine(message, arrives=arrives)):
                 self._note_message(message, is_lost=not arrives)
         if self.watched and ready.committed:
             self._commits[member.name] = ready.committed[1]
@@ -155,7 +156,7 @@ class Wires:
     def _is_routine(self, message: Message, *, arrives: bool) -> bool:
         """Whether to leave a heartbeat out of the journal. They go on for as long as a fault lasts, so a section journals
         only the first that each link loses."""
-        if message.type not in HEARTBEATS or not self.conditions.needs_heartbeats or self.conditions.is_held:
+        if message.type not in HEARTBEATS or self.conditions.is_held:
             return False
         if arrives or (message.sender, message.receiver) in self._losses:
             return True
@@ -199,24 +200,23 @@ class Wires:
             self.record(Dropped(RaftMessage.kind, self._sent - JOURNALED_MAX))
         for member in self.members:
             if commit := self._commits.get(member.name):
-                self.record(Committed(member.name, commit, member.raft.term if member.raft else 0))
+                data = {"member": member.name, "commit": commit, "term": member.raft.term if member.raft else 0}
+                self.minutes.record_packed(Committed.kind, data)
 
     def _note_message(self, message: Message, *, is_lost: bool) -> None:
         self._sent += 1
         if self._sent > JOURNALED_MAX:
             return
-        sender, receiver = self.by_id[message.sender].name, self.by_id[message.receiver].name
-        self.record(
-            RaftMessage(
-                type=message.type,
-                from_=sender,
-                to=receiver,
-                term=message.term,
-                index=message.index,
-                log_term=message.log_term,
-                entries=sum(last - first + 1 for _, first, last in message.entries),
-                commit=message.commit,
-                reject=message.reject,
-                lost=is_lost,
-            )
-        )
+        data = {
+            "type": message.type,
+            "from": self.by_id[message.sender].name,
+            "to": self.by_id[message.receiver].name,
+            "term": message.term,
+            "index": message.index,
+            "log_term": message.log_term,
+            "entries": sum(last - first + 1 for _, first, last in message.entries) if message.entries else 0,
+            "commit": message.commit,
+            "reject": message.reject,
+            "lost": is_lost,
+        }
+        self.minutes.record_packed(RaftMessage.kind, data)
