@@ -4,6 +4,7 @@ import json
 from typing import Any
 
 from core.dashboard.feed.batches import Position
+from core.dashboard.feed.reader import FeedReader
 from core.dashboard.feed.reading import read_batch, status_at, status_of
 from core.dashboard.feed.snapshot import snapshot
 from core.faults import act
@@ -69,3 +70,18 @@ class Recorder:
 
     def to_json(self) -> str:
         return json.dumps({"snapshot": self.snapshot, "batches": self.batches}, separators=(",", ":"), sort_keys=True)
+
+
+class UnpolledRecorder(Recorder):
+    """Records what a `FeedReader` sends between two polls. `status` is the true one, which the page may not have got."""
+
+    def __init__(self, world: World) -> None:
+        super().__init__(world)
+        self.reader = FeedReader(self.server, wall=lambda: 0.0)
+        self.read()
+
+    def read(self) -> None:
+        if made := self.reader.read():
+            self.at = Position(*made["at"])
+            self.batches.append({"ms": self.ms, "batch": made | {"now": self.world.now}})
+        self.status = status_of(Cluster.objects.get(pk=self.world.cluster.pk))

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from core.kube.errors import ApiError
-from tests.dashboard.recorder import EVERY, Recorder
+from tests.dashboard.recorder import EVERY, Recorder, UnpolledRecorder
 from tests.world import World
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -111,6 +111,21 @@ def test_two_leaders_killed_one_after_the_other_end_in_the_true_picture(speed: f
     check(*recorders)
 
 
+def test_the_page_extends_the_logs_of_a_stable_etcd_without_its_status() -> None:
+    recorder = UnpolledRecorder(settled("unpolled", workers=1, profile="classroom"))
+    first = recorder.leader
+    assert first is not None
+    recorder.kill_leader()
+    recorder.run(2.5)
+    recorder.break_("restart", first)
+    recorder.run(1.0)
+    recorder.world.create("deployments.apps", SHOP)
+    recorder.run(5.0)
+    assert recorder.batches[-1]["batch"]["objects"]
+    assert "etcd" not in recorder.batches[-1]["batch"].get("status", {})
+    check(recorder)
+
+
 def check(*recorders: Recorder) -> None:
     """Play them to the page: no claim of js/playing.mjs is broken, and the picture ends as the cluster is."""
     node = shutil.which("node")
@@ -119,5 +134,6 @@ def check(*recorders: Recorder) -> None:
     done = subprocess.run([node, JS / "replay.mjs"], input=told, capture_output=True, text=True, timeout=60, check=True)
     for recorder, played in zip(recorders, json.loads(done.stdout), strict=True):
         assert played["picture"] == recorder.picture()
+        assert played["logs"] == [[one["commit"], one["last_index"]] for one in recorder.status["etcd"]["members"]]
         assert played["broken"] == []
         assert played["behind"] < BEHIND_MAX
