@@ -180,7 +180,11 @@ class Dispatcher:
             began, active = time.monotonic(), self.broadcasts
             slowdown, cost, has_sent = pacing.slowdown(len(active)), 0.0, False
             if due := [broadcast for broadcast in active if broadcast.claim_read(slowdown)]:
-                cost, has_sent = await in_thread(partial(self._read_round, due, slowdown, detail))
+                try:
+                    cost, has_sent = await in_thread(partial(self._read_round, due, slowdown, detail))
+                except Exception:  # this task has to outlive any failure: it serves every dashboard
+                    logger.exception("could not read the feeds")
+                    await asyncio.sleep(POLL)
             for broadcast in active:
                 broadcast.tick(time.monotonic())
             detail = pacing.detail_after(cost, len(active))
