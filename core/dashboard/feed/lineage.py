@@ -69,7 +69,7 @@ class Lineage:
                 continue
             self.revision = link.revision
             root = link.revision if is_person(link.actor) else self._of_revision.get(link.cause, 0)
-            if root:
+            if root and not link.thing.startswith("events/"):  # most objects are Events, and nothing follows from one
                 _keep(self._of_revision, link.revision, root)
                 _keep(self._of_thing, link.thing, root)
 
