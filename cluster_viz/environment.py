@@ -13,6 +13,7 @@ import dj_database_url
 
 UNITS = {"minutes": 60, "days": 86_400}
 DATABASE = "cluster-viz.sqlite3"  # in the data folder
+COUNT_MAX = 256
 REDIS_SCHEMES = ("redis", "rediss", "unix")
 
 
@@ -32,6 +33,21 @@ def port_of(name: str, default: str) -> int:
     """From the environment; refuses what is no port."""
     try:
         return port(os.environ.get(name, default))
+    except ValueError as error:
+        raise refuse(f"{name}: {error}") from None
+
+
+def count(text: str, least: int = 1) -> int:
+    """Return a number of processes or connections. Raises ValueError."""
+    if not (text.isascii() and text.isdigit() and least <= int(text) <= COUNT_MAX):
+        raise ValueError(f"{text!r} is not a number from {least} to {COUNT_MAX}")
+    return int(text)
+
+
+def count_of(name: str, least: int = 1) -> int | None:
+    """Return the `count` in a variable, or None if it is not set. Refuses any other value."""
+    try:
+        return count(text, least) if (text := os.environ.get(name)) else None
     except ValueError as error:
         raise refuse(f"{name}: {error}") from None
 
@@ -67,9 +83,12 @@ def unusable(folder: Path, error: OSError) -> SystemExit:
 def database_url(url: str) -> dict[str, Any]:
     """Settings of a database for a URL; refuses what is none."""
     try:
-        return dict(dj_database_url.parse(url, conn_max_age=60, conn_health_checks=True))
+        parsed = dict(dj_database_url.parse(url, conn_max_age=60, conn_health_checks=True))
     except ValueError:  # its own classes of errors are ValueErrors, with long texts
         raise refuse("DATABASE_URL is invalid; use the form postgres://USER:PASSWORD@HOST:PORT/NAME") from None
+    if parsed["ENGINE"] == "django.db.backends.postgresql":
+        parsed["ENGINE"] = "cluster_viz.postgresql"
+    return parsed
 
 
 def redis_url(folder: Path) -> str:

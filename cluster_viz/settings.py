@@ -136,7 +136,13 @@ if url := os.environ.get("DATABASE_URL"):
     DATABASES: dict[str, Any] = {"default": environment.database_url(url)}
 else:
     DATABASES = {"default": SQLITE}
+# The most PostgreSQL connections that the threads of one process share (cluster_viz.postgresql).
+DATABASE_POOL = environment.count_of("CLUSTER_VIZ_DATABASE_POOL", least=2) or 10
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
+
+# If these are None, `up` chooses (core.processes.sizing).
+WEB_PROCESSES = environment.count_of("CLUSTER_VIZ_WEB_PROCESSES")
+WORKER_PROCESSES = environment.count_of("CLUSTER_VIZ_WORKER_PROCESSES")
 
 # Names a worker among those of its role; several of one role on one machine need names of their own.
 WORKER_NAME = os.environ.get("CLUSTER_VIZ_WORKER") or socket.gethostname()

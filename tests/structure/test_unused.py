@@ -29,6 +29,7 @@ ENTRIES = {
     "core/labs/urls.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
+    "cluster_viz/postgresql/base.py",
     "cluster_viz/urls.py",
     "docs/__main__.py",
     "docs/messages.py",
