@@ -23,7 +23,8 @@ from core.dashboard.views.sharing import embedded_stage
 from core.language import tr
 from core.models import ViewLink
 
-from_one_place, for_one_name = Tries(60), Tries(10)  # a class shares one address
+from_one_place = Tries(60, name="login-address")  # a class shares one address
+for_one_name = Tries(10, name="login-name")
 
 
 class Login(LoginView):

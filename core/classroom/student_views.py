@@ -25,7 +25,7 @@ from core.language import ENGLISH, marked, speaking, tr
 from core.models import Classroom, Enrollment, Student
 
 TOO_MANY = marked("too many attempts; wait a minute and try again")
-_tries = Tries(60)  # join attempts from one address, which a whole class may share
+_tries = Tries(60, name="join")  # join attempts from one address, which a whole class may share
 
 
 @ensure_csrf_cookie

@@ -1,4 +1,7 @@
-"""Runs each prediction that a page is waiting for in a thread, and cancels it when the page stops polling."""
+"""Runs each prediction that a page is waiting for in a thread, and cancels it when the page stops polling.
+
+One web process claims a prediction, and the polls can reach any of them.
+"""
 
 import threading
 import time
@@ -10,6 +13,7 @@ from core.engine.analysis import predictions
 from core.engine.analysis.forecast import Wish
 from core.models import Prediction
 from core.processes import load_monitor, prediction_client
+from core.processes.shared_state import shared
 
 ABANDONED_AFTER = 4.0  # seconds without a poll after which a prediction is canceled
 PROBLEM = "problem"  # key of the error message that is stored instead of an impact report
@@ -21,10 +25,13 @@ _lock = threading.Lock()
 def begin(prediction: Prediction) -> None:
     """Start computing the prediction, unless it is already running."""
     with _lock:
-        is_running = prediction.pk in _polled
-        _polled[prediction.pk] = time.monotonic()
-    if not is_running:
+        is_new = prediction.pk not in _polled and shared().claim(_claim(prediction.pk))
+        if is_new:
+            _polled[prediction.pk] = time.monotonic()
+    if is_new:
         threading.Thread(target=_compute, args=(prediction,), name="prediction", daemon=True).start()
+    else:
+        is_running(prediction.pk)
 
 
 def is_running(pk: int) -> bool:
@@ -32,7 +39,10 @@ def is_running(pk: int) -> bool:
     with _lock:
         if pk in _polled:
             _polled[pk] = time.monotonic()
-        return pk in _polled
+            return True
+    if is_elsewhere := bool(shared().get(_claim(pk))):
+        shared().flag(_polled_elsewhere(pk), ABANDONED_AFTER)
+    return is_elsewhere
 
 
 def _compute(prediction: Prediction) -> None:
@@ -46,10 +56,21 @@ def _compute(prediction: Prediction) -> None:
             predictions.told(prediction, {PROBLEM: str(error)} if _is_wanted(prediction.pk) else None)
     finally:
         with _lock:
+            shared().release(_claim(prediction.pk))
             del _polled[prediction.pk]
         connections.close_all()
 
 
 def _is_wanted(pk: int) -> bool:
     """On an overloaded server, the poll of a page that is still open may be waiting for a thread."""
-    return time.monotonic() - _polled[pk] < ABANDONED_AFTER or load_monitor.overloaded.is_set()
+    if time.monotonic() - _polled[pk] < ABANDONED_AFTER or load_monitor.overloaded.is_set():
+        return True
+    return bool(shared().get(_polled_elsewhere(pk)))
+
+
+def _claim(pk: int) -> str:
+    return f"prediction:{pk}"
+
+
+def _polled_elsewhere(pk: int) -> str:
+    return f"prediction:{pk}:polled"

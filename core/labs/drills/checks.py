@@ -1,6 +1,7 @@
 """The queue of the checks that learners have asked for: first come, first served, and one for each run at a time.
 
-The queue is in memory. If the server stops, a waiting check is dropped, costs nothing, and can be asked for again.
+Each web process has its own queue, in memory, and claims the runs in it. If the process stops, a waiting check is
+dropped, costs nothing, and can be asked for again.
 """
 
 import logging
@@ -11,6 +12,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from django.db import connections
 
 from core.labs.drills.jobs import AT_ONCE
+from core.processes.shared_state import shared
 
 logger = logging.getLogger(__name__)
 
@@ -30,20 +32,30 @@ def submit(run_id: int, check: Callable[[], object]) -> None:
         finally:
             connections.close_all()
             with _lock:
+                shared().release(_claim(run_id))
                 del _pending[run_id]
 
     with _lock:
-        if run_id not in _pending:
+        if run_id not in _pending and shared().claim(_claim(run_id)):
             _pending[run_id] = _threads.submit(run)
 
 
 def position(run_id: int) -> int | None:
-    """Return the place of a run's check in the queue, from 1. Return 0 while it runs, and None if there is none."""
+    """Return the place of a run's check in the queue, from 1, or None if there is none.
+
+    Return 0 while it runs, and while another process has it.
+    """
     with _lock:
-        return max(0, list(_pending).index(run_id) + 1 - AT_ONCE) if run_id in _pending else None
+        if run_id in _pending:
+            return max(0, list(_pending).index(run_id) + 1 - AT_ONCE)
+    return 0 if shared().get(_claim(run_id)) else None
 
 
 def wait(run_id: int) -> None:
     """Block until a run has no check."""
     if (future := _pending.get(run_id)) is not None:
         future.result()
+
+
+def _claim(run_id: int) -> str:
+    return f"check:{run_id}"

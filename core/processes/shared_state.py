@@ -1,0 +1,87 @@
+"""Short-lived state that the web processes share through Redis: counters, flags, and claims on background jobs.
+
+It only adds to what each process knows. While Redis is unavailable, every counter is 0 and every claim succeeds, so a
+process behaves as if it were the only one.
+"""
+
+import threading
+import time
+from collections.abc import Callable
+from functools import cache
+from math import ceil
+from typing import Any
+
+import redis
+from django.conf import settings
+
+TIMEOUT = 1.0  # wall seconds, like the other times here
+RETRY_AFTER = 2.0  # after a failure, so that requests do not each wait for the timeout
+CLAIM_SECONDS = 6  # for which a claim outlives its process
+RENEW_EVERY = 2.0
+
+
+class SharedState:
+    """The state in one Redis server."""
+
+    def __init__(self, url: str) -> None:
+        self._server = redis.Redis.from_url(url, socket_timeout=TIMEOUT, socket_connect_timeout=TIMEOUT, retry=None)
+        self._retry_at = 0.0
+        self._claims: set[str] = set()
+        self._lock = threading.Lock()
+        self._is_renewing = False
+
+    def increment(self, key: str, seconds: float) -> None:
+        """Add one to a counter, which expires `seconds` after its first increment."""
+        self._run(lambda commands: commands.set(key, 0, nx=True, ex=ceil(seconds)).incr(key))
+
+    def flag(self, key: str, seconds: float) -> None:
+        """Set a key to 1 for the next `seconds`."""
+        self._run(lambda commands: commands.set(key, 1, ex=ceil(seconds)))
+
+    def get(self, key: str) -> int:
+        """Return a counter, or whether a flag is set or a job is claimed."""
+        return int((self._run(lambda commands: commands.get(key)) or [None])[0] or 0)
+
+    def claim(self, key: str) -> bool:
+        """Claim a job until `release` or the end of this process. Return False if a process already has it."""
+        with self._lock:
+            if self._run(lambda commands: commands.set(key, 1, nx=True, ex=CLAIM_SECONDS)) == [None]:
+                return False
+            self._claims.add(key)
+            if not self._is_renewing:
+                self._is_renewing = True
+                threading.Thread(target=self._keep_renewing, name="claims", daemon=True).start()
+        return True
+
+    def release(self, key: str) -> None:
+        """Give up a claim."""
+        with self._lock:
+            self._claims.discard(key)
+            self._run(lambda commands: commands.delete(key))
+
+    def _keep_renewing(self) -> None:
+        while True:
+            time.sleep(RENEW_EVERY)
+            with self._lock:
+                if not self._claims:
+                    self._is_renewing = False
+                    return
+                self._run(lambda commands: [commands.set(key, 1, ex=CLAIM_SECONDS) for key in self._claims])
+
+    def _run(self, add_commands: Callable[[Any], object]) -> list[Any]:
+        """Run commands in one transaction and return their results, or an empty list if Redis is unavailable."""
+        if time.monotonic() < self._retry_at:
+            return []
+        commands = self._server.pipeline()
+        add_commands(commands)
+        try:
+            return list(commands.execute())
+        except (redis.RedisError, OSError):
+            self._retry_at = time.monotonic() + RETRY_AFTER
+            return []
+
+
+@cache
+def shared() -> SharedState:
+    """Return the state of this instance."""
+    return SharedState(settings.REDIS_URL)

@@ -1,0 +1,79 @@
+"""What one web process knows of another, through a real Redis."""
+
+import threading
+from types import SimpleNamespace
+
+import pytest
+
+from core.dashboard.guards import attempts
+from core.dashboard.guards.attempts import Tries
+from core.labs.drills import checks
+from core.processes import prediction_requests, shared_state
+from core.processes.shared_state import SharedState
+from core.processes.wakeups import Wakeups
+from tests.machine import eventually
+from tests.processes.test_wakeups import answers
+from tests.scaleout import redis_server
+
+
+@pytest.fixture
+def other(monkeypatch):
+    """The state as another process sees it. Nothing expires during a test."""
+    monkeypatch.setattr(shared_state, "CLAIM_SECONDS", 600)
+    monkeypatch.setattr(shared_state, "TIMEOUT", 60)
+    monkeypatch.setattr(prediction_requests, "ABANDONED_AFTER", 600)
+    with redis_server() as url:
+        line, own, other = Wakeups(url), SharedState(url), SharedState(url)
+        eventually(lambda: answers(line))
+        for module in (attempts, checks, prediction_requests):
+            monkeypatch.setattr(module, "shared", lambda: own)
+        yield other
+        other._claims.clear()
+        for server in (line.redis, own._server, other._server):
+            server.close()
+
+
+@pytest.mark.slow
+def test_attempts_at_two_processes_count_together(other):
+    first, second = Tries(2, 600, name="login"), Tries(2, 600, name="login")
+    first.note("ada")
+    assert not second.are_spent("ada")
+    second.note("ada")
+    assert (first.are_spent("ada"), second.are_spent("ada"), first.are_spent("ben")) == (True, True, False)
+    assert not Tries(2, name="join").are_spent("ada")
+
+
+@pytest.mark.slow
+def test_a_run_has_one_check_in_all_processes(other):
+    done = threading.Event()
+    assert other.claim("check:7")
+    checks.submit(7, done.set)
+    checks.wait(7)
+    assert (checks.position(7), done.is_set()) == (0, False)
+    other.release("check:7")
+    assert checks.position(7) is None
+
+    checks.submit(7, done.wait)
+    is_claimed = not other.claim("check:7")
+    done.set()
+    checks.wait(7)
+    assert is_claimed
+    assert other.claim("check:7")
+
+
+@pytest.mark.slow
+def test_a_poll_at_another_process_keeps_a_prediction_running(other, monkeypatch):
+    monkeypatch.setattr(prediction_requests, "_polled", {})
+    assert not prediction_requests.is_running(3)
+    assert other.claim("prediction:3")
+    prediction_requests.begin(SimpleNamespace(pk=3))
+    assert (prediction_requests.is_running(3), prediction_requests._polled) == (True, {})
+    prediction_requests._polled.update({3: float("-inf"), 4: float("-inf")})  # as the process that computes them
+    assert (prediction_requests._is_wanted(3), prediction_requests._is_wanted(4)) == (True, False)
+
+
+def test_without_redis_a_process_works_alone(tmp_path):
+    state = SharedState(f"unix://{tmp_path}/none")
+    state.increment("counter", 60)
+    assert (state.get("counter"), state.claim("job")) == (0, True)
+    state.release("job")
