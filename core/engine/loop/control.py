@@ -1,5 +1,7 @@
 """Pauses, resumes and steps a cluster's clock, and sets its speed. Each change is journaled and announced."""
 
+import os
+import socket
 from collections.abc import Callable
 
 from core.engine import memory
@@ -99,7 +101,7 @@ def _stepper(cluster: Cluster) -> Driver:
     """The inline driver of all roles; kept between steps, built anew when a worker drove since."""
     driver = _steppers.get(cluster.pk)
     owners = RoleState.objects.filter(cluster=cluster, role__in=ROLES).values_list("owner", flat=True)
-    owner = f"{STEPPER}:{id(_steppers)}"
+    owner = f"{STEPPER}:{os.getpid()}@{socket.gethostname()[-40:]}"
     if driver is None or set(owners) != {owner}:
         driver = Driver(Host(cluster.pk, ROLES, ManualClock(cluster.clock_base, WallClock().wall), owner))
     _steppers.pop(cluster.pk, None)
