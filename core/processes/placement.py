@@ -14,8 +14,8 @@ from django.conf import settings
 
 from cluster_viz.broker import task_message
 
-HEARTBEAT_EVERY = 1.0  # wall seconds, like the other times here
-ALIVE_SECONDS = 6  # without a heartbeat, after which a worker's clusters move
+HEARTBEAT_EVERY = 2.0  # wall seconds, like the other times here
+ALIVE_SECONDS = 7  # without a heartbeat, after which a worker's clusters move
 WARMUP_SECONDS = 2  # before a new worker gets clusters from live ones, so that one that keeps crashing gets none
 HANDOVER_MILLISECONDS = 250  # between two handovers to one worker, which has to load each cluster
 ACTIVE_SECONDS = 60  # after its last drive, for which a cluster counts as load
@@ -95,6 +95,7 @@ redis.call('ZADD', 'workers:' .. role, now, me)
 redis.call('ZREMRANGEBYSCORE', 'workers:' .. role, '-inf', now - {HOME_SECONDS})
 redis.call('ZREMRANGEBYSCORE', 'active:' .. me, '-inf', now - {ACTIVE_SECONDS})
 redis.call('EXPIRE', 'active:' .. me, {ACTIVE_SECONDS})
+return string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
 """
 
 
@@ -129,9 +130,9 @@ class Placement:
         items: list[bytes] | None = self._begin(keys, [cluster_id, role, own_queue(role), int(may_move), items_max])
         return items
 
-    def send_heartbeat(self, role: str) -> None:
-        """Report that this worker is alive."""
-        self._heartbeat(args=[role, own_queue(role)])
+    def send_heartbeat(self, role: str) -> bytes:
+        """Report that this worker is alive. Return the server's run ID, which changes when it restarts."""
+        return bytes(self._heartbeat(args=[role, own_queue(role)]) or b"")
 
     def leave(self, role: str) -> None:
         """Give up this worker's clusters at once."""

@@ -15,11 +15,13 @@ from django.conf import settings
 from django.utils.module_loading import import_string
 
 from cluster_viz.celery import app
+from core.apiserver.http.certificates import ServerCertificate, server_certificate
 from core.engine import memory
 from core.processes.lifetime import death_signal, set_death_signal
 from core.processes.placement import HEARTBEAT_EVERY, Placement, own_queue
 from core.processes.supervisor import COMMANDS
 
+RETRY_AFTER = 0.5  # wall seconds after a failed heartbeat
 GC_THRESHOLDS = 20_000, 20, 20
 M_TRIM_THRESHOLD, M_MMAP_THRESHOLD, M_ARENA_MAX = -1, -3, -8  # <malloc.h>
 # uvloop allocates 256 KiB for each read from TLS. With lower thresholds, every request would map and unmap memory.
@@ -53,15 +55,14 @@ def keep_in_touch(role: str, death_signal: int, stopping: threading.Event) -> No
     placement = Placement(server)
     while not stopping.is_set():
         try:
-            placement.send_heartbeat(role)
-            run = server.info("server")["run_id"]
+            run, pause = placement.send_heartbeat(role), HEARTBEAT_EVERY
         except (redis.RedisError, OSError):
-            run = known
+            run, pause = known, RETRY_AFTER
         if known is not None and run != known:
             set_death_signal(death_signal)
             os.execv(sys.executable, [sys.executable, *COMMANDS[role]])
         known = run
-        stopping.wait(HEARTBEAT_EVERY)
+        stopping.wait(pause)
     with suppress(redis.RedisError, OSError):
         placement.leave(role)
 
@@ -101,13 +102,17 @@ def run_beat() -> None:
     os.execv(sys.executable, [sys.executable, "-m", "cluster_viz.beat"])
 
 
+def prepare_certificate() -> ServerCertificate:
+    """Return the API server's certificate, after creating or renewing it if necessary."""
+    public = settings.PUBLIC.origin
+    return server_certificate(settings.DATA_DIR, settings.HOST, public.host if public else "")
+
+
 def run_web() -> None:
-    """Both doors: daphne with the dashboard and, over TLS, uvicorn with the Kubernetes API."""
-    from core.apiserver.http.certificates import server_certificate
+    """Serve the dashboard with daphne, and the Kubernetes API over TLS with uvicorn."""
     from core.processes.web import run
 
-    public = settings.PUBLIC.origin
-    certificate = server_certificate(settings.DATA_DIR, settings.HOST, public.host if public else "")
+    certificate = prepare_certificate()
     application = import_string(settings.ASGI_APPLICATION)  # by name: it knows the dashboard, which is above us
     spare_memory()
     run(application, settings.HOST, settings.WEB_PORT, settings.API_PORT, certificate)
