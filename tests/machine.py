@@ -25,6 +25,7 @@ PROCESSES = {
     "redis": "redis-server",
     "demo": "manage.py demo",
 }
+ONE_OF_EACH = {"CLUSTER_VIZ_WEB_PROCESSES": "1", "CLUSTER_VIZ_WORKER_PROCESSES": "1"}  # whatever the cores
 ROOT = Path(__file__).resolve().parent.parent
 
 
@@ -61,6 +62,7 @@ class Machine:
             "CLUSTER_VIZ_PORT": str(self.port),
             "CLUSTER_VIZ_API_PORT": str(self.api_port),
             "CLUSTER_VIZ_INSTANCES": str(Path(self.folder.name) / "instances"),
+            **ONE_OF_EACH,
             **(environment or {}),
         }
         self.options = options

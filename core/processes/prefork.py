@@ -14,14 +14,16 @@ import os
 import signal
 import sys
 from collections.abc import Callable
+from functools import partial
 from importlib import import_module
 
+from django.conf import settings
 from django.core.management import CommandError
 from django.db import connections
 
 from cluster_viz.titles import set_title
 from core.processes.lifetime import die_with_parent
-from core.processes.supervisor import COMMANDS, STOP_SIGNALS
+from core.processes.supervisor import COMMANDS, STOP_SIGNALS, WORKER_NAME, Child, children_of
 
 WORKER_MODULES = (
     "core.processes.tasks",
@@ -54,6 +56,18 @@ def import_everything() -> None:
     from core.kube.definitions import definitions
 
     definitions()
+
+
+def fork_role(role: str, work: Callable[[], None]) -> list[str]:
+    """Start `work` in each process of a role. Return the options with which the supervisor adopts them."""
+
+    def run(child: Child) -> None:
+        os.environ |= child.environment
+        settings.WORKER_NAME = child.environment[WORKER_NAME]
+        set_title(COMMANDS[role])
+        work()
+
+    return [fork_child(child.name, partial(run, child)) for child in children_of(role)]
 
 
 def fork_child(name: str, work: Callable[[], None]) -> str:

@@ -7,19 +7,22 @@ at any instruction, and a worker that waits for a Redis that is gone too would n
 
 import argparse
 import os
+import select
 import signal
+import socket
 import subprocess
 import sys
 import threading
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from cluster_viz import restarts
 from cluster_viz.paths import PYTHON_ARGUMENTS
 from core.processes.lifetime import HAS_DEATH_SIGNAL, die_with_parent, watched
+from core.processes.sizing import WEB_VARIABLE, WORKER_VARIABLE
 
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
-POLL = 0.2  # seconds between two checks of the children
+POLL = 1.0  # seconds between two checks for a restore
 GRACE = 5.0  # seconds from SIGTERM to SIGKILL
 RESTART_PAUSE = (0.2, 5.0)  # seconds before a restart: first, at most
 STEADY = 20.0  # a child that lived this long starts over with the first pause
@@ -31,6 +34,7 @@ COMMANDS = {
 }
 # Redis exits at once if the locale in its environment is not installed.
 REDIS_ENVIRONMENT = {"LC_ALL": "C"}
+WORKER_NAME = "CLUSTER_VIZ_WORKER"
 
 
 class Adopted:
@@ -75,6 +79,7 @@ class Child:
     name: str
     command: list[str]
     once: bool = False
+    environment: dict[str, str] = field(default_factory=dict)
     process: Process | None = None
     started: float = 0.0
     pause: float = RESTART_PAUSE[0]
@@ -93,6 +98,10 @@ class Supervisor:
         """Keep the children running until SIGINT or SIGTERM; the exit code."""
         for number in STOP_SIGNALS:
             signal.signal(number, self._note_signal)
+        signals, wakeup = os.pipe()
+        os.set_blocking(wakeup, False)
+        signal.set_wakeup_fd(wakeup, warn_on_full_buffer=False)
+        signal.signal(signal.SIGCHLD, lambda *_: None)  # only a signal with a handler is written to the pipe
         signal.pthread_sigmask(signal.SIG_UNBLOCK, STOP_SIGNALS)
         for child in self.children:
             if child.process is None:
@@ -107,7 +116,10 @@ class Supervisor:
                     restarts.wait_and_start_again()
             for child in self.children:
                 self.look_after(child)
-            time.sleep(POLL)
+            now = time.monotonic()
+            restarts_in = [child.due - now for child in self.children if child.process is None and not child.done]
+            if select.select([signals], [], [], max(0.0, min([POLL, *restarts_in])))[0]:
+                os.read(signals, 1024)
         say("up", "stopping")
         self.end_all()
         return 0
@@ -119,7 +131,7 @@ class Supervisor:
         """Fork it, out of reach of the terminal's signals, but not of its parent's death."""
         process = subprocess.Popen(
             child.command if HAS_DEATH_SIGNAL else watched(child.command),
-            env=os.environ | REDIS_ENVIRONMENT if child.name == "redis" else None,
+            env=os.environ | child.environment,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             stdin=subprocess.DEVNULL if HAS_DEATH_SIGNAL else subprocess.PIPE,
@@ -188,6 +200,15 @@ def say(name: str, text: str) -> None:
     print(f"{name:>13} | {text}", flush=True)
 
 
+def children_of(role: str) -> list[Child]:
+    """Return as many processes of a role as the environment asks for: `nodes`, `nodes-2` and so on."""
+    variable = {"web": WEB_VARIABLE, "control-plane": WORKER_VARIABLE, "nodes": WORKER_VARIABLE}.get(role, "")
+    machine = os.environ.get(WORKER_NAME) or socket.gethostname()
+    suffixes = ["", *(f"-{number}" for number in range(2, int(os.environ.get(variable) or 1) + 1))]
+    command = [sys.executable, *COMMANDS[role]]
+    return [Child(role + suffix, command, environment={WORKER_NAME: machine + suffix}) for suffix in suffixes]
+
+
 def main() -> int:
     """`--redis` is the command of the embedded server, `--adopt` a child that runs; the settings are in the environment."""
     parser = argparse.ArgumentParser()
@@ -195,8 +216,8 @@ def main() -> int:
     parser.add_argument("--demo", action="store_true")
     parser.add_argument("--adopt", action="append", default=[])
     options = parser.parse_args()
-    children = [Child("redis", options.redis)] if options.redis else []
-    children += [Child(name, [sys.executable, *COMMANDS[name]]) for name in COMMANDS if name != "demo"]
+    children = [Child("redis", options.redis, environment=REDIS_ENVIRONMENT)] if options.redis else []
+    children += [child for role in COMMANDS if role != "demo" for child in children_of(role)]
     if options.demo:
         children.append(Child("demo", [sys.executable, *COMMANDS["demo"]], once=True))
     adopted = {

@@ -11,6 +11,7 @@ import sys
 from typing import Any
 
 import uvloop
+from django.conf import settings
 
 from core.apiserver.http.certificates import ServerCertificate
 from core.apiserver.http.serve import CannotListen, door, is_ours, listen, tls_context
@@ -35,7 +36,8 @@ async def serve(application: Any, host: str, port: int, api_port: int, certifica
     logs = [logging.getLogger(name) for name in LOGS]
     for log in logs:
         log.addFilter(is_ours)
-    pages, api = listen(host, port), listen(host, api_port)
+    is_shared = (settings.WEB_PROCESSES or 1) > 1
+    pages, api = listen(host, port, is_shared=is_shared), listen(host, api_port, is_shared=is_shared)
     dashboard = Dashboard(application)
     dashboard.open(pages)
     kubernetes = door(application, tls=tls_context(certificate))

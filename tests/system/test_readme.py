@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.machine import ROOT, eventually
+from tests.machine import ONE_OF_EACH, ROOT, eventually
 from tests.ports import free_port, take
 from tests.scaleout import ROLES
 
@@ -44,12 +44,12 @@ def commands(*sections: str, blocks: list[tuple[str, str]] = BLOCKS) -> list[str
 
 
 def newcomer() -> dict[str, str]:
-    """The environment of somebody who has set nothing."""
+    """The environment of somebody who has set nothing, on a machine with two cores."""
     own = str(Path(sys.prefix) / "bin")
     folders = [folder for folder in os.environ["PATH"].split(os.pathsep) if folder != own]
     names = ("HOME", "LANG", "SSL_CERT_FILE", "PIP_CERT", "PYENV_ROOT", "TMPDIR")
     kept = {name: value for name, value in os.environ.items() if name in names}
-    return {**kept, "PATH": os.pathsep.join(folders)}
+    return {**kept, **ONE_OF_EACH, "PATH": os.pathsep.join(folders)}
 
 
 @pytest.fixture

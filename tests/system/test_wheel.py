@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 import requests
 
-from tests.machine import ROOT, Machine, eventually
+from tests.machine import ONE_OF_EACH, ROOT, Machine, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(400)]
 
@@ -53,6 +53,7 @@ def installed_machine(prefix: Path, packages: Path) -> Machine:
     support = Path(machine.folder.name) / "Application Support"
     machine.data = support / "cluster-viz" / "data"
     machine.environment = {"HOME": str(home), "PATH": str(tools), "XDG_DATA_HOME": str(support), "LANG": "xx_YY.UTF-8"}
+    machine.environment |= ONE_OF_EACH
     return machine
 
 

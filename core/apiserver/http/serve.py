@@ -210,10 +210,11 @@ class Door(uvicorn.Server):
         await self._stopping.wait()
 
 
-def listen(host: str, port: int) -> socket.socket:
-    """A bound socket. Raises CannotListen."""
+def listen(host: str, port: int, *, is_shared: bool = False) -> socket.socket:
+    """Return a bound socket. The kernel spreads connections over the processes that share a port. Raises CannotListen."""
     opened = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET)
     opened.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    opened.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, is_shared)
     try:
         opened.bind((host, port))
     except OSError as error:

@@ -6,6 +6,7 @@ import signal
 import socket
 import sys
 from argparse import ArgumentParser
+from functools import partial
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -16,7 +17,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 
 from cluster_viz import instances, paths, public
-from cluster_viz.environment import port, unusable
+from cluster_viz.environment import count, port, unusable
 from core.classroom.retention import forget_the_old
 from core.classroom.scores import record_missing
 from core.engine.lifecycle.addresses import web_url
@@ -24,6 +25,7 @@ from core.engine.lifecycle.kubeconfigs import keep_all
 from core.engine.lifecycle.suspension import resume_clocks
 from core.models.schema import is_migrated, newer_migrations
 from core.models.space import compact_at_start
+from core.processes import sizing
 from core.processes.lifetime import HAS_DEATH_SIGNAL
 from core.processes.limits import allow_open_files
 from core.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS
@@ -60,28 +62,33 @@ class Command(BaseCommand):
             help=f"run only one role, to spread an instance over several machines: {', '.join(ROLES)}",
         )
         parser.add_argument(
+            "--web-processes", type=count, metavar="N", help="number of web processes (default: depends on the cores)"
+        )
+        parser.add_argument(
+            "--worker-processes",
+            type=count,
+            metavar="N",
+            help="number of workers for each of the roles control-plane and nodes (default: depends on the cores)",
+        )
+        parser.add_argument(
             "--no-demo", action="store_true", help="do not create the cluster `demo` when there is no cluster"
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
+        if options["role"] and (options["web_processes"] or options["worker_processes"]):
+            raise CommandError("--role starts one process; leave out --web-processes and --worker-processes")
         self.adopt(options)
         allow_open_files()
         paths.prepare_for_children()
         if options["role"]:
-            from core.processes.worker import ROLES as RUN
-
             if options["role"] == "web":
-                from core.labs.exams.ending import start_timer
-                from core.processes import load_monitor
-
                 record_public_settings()
-                start_timer()
-                load_monitor.start()
-            RUN[options["role"]]()
+            run_role(options["role"])
             return
         if settings.IS_SHARED:
             require_accounts(str(settings.PUBLIC.origin or ", ".join(settings.NAMES) or settings.HOST))
             self.say(sharing_notice())
+        self.choose_size()
         data = settings.DATA_DIR
         try:
             instances.hold(data)
@@ -89,12 +96,24 @@ class Command(BaseCommand):
             redis = find_redis(data)
             instances.leave_note(settle())
             record_public_settings()
+            prepare_certificate()
         except instances.AlreadyRunning:
             hint = make_hint(*MAKE_VARIABLES)
             raise CommandError(f"cluster-viz is already running on {running_there(data)}; {OR_ANOTHER}{hint}") from None
         except OSError as error:
             raise unusable(data, error) from None
         self.become_supervisor(redis, demo=not options["no_demo"])
+
+    def choose_size(self) -> None:
+        """Put the number of processes of each role into the environment, for the supervisor and its children."""
+        cores = sizing.usable_cores()
+        default = sizing.size_for(cores, sizing.usable_memory(), is_sqlite=connection.vendor == "sqlite")
+        web, workers = settings.WEB_PROCESSES or default.web, settings.WORKER_PROCESSES or default.workers
+        if web > 1 and not sizing.CAN_SHARE_PORTS:
+            raise CommandError("only Linux spreads connections over several web processes; use --web-processes 1")
+        settings.WEB_PROCESSES = web
+        os.environ |= {sizing.WEB_VARIABLE: str(web), sizing.WORKER_VARIABLE: str(workers)}
+        self.say(f"cores: {cores}; processes: {web} web, {workers} control-plane, {workers} nodes")
 
     def become_supervisor(self, redis: list[str], *, demo: bool) -> NoReturn:
         """Prepare the database, then exec the supervisor, which starts each process that was not forked here."""
@@ -125,9 +144,8 @@ class Command(BaseCommand):
         prefork.import_everything()
         is_prepared()
         self.prepare_handover(demo=demo)
-        from core.processes.worker import ROLES as RUN
-
-        options += [prefork.fork_child(role, RUN[role]) for role in ("web", "control-plane", "nodes")]
+        for role in ("web", "control-plane", "nodes"):
+            options += prefork.fork_role(role, partial(run_role, role))
         if demo:
             options.append(prefork.fork_child("demo", demonstrate))
         return options
@@ -144,6 +162,8 @@ class Command(BaseCommand):
             "CLUSTER_VIZ_HOST": (options["host"], settings.HOST),
             "CLUSTER_VIZ_PORT": (options["port"], settings.WEB_PORT),
             "CLUSTER_VIZ_API_PORT": (options["api_port"], settings.API_PORT),
+            sizing.WEB_VARIABLE: (options["web_processes"], settings.WEB_PROCESSES),
+            sizing.WORKER_VARIABLE: (options["worker_processes"], settings.WORKER_PROCESSES),
             public.URL: (options["public_url"], os.environ.get(public.URL)),
             "CLUSTER_VIZ_DATA": (options["data"] and Path(options["data"]).expanduser().resolve(), settings.DATA_DIR),
         }
@@ -159,6 +179,26 @@ class Command(BaseCommand):
     def say(self, text: str) -> None:
         self.stdout.write(f"{'up':>13} | {text}")
         self.stdout.flush()
+
+
+def run_role(role: str) -> None:
+    """Run one role in this process."""
+    from core.processes.worker import ROLES as RUN
+
+    if role == "web":
+        from core.labs.exams.ending import start_timer
+        from core.processes import load_monitor
+
+        start_timer()
+        load_monitor.start()
+    RUN[role]()
+
+
+def prepare_certificate() -> None:
+    """Create the API server's certificate first: web processes that start together would mix up their keys."""
+    from core.processes import worker
+
+    worker.prepare_certificate()
 
 
 def demonstrate() -> None:

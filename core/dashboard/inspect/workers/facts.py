@@ -51,7 +51,7 @@ def read(cluster: Cluster) -> Crew:
     known = {one.post.role: one.post.pid for one in found if one.is_own and one.is_running and one.post.pid}
     redis = {"redis": broker.pid} if broker and "redis" in watched else {}
     swept = wall - broker.swept if broker and broker.swept else None
-    return Crew(found, broker, swept, known | redis | watched, frozenset(watched), cluster.paused, cluster.limits.slice)
+    return Crew(found, broker, swept, redis | watched | known, frozenset(watched), cluster.paused, cluster.limits.slice)
 
 
 def drivers(cluster: Cluster, wall: float) -> tuple[Driver, ...]:
