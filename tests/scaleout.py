@@ -50,27 +50,36 @@ class SeparateRoles(Machine):
 
 
 @contextmanager
-def postgres(folder: Path) -> Iterator[str]:
-    """A real PostgreSQL server on a loopback port, as the user `postgres` when we are root (it refuses root)."""
+def postgres(folder: Path, address: str = "127.0.0.1") -> Iterator[str]:
+    """A real PostgreSQL server. It refuses to run as root, so root starts it as another user."""
     programs = Path(sorted(glob.glob("/usr/lib/postgresql/*/bin"))[-1])
-    port = free_port()
-    prefix = ["runuser", "-u", "postgres", "--"] if os.geteuid() == 0 else []
-    if prefix:
+    port, prefix = free_port(), []
+    if os.geteuid() == 0 and is_only_user():
+        prefix = ["unshare", "--map-user=1000", "--map-group=1000"]
+    elif os.geteuid() == 0:
+        prefix = ["runuser", "-u", "postgres", "--"]
         subprocess.run(["chown", "postgres", str(folder)], check=True)
     cluster = str(folder / "cluster")
     run = lambda *command: subprocess.run([*prefix, *command], check=True, capture_output=True, cwd="/")  # noqa: E731
-    run(str(programs / "initdb"), "-D", cluster, "-U", "viz", "--auth=trust", "-E", "UTF8")
-    options = f"-p {port} -c listen_addresses=127.0.0.1 -c max_connections=200 -c unix_socket_directories={folder}"
+    run(str(programs / "initdb"), "-D", cluster, "-U", "viz", "--auth=trust", "-E", "UTF8", "--no-sync")
+    with Path(cluster, "pg_hba.conf").open("a") as rules:
+        rules.write("host all all samenet trust\n")
+    options = f"-p {port} -c listen_addresses={address} -c unix_socket_directories={folder}"
     run(str(programs / "pg_ctl"), "-D", cluster, "-w", "-l", str(folder / "log"), "-o", options, "start")
     try:
-        run(str(programs / "createdb"), "-h", "127.0.0.1", "-p", str(port), "-U", "viz", "viz")
-        yield f"postgres://viz@127.0.0.1:{port}/viz"
+        run(str(programs / "createdb"), "-h", address, "-p", str(port), "-U", "viz", "viz")
+        yield f"postgres://viz@{address}:{port}/viz"
     finally:
         run(str(programs / "pg_ctl"), "-D", cluster, "-m", "immediate", "stop")
 
 
+def is_only_user() -> bool:
+    """Whether this process is in a user namespace that has no other user."""
+    return Path("/proc/self/uid_map").read_text().split()[2:] == ["1"]
+
+
 @contextmanager
-def redis_server() -> Iterator[str]:
+def redis_server(address: str = "127.0.0.1") -> Iterator[str]:
     port = free_port()
     process = subprocess.Popen(
         [
@@ -78,7 +87,9 @@ def redis_server() -> Iterator[str]:
             "--port",
             str(port),
             "--bind",
-            "127.0.0.1",
+            address,
+            "--protected-mode",
+            "no",
             "--save",
             "",
             "--loglevel",
@@ -87,7 +98,7 @@ def redis_server() -> Iterator[str]:
         stdout=subprocess.DEVNULL,
     )
     try:
-        yield f"redis://127.0.0.1:{port}/0"
+        yield f"redis://{address}:{port}/0"
     finally:
         process.terminate()
         process.wait(10)

@@ -12,18 +12,15 @@ from tests.machine import ROOT, eventually
 ADDRESS = "127.0.0.2"  # the public address; the instance listens on 127.0.0.1
 
 
-def configuration(folder, port, machine):
+def configuration(folder, address, changes):
     """The example with only its addresses and paths replaced, and with nginx's own files moved to `folder`."""
     (text,) = re.findall(r"```nginx\n(.*?)```", (ROOT / "docs" / "deployment.md").read_text(), re.DOTALL)
-    files = server_certificate(folder, ADDRESS)
+    files = server_certificate(folder, address)
     temporary = "".join(
         f"{name}_temp_path {folder}/{name};" for name in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
     )
     for old, new in {
-        "192.0.2.10:443": f"{ADDRESS}:{port}",
-        "192.0.2.10:6443": f"{ADDRESS}:{machine.api_port}",
-        "127.0.0.1:8000": f"127.0.0.1:{machine.port}",
-        "127.0.0.1:6443": f"127.0.0.1:{machine.api_port}",
+        **changes,
         "/etc/ssl/k8s.example.edu/fullchain.pem": str(files.certificate),
         "/etc/ssl/k8s.example.edu/privkey.pem": str(files.key),
         "\nhttp {": f"\nhttp {{ access_log off; {temporary}",
@@ -33,22 +30,32 @@ def configuration(folder, port, machine):
     return text, files.authority
 
 
-def is_listening(port):
-    with suppress(OSError), socket.create_connection((ADDRESS, port)):
+def is_listening(address, port):
+    with suppress(OSError), socket.create_connection((address, port)):
         return True
     return False
 
 
-@contextmanager
 def nginx(folder, port, machine):
     """Run it in front of `machine`. Yields the certificate authority of its TLS."""
-    text, authority = configuration(folder, port, machine)
+    changes = {
+        "192.0.2.10:443": f"{ADDRESS}:{port}",
+        "192.0.2.10:6443": f"{ADDRESS}:{machine.api_port}",
+        "127.0.0.1:8000": f"127.0.0.1:{machine.port}",
+        "127.0.0.1:6443": f"127.0.0.1:{machine.api_port}",
+    }
+    return run_nginx(folder, ADDRESS, port, changes)
+
+
+@contextmanager
+def run_nginx(folder, address, port, changes):
+    text, authority = configuration(folder, address, changes)
     (folder / "nginx.conf").write_text(text)
     options = f"daemon off; master_process off; pid {folder}/nginx.pid;"
     command = [shutil.which("nginx") or "/usr/sbin/nginx", "-c", folder / "nginx.conf", "-e", "stderr", "-g", options]
     with subprocess.Popen(command) as process:
         try:
-            eventually(lambda: process.poll() is not None or is_listening(port))
+            eventually(lambda: process.poll() is not None or is_listening(address, port))
             assert process.poll() is None, "nginx refused the example; see its output"
             yield authority
         finally:

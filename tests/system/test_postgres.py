@@ -1,4 +1,4 @@
-"""Scale-out: the same code over PostgreSQL and a Redis server, each role started on its own."""
+"""What differs on PostgreSQL. test_several_hosts.py runs a class on it."""
 
 import os
 import subprocess
@@ -12,30 +12,12 @@ import pytest
 import requests
 
 from tests.machine import ROOT, eventually
-from tests.scaleout import ROLES, postgres, scaled_out
-from tests.system import guestbook
+from tests.scaleout import postgres, scaled_out
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
 
 # The command and the page wake a cluster first, and would wait for the writer there.
 DELETE = "from core.engine import clusters; clusters.delete(Cluster.objects.get())"
-
-
-def test_guestbook_runs_over_postgresql_with_roles_started_separately():
-    with scaled_out(ROLES) as machine:
-        for name in ("far", "farther"):
-            machine.manage("cluster", "create", name, "--workers", "3")
-        cluster = machine.cluster("far")
-        guestbook.apply(cluster)
-        eventually(lambda: guestbook.is_running(cluster), 90)
-        leader = cluster.status()["etcd"]["leader"]
-        machine.manage("fault", "far", "kill", leader)
-        cluster.kubectl("scale", "deployment/frontend", "--replicas=4")
-        eventually(lambda: len(guestbook.addresses(cluster, "frontend")) == 4, 60)
-        with psycopg.connect(machine.environment["DATABASE_URL"]) as connection:
-            epochs = [epoch for (epoch,) in connection.execute("SELECT epoch FROM core_rolestate WHERE role = 'nodes'")]
-        assert len(epochs) == 2
-        assert max(epochs) <= 3, "a cluster stays with the worker that holds its caches"
 
 
 def test_any_text_can_be_stored():
