@@ -50,7 +50,7 @@ class BorrowingCursor(utils.CursorWrapper):
         self.db, self._name = db, name
 
     @cached_property
-    def cursor(self) -> Any:  # type: ignore[override]
+    def cursor(self) -> Any:
         """The cursor of psycopg."""
         return self.db.open_cursor(self._name)
 

@@ -51,14 +51,14 @@ def keep_in_touch(role: str, death_signal: int, stopping: threading.Event) -> No
     After a restart of the broker, a Celery consumer sometimes stays connected and never gets a task again. A worker can
     be abandoned at any instruction, so it starts over in the same process. `death_signal` is that of the main thread.
     """
-    server, known = redis.Redis.from_url(settings.REDIS_URL, socket_timeout=2), None
+    server, known = redis.Redis.from_url(settings.REDIS_URL, socket_timeout=2), b""
     placement = Placement(server)
     while not stopping.is_set():
         try:
             run, pause = placement.send_heartbeat(role), HEARTBEAT_EVERY
         except (redis.RedisError, OSError):
             run, pause = known, RETRY_AFTER
-        if known is not None and run != known:
+        if known and run != known:
             set_death_signal(death_signal)
             os.execv(sys.executable, [sys.executable, *COMMANDS[role]])
         known = run
