@@ -25,6 +25,7 @@ YAML_BYTES_MAX = 256 * 1024
 """The real server takes 3 MiB of YAML too. A Python reader needs seconds for a megabyte, and clients send JSON."""
 INT_MIN, INT_MAX = -(2**63), 2**63 - 1
 SHOWN_BYTES = 30
+LARGE_NUMBER = re.compile(rb"[0-9](?:[0-9]{18}|[eE][-+]?[0-9]+(?:[\s,\]}]|$))")  # 19 digits, or an exponent
 NUL_ESCAPE = re.compile(rb"(\\\\)|\\u0000")  # an escaped backslash comes first, and stays
 
 JSON_TYPES = frozenset(
@@ -96,7 +97,7 @@ def decode_body(raw: bytes, content_type: str, *, kind: str = "", find_duplicate
         if media_type in JSON_TYPES:
             raise unreadable(raw, media_type, kind, error.why) from None
         decoded = _yaml(raw, media_type, kind)
-    fault = check(decoded.value)
+    fault = None if media_type in JSON_TYPES and _is_plain(raw) else check(decoded.value)
     if fault:
         raise unreadable(raw, media_type, kind, f"json parse error: {fault}")
     return decoded
@@ -183,9 +184,21 @@ def _json(raw: bytes, find_duplicates: bool) -> Decoded:
         value = orjson.loads(raw)
     except orjson.JSONDecodeError as error:
         raise _Unreadable(f"json parse error: {_why_not_json(raw, error)}") from None
+    if not find_duplicates or (_is_plain(raw) and _has_all_strings(value, raw)):
+        return Decoded(value)
     # The parser that sees duplicates recurses, and what is too deep is refused anyway.
-    duplicates = tuple(_duplicates(raw)) if find_duplicates and not is_too_deep(value) else ()
+    duplicates = () if is_too_deep(value) else tuple(_duplicates(raw))
     return Decoded(value, duplicates, field_order(raw) if duplicates else ())
+
+
+def _is_plain(raw: bytes) -> bool:
+    """Whether valid JSON certainly passes `check`: it has no `\\u` escape, no large number and few brackets."""
+    return raw.count(b"{") + raw.count(b"[") < DEPTH_MAX and raw.find(rb"\u") < 0 and not LARGE_NUMBER.search(raw)
+
+
+def _has_all_strings(value: Any, raw: bytes) -> bool:
+    """Whether the parser kept every string of plain JSON. Of a duplicate field it drops at least the name."""
+    return orjson.dumps(value).count(b'"') == raw.count(b'"')
 
 
 def _yaml(raw: bytes, media_type: str, kind: str) -> Decoded:

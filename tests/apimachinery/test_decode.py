@@ -1,6 +1,7 @@
 """What strangers send: every hostile body ends as a 4xx, and honest ones as the real server reads them."""
 
 import contextlib
+from random import Random
 
 import pytest
 from hypothesis import given
@@ -245,3 +246,28 @@ def test_a_yaml_number_that_overflows_is_a_string(text: str) -> None:
 )
 def test_yaml_numbers_are_read_as_go_reads_them(text: str, number: float) -> None:
     assert decode_body(f"a: {text}".encode(), YAML).value == {"a": number}
+
+
+def test_plain_json_skips_only_checks_that_it_passes(monkeypatch):
+    random = Random(1)
+    names = ['"a"', '"b"', '"c"', '"\\""', '"\\u0061"']
+    scalars = [*names, '"\\u0000"', '"\\u0022"', '"4e5"', "1", "1.5E+3", "1e19", "-1E19 ", "9" * 19, "9" * 18, "null"]
+
+    def text(depth):
+        count = random.randrange(4)
+        if not depth or random.random() < 0.3:
+            return random.choice(scalars)
+        if random.random() < 0.3:
+            return "[" + ",".join(text(depth - 1) for _ in range(count)) + "]"
+        return "{" + ", ".join(f"{random.choice(names)}: {text(depth - 1)}" for _ in range(count)) + "}"
+
+    def outcome(raw):
+        try:
+            return decode_body(raw, JSON, find_duplicates=True)
+        except ApiError as error:
+            return error.message
+
+    bodies = [text(2).encode() for _ in range(2000)] + [b"[" * depth + b"]" * depth for depth in range(62, 67)]
+    fast = list(map(outcome, bodies))
+    monkeypatch.setattr(decode, "_is_plain", lambda raw: False)
+    assert fast == list(map(outcome, bodies))
