@@ -4,16 +4,27 @@ from core.apiserver.tables.columns import AGE, NAME, NONE, WIDE, Column, at, tex
 from core.apiserver.tables.durations import human
 from core.kube.objects import Obj, is_true
 from core.kube.pods import FINISHED
-from core.kube.podsummary import summary
+from core.kube.podsummary import Summary, summary
+
+_last: tuple[Obj, Summary] | None = None
+
+
+def _summary(pod: Obj) -> Summary:
+    """Compute the summary once for the three cells of a row that show it. A listed object never changes."""
+    global _last
+    last = _last
+    if last is None or last[0] is not pod:
+        last = _last = (pod, summary(pod))
+    return last[1]
 
 
 def _ready(pod: Obj, now: float) -> str:
-    found = summary(pod)
+    found = _summary(pod)
     return f"{found.ready}/{found.total}"
 
 
 def _restarts(pod: Obj, now: float) -> str:
-    found = summary(pod)
+    found = _summary(pod)
     if not (found.restarts and found.restarted):
         return str(found.restarts)
     return f"{found.restarts} ({human(now - found.restarted)} ago)"
@@ -41,7 +52,7 @@ PODS = (
     Column("Ready", _ready, description="The aggregate readiness state of this pod for accepting traffic."),
     Column(
         "Status",
-        lambda pod, now: summary(pod).word,
+        lambda pod, now: _summary(pod).word,
         description="The aggregate status of the containers in this pod.",
     ),
     Column("Restarts", _restarts, description="The number of container restarts, and the time since the last one."),
