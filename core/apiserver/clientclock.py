@@ -17,6 +17,7 @@ import orjson
 from core.apimachinery.clienttime import BodyConverter, all_to_client_time, to_client_time
 from core.apimachinery.conversion import from_stored, stored_row
 from core.apimachinery.timefields import time_fields
+from core.apiserver.podlists import PodListEncoder
 from core.apiserver.store.watchcache import WatchCache
 from core.kube.errors import is_status
 from core.kube.objects import Obj
@@ -71,6 +72,7 @@ class ClientClock:
 
     def __init__(self, cache: WatchCache) -> None:
         self.cache = cache
+        self._pods = PodListEncoder()
         self._served: Recent[float] = (
             Recent()
         )  # (resource, namespace, name, offset) → cluster time of the last response
@@ -105,6 +107,11 @@ class ClientClock:
                 now = then
         self._served.put((*key, now.offset), now.cluster_time)
         return to_client_time(answer, now.offset)
+
+    def convert_pod_list(self, request: Request, answer: Obj, now: ClockReading) -> Obj:
+        """Return a PodList in client time, with items that are already encoded as compact JSON."""
+        self._served.put((request.resource, request.namespace, "", now.offset), now.cluster_time)
+        return answer | {"items": self._pods.items(answer["items"], now.offset)}
 
     def _current(self, row: Resource, request: Request) -> Obj | None:
         if not request.name:

@@ -171,6 +171,8 @@ def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], 
         raise found
     server = asked.entry.server
     now = server.read_clock(asked.entry.cluster)
+    if (request.verb, row.name) == ("list", "pods") and asked.form == Form() and not asked.pretty:
+        return of_object(server.client_clock.convert_pod_list(request, found, now), asked.form)
     found = server.client_clock.convert_response(request, found, now)
     include = str(asked.options.get("includeObject") or "Metadata")
     if asked.form.view == "Table" and include not in ("Metadata", "Object", "None"):
