@@ -294,6 +294,7 @@ def prepare_database() -> None:
         if not is_migrated():
             call_command("migrate", verbosity=0, interactive=False)
         forget_the_old()
+        call_command("clearsessions")
         record_missing()
         keep_all()
         resume_clocks()
