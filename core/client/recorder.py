@@ -35,6 +35,7 @@ class Recorder:
         self._seen: dict[tuple[Any, ...], tuple[str, int, float]] = {}  # → event name, count, last time
         self._spent: dict[tuple[str, str], float] = {}  # object → when its burst is whole again
         self._moment, self._order = 0.0, 0
+        self._forget_at = 0.0
 
     def normal(self, obj: Obj, reason: str, message: str, field_path: str = "") -> None:
         """Say what was done. `reason` is one word in CamelCase, by which people filter."""
@@ -92,10 +93,18 @@ class Recorder:
         follows the time, so that a list is in the order of happening, and a digest keeps components apart, repeatably.
         """
         now = self.agenda.now
+        if now >= self._forget_at:  # each new Event gets a name, and only new Events add entries
+            self._forget_at = now + SAME_FOR
+            self.forget_expired(now)
         self._order = self._order + 1 if now == self._moment else 0
         self._moment = now
         digest = hashlib.sha256(f"{same}{self.component}{self.host}".encode()).hexdigest()[:6]
         return f"{about[:226]}.{int(now * 1e6):x}{self._order:03x}{digest}"
+
+    def forget_expired(self, now: float) -> None:
+        """Drop the entries that no longer affect any Event."""
+        self._seen = {same: entry for same, entry in self._seen.items() if now - entry[2] < SAME_FOR}
+        self._spent = {subject: full_at for subject, full_at in self._spent.items() if full_at > now}
 
     def reference(self, obj: Obj) -> Obj:
         """Whom an Event is about: as much as is known of the object."""

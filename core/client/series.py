@@ -35,6 +35,11 @@ class SeriesRecorder(Recorder):
         super().__init__(component, user, agenda, send, host)
         self._series: dict[tuple[Any, ...], Series] = {}
 
+    def forget_expired(self, now: float) -> None:
+        """Also drop the series that have ended."""
+        super().forget_expired(now)
+        self._series = {same: series for same, series in self._series.items() if now - series.last < SERIES_FOR}
+
     def did(
         self, obj: Obj, reason: str, action: str, note: str, *, warning: bool = False, related: Obj | None = None
     ) -> None:

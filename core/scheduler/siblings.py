@@ -17,6 +17,7 @@ CONTROLLERS = {
     "ReplicaSet": "replicasets.apps",
     "StatefulSet": "statefulsets.apps",
 }
+REMEMBERED_MAX = 256  # each Job is a new owner, so a CronJob would add entries forever
 OF_NAMESPACE = "scheduler: services of a namespace"  # an index; its name is shared with every component of the process
 
 
@@ -32,6 +33,8 @@ class Siblings:
         owner = controller_of(pod.pod) or {}
         key = (pod.namespace, tuple(sorted(pod.labels.items())), owner.get("uid", ""))
         if key not in self._known:
+            if len(self._known) >= REMEMBERED_MAX:
+                self._known.clear()
             self._known[key] = self._find(pod, owner)
         return self._known[key]
 

@@ -74,3 +74,17 @@ def test_another_object_that_took_part_is_named(says, sent):
     other = {"kind": "Pod", "metadata": {"name": "big", "namespace": "shop", "uid": "u2"}}
     says.did(POD, "Preempted", "Preempting", "by big", related=other)
     assert sent[0][0].body["related"] == {"apiVersion": "v1", "kind": "Pod", **other["metadata"]}
+
+
+def test_recorder_keeps_only_what_can_still_affect_an_event(says, sent, agenda):
+    def report(number):
+        pod = {"kind": "Pod", "metadata": {"name": f"job-{number}", "uid": f"u{number}"}}
+        says.did(pod, "Scheduled", "Binding", "assigned")
+        says.normal(pod, "Started", "started")
+
+    for number in range(101):
+        agenda.advance(300.0 * number)
+        report(number)
+    assert max(len(says._seen), len(says._spent), len(says._series)) <= 4
+    report(99)
+    assert [request.verb for request, _ in sent[-2:]] == ["patch", "patch"]
