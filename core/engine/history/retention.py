@@ -1,4 +1,4 @@
-"""Limits the growth of a cluster by deleting old Events, revisions and journal entries.
+"""Limits the growth of a cluster by deleting old Events, revisions, journal entries and faults.
 
 The driver of the control plane calls this module. Events expire an hour after their last write, as with the API
 server's `--event-ttl` (a real API server uses an etcd lease). As in Kubernetes, compaction runs every five minutes;
@@ -19,13 +19,13 @@ from core.apiserver.access.bootstrap import mending
 from core.apiserver.server import ApiServer
 from core.apiserver.strategies import clusterips, definitions
 from core.client import Agenda, Reconciler
-from core.engine.history.past import entry_at, revision_at
+from core.engine.history.past import earliest, entry_at, revision_at
 from core.etcd import Group
-from core.journal.events import RequestsCounted
+from core.journal.events import Before, Decided, Relisted, RequestsCounted
 from core.kube.errors import ApiError
 from core.kube.requests import APISERVER, Request
 from core.kube.wellknown import IP_ADDRESSES
-from core.models import Cluster, JournalEntry, Revision
+from core.models import Cluster, Fault, JournalEntry, Revision
 
 EVENT_TTL = 3600.0  # virtual seconds
 EVENTS_AT_ONCE = 400  # as many as one round of the driver can create
@@ -33,6 +33,8 @@ EVENTS_EVERY = 60.0  # virtual seconds
 NEXT_ROUND = 0.001  # virtual seconds between two portions, so that the control loops get a turn
 REVISIONS_KEPT = 20_000
 JOURNAL_KEPT = 20_000
+ROUTINE = (Before.kind, Relisted.kind, Decided.kind)  # what a cluster records while nobody uses it
+ROUTINE_KEPT = 1000
 LOOK_BACK = 7200.0  # virtual seconds
 ROWS_MAX = 200_000  # of either; by the size of the newest ones they are fewer
 BYTES_MAX = 128 * 1024 * 1024
@@ -78,6 +80,19 @@ def forget_revisions(cluster: Cluster, server: ApiServer, now: float) -> None:
     if last > cluster.forgotten:
         with Group(cluster.pk, server.now).transaction() as section:
             section.forget(last)
+        forget_before(cluster, earliest(cluster))
+
+
+def forget_before(cluster: Cluster, time: float) -> None:
+    """Delete what else accumulates before the start of the timeline: ended faults, the empty Raft entries of elections,
+    and routine journal entries, which would take weeks to reach `JOURNAL_KEPT`."""
+    routine = JournalEntry.objects.filter(cluster=cluster, kind__in=ROUTINE).order_by("-seq")
+    _delete(routine.filter(time__lt=time), _seq_after(routine, ROUTINE_KEPT))
+    ended = Fault.objects.filter(cluster=cluster, healed__lt=time)
+    empty = Revision.objects.filter(cluster=cluster, revision=None, key="", time__lt=time)
+    for rows in (ended, empty):
+        if rows.exists():  # a read takes no write lock
+            rows._raw_delete(rows.db)
 
 
 def forget_entries(cluster: Cluster, now: float) -> None:

@@ -1,0 +1,35 @@
+"""A cluster that is left running: the demo with its traffic, a CronJob and a Pod that keeps crashing."""
+
+from django.apps import apps
+
+from core.engine.creation.demo import demo_objects
+from core.engine.history import checkpoints
+from core.kube.objects import Obj
+from tests.world import World
+
+
+def long_running_world(schedule: str = "*/5 * * * *") -> World:
+    """Return the cluster. It saves periodic checkpoints, as it would in a worker."""
+    world = World(profile="classroom")
+    for resource, obj in demo_objects():
+        world.create(resource, obj)
+    job = {"template": {"spec": _pod_spec("date | tee /tmp/report", "Never")}}
+    world.create("cronjobs.batch", _named("report", {"schedule": schedule, "jobTemplate": {"spec": job}}))
+    world.create("pods", _named("crashing", _pod_spec("echo starting; sleep 2; exit 1", "Always")))
+    checkpoints.follow(world.host.agenda, world.host.server.cache, world.host.now)
+    return world
+
+
+def row_counts() -> dict[str, int]:
+    """Return the number of rows in each table that has any."""
+    counts = {model.__name__: model._default_manager.count() for model in apps.get_app_config("core").get_models()}
+    return {table: count for table, count in counts.items() if count}
+
+
+def _named(name: str, spec: Obj) -> Obj:
+    return {"metadata": {"name": name, "namespace": "default"}, "spec": spec}
+
+
+def _pod_spec(script: str, restart_policy: str) -> Obj:
+    container = {"name": "main", "image": "busybox:1.37", "command": ["sh", "-c", script]}
+    return {"containers": [container], "restartPolicy": restart_policy}
