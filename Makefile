@@ -10,7 +10,7 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels test test-fast scenarios soak compare lint format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release profile assets messages docs pictures check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-fast scenarios soak compare lint format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -90,6 +90,12 @@ bench-peer: setup ## compare the API's speed with a real API server: PEER=its ku
 
 bench-release: setup ## compare with RELEASE (a commit or a folder) in ROUNDS (3): all figures, or FIGURES="pods api class idle"
 	@$(PY) -m bench.release "$(or $(RELEASE),6d0b96d3)" $(FIGURES)
+
+bench-growth: setup ## compare costs at the usual size and at ten times that: all, or FIGURES="nodes pods students revisions"
+	@$(PY) -m bench.growth $(FIGURES) $(OPTIONS)
+
+bench-week: setup ## run a cluster for a virtual week, and print its rows, disk space and memory for each day
+	@$(PY) -m bench.week $(OPTIONS)
 
 profile: setup ## profile an API write, stage by stage
 	@$(PY) -m bench.profile

@@ -4,27 +4,19 @@ Each row is the time spent in a package itself (not in what it calls), per pod o
 """
 
 import cProfile
-import os
 import pstats
 import sys
-import tempfile
 import time
 from collections import Counter
 from pathlib import Path
+
+from bench.inline import temporary_database
 
 PODS = 500
 
 
 def main() -> int:
-    with tempfile.TemporaryDirectory(prefix="cluster-viz-") as folder:
-        os.environ["CLUSTER_VIZ_DATA"] = folder
-        os.environ["DJANGO_SETTINGS_MODULE"] = "cluster_viz.settings"
-        import django
-
-        django.setup()
-        from django.core.management import call_command
-
-        call_command("migrate", verbosity=0)
+    with temporary_database():
         run("profile" not in sys.argv[1:])
     return 0
 

@@ -75,12 +75,16 @@ def cpu_percent(machine: Machine, seconds: float) -> float:
 
 
 def rss_mib(machine: Machine) -> float:
-    """Return the resident memory of all processes. A page that several share counts once (PSS in proc_pid_smaps(5))."""
-    kib = 0
-    for pid in processes(machine):
-        with suppress(OSError):
-            kib += _field(pid, "smaps_rollup", "Pss")
-    return kib / 1024
+    """Return the resident memory of all processes. A page that several of them share counts once."""
+    return sum(map(pss_mib, processes(machine)))
+
+
+def pss_mib(pid: int) -> float:
+    """Return a process's proportional set size (proc_pid_smaps(5)), or 0 if it has ended."""
+    try:
+        return _field(pid, "smaps_rollup", "Pss") / 1024
+    except OSError:
+        return 0.0
 
 
 def _cpu_seconds(pid: int) -> float:
