@@ -109,10 +109,10 @@ def _open(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollmen
 @require_GET
 def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
     """Show the student's place in line, or redirect to the run when the turn has come. Only a POST joins the line."""
-    assignment, enrollment = _own_assignment(request, number)
-    student = assignment.students.filter(enrollment=enrollment).first()
+    enrollments = student_sessions.enrollments_of(request.session)
+    student = Student.objects.filter(classroom=number, enrollment__in=enrollments).first()
     if student is not None and waiting.is_waiting(student):
-        response = _open(request, assignment, enrollment)
+        response = _open(request, student.classroom, student.enrollment)
     else:
         response = redirect((student and runs.url_of(student)) or "my-labs")
     return HttpResponseClientRedirect(response["Location"]) if request.htmx and "Location" in response else response

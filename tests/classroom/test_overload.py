@@ -147,7 +147,14 @@ def test_a_student_with_a_cluster_never_waits(lecture):
     second = lecture.room.course.assignments.create(kind="exam", lab="cka")
     assert ada.get(f"/me/assignments/{second.pk}/wait")["Location"] == "/me/labs/"  # a link starts nothing
     assert ada.post(f"/me/assignments/{second.pk}/open").status_code == 303
-    assert Client().get(f"/me/assignments/{second.pk}/wait").status_code == 404
+
+
+def test_the_waiting_page_of_a_removed_student_moves_on(lecture):
+    lecture.run(56)
+    ada, bob = lecture.join("Ada"), lecture.join("Bob")
+    roster.forget(Student.objects.get(enrollment__name="Ada").enrollment)
+    assert ada.get(lecture.path, headers=HTMX)["HX-Redirect"] == "/me/labs/"
+    assert lecture.place(bob) == 1
 
 
 def test_the_instructor_lets_one_class_in_for_a_while(lecture):
