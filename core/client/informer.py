@@ -159,14 +159,14 @@ class Informer:
         """Answers every value concerned, those it has now first."""
         before = list(function(old)) if old else []
         after = list(function(new)) if new else []
-        gone = [value for value in before if value not in after]
+        gone = [] if before == after else [value for value in before if value not in after]
         for value in gone:
             bucket = table[value]
             bucket.pop(key, None)
             if not bucket:
                 del table[value]
-        for value in after:
-            if new is not None:
+        if new is not None:
+            for value in after:
                 table.setdefault(value, {})[key] = new
         return after + gone
 

@@ -5,6 +5,7 @@ Paths are absolute and contain no symbolic link. `filesystem.py` resolves paths 
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from functools import cached_property
 
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.inodes import (
@@ -41,7 +42,11 @@ class Overlay:
         self.on_change = on_change
         self.steps = 0
         self.mounts = {mount.path: mount for mount in spec.mounts}
-        self.mount_points = with_parents(dict.fromkeys(self.mounts, PLAIN_DIRECTORY))
+
+    @cached_property
+    def mount_points(self) -> Tree:
+        """A directory for each mount and its parents, for paths that the image lacks."""
+        return with_parents(dict.fromkeys(self.mounts, PLAIN_DIRECTORY))
 
     def mount_of(self, path: str) -> Mount | None:
         """Return the innermost mount that holds `path`."""

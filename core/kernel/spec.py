@@ -11,7 +11,7 @@ BUSYBOX, DEBIAN = "busybox", "debian"
 """Whose shell and tools an image has. Their messages differ."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # read-only, but not frozen: each container builds eight, which would take five times as long
 class Mount:
     """A file system that is mounted at `path`.
 

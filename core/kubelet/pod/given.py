@@ -83,7 +83,9 @@ def mounted_in(pod: Obj) -> list[Obj]:
     """Return the volumes that a container of the Pod uses, except for the service account's."""
     spec = pod["spec"]
     volumes = [volume for volume in spec.get("volumes") or () if not is_service_account(volume)]
-    containers = (*containers_of(spec), *(spec.get("ephemeralContainers") or ())) if volumes else ()
+    if not volumes:
+        return []
+    containers = (*containers_of(spec), *(spec.get("ephemeralContainers") or ()))
     used = {
         use["name"]
         for each in containers

@@ -53,7 +53,7 @@ class Slot:
         return self.state(now) in (State.CREATED, State.RUNNING)
 
 
-@dataclass(slots=True)  # not frozen: that makes it five times as slow to build, and each sync builds several
+@dataclass(slots=True)  # read-only, but not frozen: each sync builds several, which would take five times as long
 class Look:
     """What the rules go by.
 

@@ -115,8 +115,8 @@ class VolumeBinding(PreFilter, Filter, Reserve, PreBind):
 
     def reserve(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
         """Nobody else is to count on the volumes that were found."""
-        needs: Needs = state.data.get(self.name) or Needs()
-        self.taken |= {volume["metadata"]["name"]: pod.key for volume in needs.found.get(node, {}).values()}
+        if (needs := state.data.get(self.name)) is not None:
+            self.taken |= {volume["metadata"]["name"]: pod.key for volume in needs.found.get(node, {}).values()}
         return None
 
     def unreserve(self, state: CycleState, pod: PodInfo, node: str) -> None:
