@@ -13,11 +13,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--days", type=float, default=7, help="how long the cluster runs")
     parser.add_argument("--reports", type=int, default=7, help="how many lines to print")
+    parser.add_argument("--request-every", type=int, default=5, help="seconds; requests take most of the CPU time")
     options = parser.parse_args()
     with temporary_database():
         from tests.long_running import long_running_world, row_counts
 
-        world, step = long_running_world(), options.days / options.reports
+        world, step = long_running_world(request_every=options.request_every), options.days / options.reports
         _print("day", *TABLES, "other rows", "database MiB", "memory MiB", "CPU seconds")
         for number in range(1, options.reports + 1):
             began = time.process_time()

@@ -8,10 +8,14 @@ from core.kube.objects import Obj
 from tests.world import World
 
 
-def long_running_world(schedule: str = "*/5 * * * *") -> World:
-    """Return the cluster. It saves periodic checkpoints, as it would in a worker."""
+def long_running_world(schedule: str = "*/5 * * * *", request_every: int = 5) -> World:
+    """Each client waits `request_every` seconds between requests. Checkpoints are saved as in a worker."""
     world = World(profile="classroom")
     for resource, obj in demo_objects():
+        if obj["metadata"]["name"] == "client":
+            command = obj["spec"]["template"]["spec"]["containers"][0]["command"]
+            assert "sleep 5;" in command[-1]
+            command[-1] = command[-1].replace("sleep 5;", f"sleep {request_every};")
         world.create(resource, obj)
     job = {"template": {"spec": _pod_spec("date | tee /tmp/report", "Never")}}
     world.create("cronjobs.batch", _named("report", {"schedule": schedule, "jobTemplate": {"spec": job}}))

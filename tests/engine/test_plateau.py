@@ -22,13 +22,13 @@ def short_retention(monkeypatch):
 
 def test_no_table_grows_once_its_retention_is_reached(monkeypatch):
     monkeypatch.setattr(checkpoints, "EVERY", 1e9)  # they have a limit in bytes
-    world = long_running_world("* * * * *")
+    world = long_running_world("* * * * *", request_every=20)
     world.run(3 * PERIOD + 30)
     before, revision = row_counts(), world.host.cluster.revision
     world.run(2 * PERIOD)
     assert world.host.cluster.revision > revision + 300
     grown = {table: count - before.get(table, 0) for table, count in row_counts().items()}
-    assert {table: rows for table, rows in grown.items() if rows > 0 and table != "LogChunk"} == {}
+    assert {table: rows for table, rows in grown.items() if rows > 0 and table != "LogChunk"} == {}  # logs rotate later
 
 
 def test_ended_faults_and_elections_are_deleted_with_their_part_of_the_timeline():
