@@ -68,6 +68,7 @@ MIDDLEWARE = [
     "core.hosting.bodies.body_refusals",
 ]
 DATA_UPLOAD_MAX_MEMORY_SIZE = 8 * 1024 * 1024  # of a form without its files: the editor's limit (core.hosting.limits)
+SESSION_ENGINE = "core.dashboard.access.sessions"
 ROOT_URLCONF = "cluster_viz.urls"
 ASGI_APPLICATION = "cluster_viz.asgi.application"
 TEMPLATES = [

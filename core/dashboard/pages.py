@@ -2,20 +2,25 @@
 
 By default, Django starts a thread for each request, and so opens a new database connection. SQLite then reads the whole
 schema, and PostgreSQL forks a process. Django also returns to the event loop around each middleware hook. All our views
-are synchronous, so here a request is one task for the pool.
+are synchronous, so here a request is one task for the pool. A GET has no body to wait for, so it also skips the two
+asyncio tasks and the two further thread switches that Django spends on each request.
 """
 
+import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
+from io import BytesIO
 from time import monotonic
 from typing import Any
 
 from asgiref.sync import sync_to_async
-from django.core.handlers.asgi import ASGIHandler
+from django.core.handlers.asgi import ASGIHandler, get_script_prefix
 from django.db import close_old_connections
 from django.http import HttpRequest, HttpResponseBase
-from django.urls import Resolver404, resolve
+from django.urls import ResolverMatch, set_script_prefix
 
+from core.dashboard.routes import route_of
 from core.processes.load_monitor import page_waits
 
 THREADS = (
@@ -23,6 +28,7 @@ THREADS = (
 )
 
 LANE = 2  # threads
+BODY_HEADERS = (b"content-length", b"transfer-encoding")
 
 ViewFunction = Callable[..., HttpResponseBase]
 _lanes: dict[ViewFunction, ThreadPoolExecutor] = {}
@@ -46,20 +52,39 @@ class Pages(ASGIHandler):
         """As Django's, but for the thread of the request's own. Raises ValueError, which tells a server: no lifespan."""
         if scope["type"] != "http":
             raise ValueError(f"pages are HTTP, not {scope['type']}")
-        await self.handle(scope, receive, send)
+        if scope["method"] == "GET" and not any(name in BODY_HEADERS for name, _ in scope["headers"]):
+            await self._get(scope, send)
+        else:
+            await self.handle(scope, receive, send)
+
+    async def _get(self, scope: dict[str, Any], send: Any) -> None:
+        set_script_prefix(get_script_prefix(scope))
+        request, response = self.create_request(scope, BytesIO())
+        if request is not None:
+            response = await self.get_response_async(request)
+        assert response is not None
+        await self.send_response(response, send)
+        if response.streaming:
+            await sync_to_async(response.close)()
 
     async def get_response_async(self, request: HttpRequest) -> HttpResponseBase:
         """Middleware and view."""
-        answer = sync_to_async(self._answer, thread_sensitive=False, executor=self._pool(request))
-        return await answer(request, monotonic())
+        loop = asyncio.get_running_loop()
+        return await loop.run_in_executor(self._pool(request), copy_context().run, self._answer, request, monotonic())
+
+    def resolve_request(self, request: HttpRequest) -> ResolverMatch:
+        """Use the cached route. Raises Resolver404."""
+        request.resolver_match = route_of(request) or super().resolve_request(request)
+        return request.resolver_match
 
     def _pool(self, request: HttpRequest) -> ThreadPoolExecutor:
-        try:
-            return _lanes.get(resolve(request.path_info).func, self._threads)
-        except Resolver404:
-            return self._threads
+        route = route_of(request)
+        return _lanes.get(route.func, self._threads) if route else self._threads
 
     def _answer(self, request: HttpRequest, queued: float) -> HttpResponseBase:
         page_waits.note(monotonic() - queued)
         close_old_connections()
-        return self.get_response(request)
+        response = self.get_response(request)
+        if request.method == "GET" and not response.streaming:
+            response.close()  # its content stays readable; the signal `request_finished` reaches this thread's connection
+        return response

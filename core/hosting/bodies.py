@@ -26,10 +26,11 @@ from django_htmx.http import reswap
 
 from core.dashboard.access.visitor import Visitor
 from core.dashboard.feed.broadcast import in_thread
-from core.dashboard.guards.middleware import cluster_in, is_allowed, route_of, visitor_with
+from core.dashboard.guards.middleware import cluster_in, is_allowed, visitor_with
 from core.dashboard.guards.sockets import Message, Receive
 from core.dashboard.notifications import said
 from core.dashboard.pages import Pages
+from core.dashboard.routes import route_of
 from core.dashboard.security import HtmxHttpRequest
 from core.hosting import limits
 from core.hosting.limits import BodyLimit

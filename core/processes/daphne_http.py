@@ -173,6 +173,9 @@ class BoundedChannel(http.HTTPChannel):
 class BoundedFactory(HTTPFactory):  # type: ignore[misc]
     """Makes the bounded connections; daphne's own makes plain ones."""
 
+    def log(self, request: Any) -> None:
+        """Twisted would format a line of its access log, which the server discards."""
+
     def buildProtocol(self, addr: Any) -> BoundedChannel:
         """As daphne's, with the channel above."""
         channel = BoundedChannel()

@@ -12,14 +12,15 @@ from django.contrib.auth.models import AnonymousUser, User
 from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
-from django.urls import Resolver404, ResolverMatch, resolve, reverse
+from django.urls import ResolverMatch, reverse
 
 from core.dashboard.access.rights import LOOKS_ON, Permission
-from core.dashboard.access.student_sessions import KEY, identify, record_seen
+from core.dashboard.access.student_sessions import identify, record_seen
 from core.dashboard.access.visitor import Visitor
 from core.dashboard.guards import class_pause, drill_routes, rate_limits
 from core.dashboard.guards.permissions import CLUSTERS, COSTLY, required
 from core.dashboard.notifications import said
+from core.dashboard.routes import route_of
 from core.dashboard.security import HtmxHttpRequest
 from core.language import marked, tr
 from core.models import maker
@@ -27,6 +28,8 @@ from core.models import maker
 STRANGER = marked("this server is shared, so you must log in")
 NOT_YOURS = marked("you do not have permission to do this")
 SITE_WIDE = (Permission.ENTER, Permission.MAKE, Permission.TEACH)
+POLLED = frozenset({"lab-step", "ballot", "trouble", "word"})
+"""Routes that a lab page requests periodically. They do not wait for the write lock; the view `word` records presence."""
 
 
 def is_allowed(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> bool:
@@ -59,17 +62,18 @@ def check_permissions(get_response: Callable[[HttpRequest], HttpResponse]) -> Ca
     """
 
     def middleware(request: HtmxHttpRequest) -> HttpResponse:
-        found = route_of(request) if KEY in request.session else None
+        found = route_of(request)
         visitor = visitor_with(request.session, request.user, cluster_in(found))
         request.visitor = visitor
         if visitor.enrollment is not None:
-            is_working = Permission.WORK in visitor.rights(cluster_in(found))
-            record_seen(visitor.enrollment, visitor.student if is_working else None)
+            if found is None or found.url_name not in POLLED:
+                is_working = Permission.WORK in visitor.rights(cluster_in(found))
+                record_seen(visitor.enrollment, visitor.student if is_working else None)
             if visitor.student and (too_many := rate_limits.refusal(visitor.student)):
                 return too_many
-        if not visitor.is_host and (refused := _refused(request, visitor, found or route_of(request))):
+        if not visitor.is_host and (refused := _refused(request, visitor, found)):
             return refused
-        if closed := drill_routes.refusal(request, found or route_of(request)):
+        if closed := drill_routes.refusal(request, found):
             return closed
         before = maker.set(visitor.user.pk if visitor.user else None)
         try:
@@ -96,14 +100,6 @@ def refusal(request: HtmxHttpRequest, visitor: Visitor) -> HttpResponse:
         return redirect("lab", own.name) if own and is_one_lab else redirect("my-labs")
     context = {"own": own, "is_student": visitor.enrollment is not None, "looks_on": visitor.link is not None}
     return render(request, "dashboard/forbidden.html", context, status=403)
-
-
-def route_of(request: HttpRequest) -> ResolverMatch | None:
-    """Return the request's route, or None if its path has none."""
-    try:
-        return resolve(request.path_info)
-    except Resolver404:
-        return None
 
 
 def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | None) -> HttpResponse | None:
