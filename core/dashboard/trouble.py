@@ -6,6 +6,7 @@ The banner polls every few seconds, so it does not depend on the WebSocket.
 import os
 from collections.abc import Callable
 from pathlib import Path
+from time import monotonic
 
 from django.db import DatabaseError, connection
 from django.db.models import F
@@ -21,6 +22,8 @@ from core.models.turns import turn
 RETRY_SECONDS = 5
 ROOM_MIN = 1 << 20  # bytes of disk below which the next transaction may not fit
 Respond = Callable[[HttpRequest], HttpResponse]
+
+_writable = {"until": 0.0}
 
 
 class Unwritable:
@@ -46,8 +49,12 @@ class Unwritable:
 
 @require_GET
 def banner(request: HttpRequest) -> HttpResponse:
-    """The fragment: empty while all is well."""
-    response = render(request, "dashboard/trouble.html", {"why": why_not(), "asked": True})
+    """Return the banner, which is empty while all is well. The polls of all open pages share a recent test write."""
+    is_known = "poll" in request.GET and monotonic() < _writable["until"]
+    why = "" if is_known else why_not()
+    if not is_known:
+        _writable["until"] = 0.0 if why else monotonic() + RETRY_SECONDS
+    response = render(request, "dashboard/trouble.html", {"why": why, "asked": True})
     response.headers["Cache-Control"] = "no-store"
     return response
 
