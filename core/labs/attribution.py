@@ -13,18 +13,20 @@ from core.journal.reading import of_kinds
 from core.kube.objects import Obj
 from core.labs.teacher_faults import Override, TeacherFaults
 from core.models import Cluster, Revision
+from core.models.prepared import prepared
 from core.readmodel.cluster_view import ClusterView, Objects
 
 SYSTEM = "system:"  # the prefix of every component's user name
 INSTANT = 1e-4  # virtual seconds
+FAULT_KINDS = (Intervened.kind, ComponentTurned.kind)
 
 
 def teacher_faults(moment: ClusterView) -> TeacherFaults:
     """Read the teacher's faults up to `moment`, and when the student next wrote after each."""
     cluster = moment.cluster
-    entries = of_kinds(cluster.pk, 0, (Intervened.kind, ComponentTurned.kind))
+    entries = of_kinds(cluster.pk, 0, FAULT_KINDS)
     found = TeacherFaults.of(entry for entry in entries if not moment.is_past or entry.seq <= cluster.journal_seq)
-    writes = _student_writes(cluster).order_by("revision").values_list("time", flat=True)
+    writes = _student_writes(cluster.pk).order_by("revision").values_list("time", flat=True)
     for override in found.overrides:
         if override.causes_writes:
             written = writes.filter(time__gt=override.time, time__lte=moment.now).first()
@@ -36,11 +38,16 @@ def has_acted(cluster: Cluster, revision: int, seq: int) -> bool:
     """Whether the student wrote an object after `revision`, or injected a fault after the journal entry `seq`."""
     faults = of_kinds(cluster.pk, seq, (Intervened.kind,))
     has_injected = any(entry.event.by != TEACHER for entry in faults)
-    return has_injected or _student_writes(cluster).filter(revision__gt=revision).exists()
+    return has_injected or bool(_first_student_write(cluster.pk, revision))
 
 
-def _student_writes(cluster: Cluster) -> QuerySet[Revision]:
-    return Revision.objects.filter(cluster_id=cluster.pk).exclude(actor__startswith=SYSTEM)
+def _student_writes(cluster_id: int) -> QuerySet[Revision]:
+    return Revision.objects.filter(cluster_id=cluster_id).exclude(actor__startswith=SYSTEM)
+
+
+@prepared
+def _first_student_write(cluster_id: int, after: int) -> QuerySet[Revision, tuple[int | None]]:
+    return _student_writes(cluster_id).filter(revision__gt=after).order_by("revision").values_list("revision")[:1]
 
 
 def is_teachers_write(row: Revision, teacher: TeacherFaults, *, is_invariant: bool) -> bool:

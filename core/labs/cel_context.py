@@ -16,6 +16,7 @@ from core.journal.reading import after, of_kinds
 from core.kube.resources import CHATTER
 from core.labs import attribution
 from core.labs.expressions import Expression, stored_name
+from core.labs.inputs import Inputs
 from core.labs.query_filters import only, passes
 from core.labs.teacher_faults import TeacherFaults
 from core.models import Revision
@@ -49,6 +50,7 @@ class CelContext:
     teacher       the instructor's faults, whose effects are left out
     is_invariant  whether the expression is a `never` goal
     draw          which fault of a diagnose step this is, from 0
+    inputs        collects what the expressions read
     """
 
     moment: ClusterView
@@ -58,13 +60,16 @@ class CelContext:
     teacher: TeacherFaults = field(default_factory=TeacherFaults)
     is_invariant: bool = False
     draw: int = 0
+    inputs: Inputs = field(default_factory=Inputs)
 
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression. Raises NotYet or BadExpression."""
+        self.inputs.add(expression)
         return expression.of({name: READ[name](self, expression) for name in expression.names}, self._connect)
 
     def _connect(self, sender: str, receiver: str) -> list[str]:
         """Return the receiver of each of ten connections, or "" for one that fails."""
+        self.inputs.is_volatile = True
         ends = f"{sender} {receiver}"
         if ends not in self.sent and not self.moment.is_past:
             self.sent[ends] = self._send(sender, receiver)

@@ -43,6 +43,7 @@ class Lab:
     edition    a hash of `lab.yaml` and `lesson.md`; translations do not affect it
     drill      set if the lab is a drill, whose texts and objects are then those of one seed
     pictures   by the path that the lesson gives
+    modified   the modification times of its files, if it comes from the catalog
     """
 
     name: str
@@ -59,6 +60,7 @@ class Lab:
     translations: Translations = field(default_factory=Translations, compare=False)
     drill: Drill | None = None
     pictures: Mapping[str, Picture] = field(default_factory=dict, compare=False)
+    modified: tuple[int, ...] = field(default=(), compare=False)
 
     @property
     def experiment(self) -> Experiment | None:

@@ -12,6 +12,7 @@ from functools import cached_property
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from core.engine.clock import WallClock
 from core.engine.history import checkpoints, forks
@@ -20,17 +21,19 @@ from core.labs import attribution, setup_runner
 from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import CelContext, Mark, mark
 from core.labs.expressions import BadExpression
+from core.labs.inputs import Inputs
 from core.labs.lab import Lab
 from core.labs.records import Fact, Record, has_passed, hidden_parts, record_of
 from core.labs.step import Finding, StepResult, StepStatus
-from core.labs.steps import ActStep, Diagnose, Predict, Step, Write
+from core.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
 from core.labs.steps.broken import broken_result
 from core.labs.teacher_faults import TeacherFaults
 from core.language import marked, phrase, tr
 from core.models import Classroom, Cluster, LabRun, SavedCheckpoint
+from core.models.prepared import prepared
 from core.readmodel.cluster_view import ClusterView
 
-__all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "record_of"]
+__all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
 
 GONE = marked("the checkpoint for this step no longer exists; start the lab again")
 LOCKED = phrase("The answer is known, so this prediction is locked.")
@@ -49,12 +52,16 @@ class CheckpointGone(LookupError):
 
 
 class LabSession:
-    """Works on one lab run during a request. `look` reads the cluster; tests pass one that uses virtual time."""
+    """Works on one lab run during a request. `look` reads the cluster; tests pass one that uses virtual time.
+
+    `inputs` collects what the session reads from the cluster.
+    """
 
     def __init__(self, run: LabRun, lab: Lab, look: Callable[[Cluster], ClusterView] = ClusterView.bare) -> None:
         self.run = run
         self.lab = lab
         self._look = look
+        self.inputs = Inputs()
         run.step = min(
             run.step, len(lab.steps) - 1
         )  # its author may have taken steps away meanwhile, or written others
@@ -84,6 +91,7 @@ class LabSession:
     def judge(self) -> StepResult:
         """Return the current result of the step, and store a pass."""
         record = self._own()
+        self.inputs.is_volatile |= type(self.step) not in EXPRESSION_STEPS
         if (result := self._without_judging(record)) is not None:
             return result
         if isinstance(self.step, ActStep) and record.passed is None and self._is_pending(self.step.after):
@@ -138,12 +146,7 @@ class LabSession:
         if not isinstance(self.step, Predict):
             return "" if self._own().awarded is None else GRADED
         self._find_truth(self.run.step, self.step)
-        return LOCKED if self._own().truth or self._is_revealed() else ""
-
-    def _is_revealed(self) -> bool:
-        """Whether the instructor has shown this step's answer to the class."""
-        rooms = Classroom.objects.filter(students__cluster=self.run.cluster)
-        return any(room.has_revealed(self.step.id) for room in rooms)
+        return LOCKED if self._own().truth or is_revealed(self.run.cluster, self.step) else ""
 
     def write(self, text: str) -> None:
         """Store a draft, which does not count as an answer. Raises BadAnswer."""
@@ -236,12 +239,18 @@ class LabSession:
 
     def _has_gone_on(self, place: int, record: Record) -> bool:
         """Whether the student left a prediction or changed the cluster. Until then, it does not lock unanswered."""
-        has_left = any(step.id in self.run.steps for step in self.lab.steps[place + 1 :])
-        return has_left or attribution.has_acted(self.run.cluster, record.began.revision, record.began.seq)
+        if any(step.id in self.run.steps for step in self.lab.steps[place + 1 :]):
+            return True
+        self.inputs.has_actions = True
+        return attribution.has_acted(self.run.cluster, record.began.revision, record.began.seq)
 
     def teacher_faults(self, moment: ClusterView) -> TeacherFaults:
         """Return the instructor's faults in this cluster up to `moment`."""
-        return attribution.teacher_faults(moment) if self.run.has_teacher_faults else TeacherFaults()
+        if not self.run.has_teacher_faults:
+            return TeacherFaults()
+        self.inputs.has_actions = True
+        self.inputs.kinds.update(attribution.FAULT_KINDS)
+        return attribution.teacher_faults(moment)
 
     def _is_pending(self, step_id: str) -> bool:
         """Whether the student has opened this step and has not passed it."""
@@ -265,7 +274,8 @@ class LabSession:
             if kept and question:
                 answers[question.name] = kept.given
         first = self.record(self.lab.steps[max(0, place - self.lab.steps[place].looks_back)]) or self._own()
-        return CelContext(moment, first.began, answers, teacher=self.teacher_faults(moment), draw=first.draw)
+        teacher = self.teacher_faults(moment)
+        return CelContext(moment, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""
@@ -314,6 +324,16 @@ class LabSession:
                 stored.update(new)
             row.save(update_fields=["steps"])
         self.run.steps = row.steps
+
+
+def is_revealed(cluster: Cluster, step: Step) -> bool:
+    """Whether the instructor has shown the step's answer to the class of the cluster's student."""
+    return any(assignment.has_revealed(step.id) for assignment in _assignments(cluster.pk))
+
+
+@prepared
+def _assignments(cluster_id: int) -> QuerySet[Classroom]:
+    return Classroom.objects.filter(students__cluster=cluster_id).only("told", "revealed")
 
 
 def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:

@@ -7,9 +7,11 @@ A lab is read again when one of its files changes.
 import os
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from functools import lru_cache
 from itertools import islice
 from pathlib import Path
+from time import monotonic
 from typing import NamedTuple
 
 from django.conf import settings
@@ -28,6 +30,8 @@ CATALOGUE = Path(__file__).parent / "catalogue"
 DRILLS = Path(__file__).parent / "drills" / "catalogue"
 GAME_DAYS = Path(__file__).parent / "game_days" / "catalogue"
 PARTS = (CARD, LESSON, SCRIPTS, *FILES.values())
+RECHECK = 1.0  # wall seconds for which `is_current` relies on the last look at a lab's files
+LOOKUPS_MAX = 256
 FOLDERS_MAX = 10  # of one lab that are watched for changes
 NAME = re.compile(r"(\d+-)?[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")
 
@@ -44,6 +48,10 @@ class LabCatalog(NamedTuple):
 
     labs: dict[str, Lab]
     problems: dict[str, str]
+
+
+_lookups: dict[str, tuple[Lab, float]] = {}
+"""Name → the lab that `lab_named` returned last, and when."""
 
 
 def uploads_folder() -> Path:
@@ -89,18 +97,28 @@ def _catalog(candidates: Iterable[Path]) -> LabCatalog:
 
 
 def lab_named(name: str, seed: int = 0) -> Lab:
-    """Return a lab, or a variant of a drill. Raises UnknownLab. Every poll calls this, so it skips the other folders."""
+    """Return a lab, or a variant of a drill. Raises UnknownLab. It reads only the folders with that name."""
     for folder in folders(name):
         lab = _read(folder, _written(folder))
         if isinstance(lab, Lab) and lab.drill and seed:
             lab = _read(folder, _written(folder), seed)
         if isinstance(lab, Lab) and lab.name == name:
+            if len(_lookups) >= LOOKUPS_MAX:
+                _lookups.clear()
+            _lookups[name] = lab, monotonic()
             return lab
+    _lookups.pop(name, None)
     labs, problems = lab_catalog()
     why = next((f": {why}" for folder, why in problems.items() if folder_slug(folder).endswith(name)), "")
     raise UnknownLab(
         tr("cannot find the lab {name!r}{why}; available labs: {names}", name=name, why=why, names=", ".join(labs))
     )
+
+
+def is_current(lab: Lab) -> bool:
+    """Whether `lab_named` still returns this lab. A whole class shares one look at its files. Raises UnknownLab."""
+    found, checked = _lookups.get(lab.name, (None, 0.0))
+    return lab is (found if found and monotonic() - checked < RECHECK else lab_named(lab.name))
 
 
 def folders(ending: str = "") -> Iterator[Path]:
@@ -123,7 +141,11 @@ def builtin_folders(ending: str = "") -> list[Path]:
 
 
 def _folders_in(home: Path, ending: str) -> list[Path]:
-    found = (path for path in home.glob("[!.]*") if folder_slug(path.name).endswith(ending))
+    try:
+        names = os.listdir(home)
+    except OSError:
+        return []
+    found = (home / name for name in names if not name.startswith(".") and folder_slug(name).endswith(ending))
     return sorted(path for path in found if find_file(path, CARD).exists())
 
 
@@ -151,6 +173,6 @@ def _read(folder: Path, written: tuple[int, ...], seed: int = 0) -> Lab | str:
     if not NAME.fullmatch(folder_slug(folder.name)):
         return BAD_NAME.format(name=folder.name)
     try:
-        return read_lab(folder, is_strict=False, seed=seed)
+        return replace(read_lab(folder, is_strict=False, seed=seed), modified=written)
     except BadLab as error:
         return str(error.problems[0])

@@ -1,11 +1,12 @@
 """The views of the lab catalog and the lab page.
 
-The lab page is the dashboard with one more column. The browser requests that column again after each change in the
-cluster and each action of the student.
+The lab page is the dashboard with one more column. The browser requests that column again after each action of the
+student, and after each change in the cluster that can affect the step.
 """
 
 from collections.abc import Callable
 from contextlib import suppress
+from functools import cache
 from hashlib import sha256
 from itertools import pairwise
 from typing import Any, NamedTuple
@@ -17,6 +18,7 @@ from django.utils.cache import get_conditional_response
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 
+from cluster_viz import paths
 from core.dashboard import gallery
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.api.copies import PACKED
@@ -26,7 +28,8 @@ from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.stage import context_of
 from core.engine.creation import clusters
 from core.engine.history.clusterfile import SUFFIX
-from core.labs import submissions
+from core.engine.lifecycle import suspension
+from core.labs import step_state, submissions
 from core.labs.answer_types import BadAnswer, Number, Order, Say
 from core.labs.drills import jobs, page
 from core.labs.drills.session import DrillSession, lab_of
@@ -41,14 +44,12 @@ from core.labs.progress import own_runs, progress_of
 from core.labs.records import Fact, has_passed, is_finished
 from core.labs.registry import UnknownLab, lab_catalog, lab_named
 from core.labs.step import Step, StepResult, StepStatus
+from core.labs.step_state import StepState
 from core.labs.steps import Diagnose
 from core.labs.text import html
 from core.language import language, retold, tr
 from core.models import Cluster, LabRun
 from core.models.prepared import prepared
-from core.readmodel.hidden_components import is_told
-
-ANNOUNCED_MAX = 5  # faults, the newest
 
 
 class StepMarker(NamedTuple):
@@ -101,19 +102,36 @@ def lab_page(request: HttpRequest, name: str) -> HttpResponse:
 @require_GET
 def step(request: HttpRequest, name: str) -> HttpResponse:
     """Return the lab column for htmx, or 304 if it has not changed."""
-    session = session_of(cluster_named(name))
-    shown: object
-    if session.lab.drill:
-        shown = page.poll(session.run), _announced(session), session.run.steps
-    else:
-        shown = game_day_page.panel_of(session), session.judge(), session.facts(), session.locked()
-        shown = shown, _announced(session), session.step, session.run.steps
-    student = visitor_of(request).student
-    reader = language(), request.META.get("CSRF_COOKIE"), student and student.word, id(session.lab)
-    tag = f'"{sha256(repr((shown, reader)).encode()).hexdigest()}"'
-    response = get_conditional_response(request, tag) or column(request, session)
+    run = _run_of(_cluster(request, name))
+    digest = step_state.cached_digest(run)
+    if digest is None or (response := get_conditional_response(request, tag := _etag(request, digest))) is None:
+        session, state, digest = step_state.check(run)
+        tag = _etag(request, digest)
+        response = get_conditional_response(request, tag) or column(request, session, state=state)
     response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
     return response
+
+
+def _cluster(request: HttpRequest, name: str) -> Cluster:
+    """Return the cluster, awake. The permission check has just read that of a student."""
+    student = visitor_of(request).student
+    if student is None or student.cluster is None or student.cluster.name != name:
+        return cluster_named(name)
+    suspension.touch(student.cluster)
+    return student.cluster
+
+
+def _etag(request: HttpRequest, digest: str) -> str:
+    """The tag is the same in every web process."""
+    student = visitor_of(request).student
+    reader = language(), request.META.get("CSRF_COOKIE"), student and student.word
+    return f'"{sha256(repr((digest, reader, _templates_modified())).encode()).hexdigest()}"'
+
+
+@cache
+def _templates_modified() -> int:
+    """An upgrade changes this time, so that browsers drop the columns that they have cached."""
+    return max(path.stat().st_mtime_ns for path in paths.TEMPLATES.rglob("*.html"))
 
 
 @require_POST
@@ -160,10 +178,12 @@ def hand_in(request: HttpRequest, name: str) -> HttpResponse:
     return HttpResponse(submissions.create_submission(session), PACKED, headers=headers)
 
 
-def column(request: HttpRequest, session: LabSession, problem: str = "") -> HttpResponse:
-    """Render the lab column."""
+def column(
+    request: HttpRequest, session: LabSession, problem: str = "", state: StepState | None = None
+) -> HttpResponse:
+    """Render the lab column. Pass `state` if the step has just been judged."""
     template = "drills/column.html" if session.lab.drill else "labs/step.html"
-    return render(request, template, column_context(session) | _links(request, session) | {"problem": problem})
+    return render(request, template, column_context(session, state) | _links(request, session) | {"problem": problem})
 
 
 def _links(request: HttpRequest, session: LabSession) -> dict[str, Any]:
@@ -177,17 +197,6 @@ def _links(request: HttpRequest, session: LabSession) -> dict[str, Any]:
     return {"next_lab": following, "next_run": following and own_runs(request).filter(lab=following.name).last()}
 
 
-def _announced(session: LabSession) -> list[str]:
-    """Return the instructor's faults during this step, and earlier ones that still last, unless they are hidden."""
-    if not session.run.has_teacher_faults:
-        return []
-    teacher, record = session.teacher_faults(session.moment), session.record(session.step)
-    starts = [override.seq for override in teacher.active.values()]
-    since = min([record.began.seq + 1 if record else 0, *starts])
-    faults = [entry.event for entry in teacher.faults if entry.seq >= since and is_told(entry.event, session.run.fog)]
-    return [fault.message for fault in faults[-ANNOUNCED_MAX:]]
-
-
 def lock_predictions(name: str) -> None:
     """Lock the predictions whose answers the cluster `name` shows now, before a reset removes that history."""
     with suppress(Http404):
@@ -196,9 +205,14 @@ def lock_predictions(name: str) -> None:
 
 def session_of(cluster: Cluster) -> LabSession:
     """Return the session of the cluster's lab run. Raises Http404 if it has none."""
+    run = _run_of(cluster)
+    return LabSession(run, lab_of(run))
+
+
+def _run_of(cluster: Cluster) -> LabRun:
     for run in _runs(cluster.pk):
         run.cluster = cluster
-        return LabSession(run, lab_of(run))
+        return run
     raise Http404
 
 
@@ -207,12 +221,12 @@ def _runs(cluster_id: int) -> QuerySet[LabRun]:
     return LabRun.objects.filter(cluster_id=cluster_id)
 
 
-def column_context(session: LabSession) -> dict[str, Any]:
+def column_context(session: LabSession, state: StepState | None = None) -> dict[str, Any]:
     """Return the template context of the lab column."""
     if session.lab.drill:
-        return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": _announced(session)}
-    game_day = game_day_page.panel_of(session)
-    verdict, locked = session.judge(), session.locked()
+        faults = step_state.announced_faults(session)
+        return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
+    state = state or step_state.judge(session)
     record = session.record(session.step)
     assert record is not None, "a step where somebody is has begun"
     question = getattr(session.step, "question", None)
@@ -225,19 +239,20 @@ def column_context(session: LabSession) -> dict[str, Any]:
         "place": session.run.step,
         "step": session.step,
         "text": html(say(session.step.text), pictures),
-        "verdict": verdict,
+        "verdict": state.verdict,
         "record": record,
-        "game_day": game_day,
+        "game_day": state.game_day,
         "question": question,
-        "locked": locked,
-        "teacher_faults": _announced(session),
+        "locked": state.locked,
+        "teacher_faults": state.teacher_faults,
+        "triggers": state.triggers,
         "points": _points(session),
         "is_finished": is_finished(session.run, session.lab),
         "parts": sorted(session.moment.parts) if isinstance(session.step, Diagnose) else (),
         "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
         "written": record.given if record.draft is None else record.draft,
         "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
-        "facts": [(fact, *_compared(fact, say)) for fact in session.facts()],
+        "facts": [(fact, *_compared(fact, say)) for fact in state.facts],
         "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
         "is_last": session.run.step + 1 == len(session.lab.steps),
         "started": session.run.cluster.started,

@@ -1,10 +1,20 @@
-// When a desk asks how its step stands. While a whole class works, forty desks that ask every second are more than a server can answer:
-// so one that waits long asks rarely, but for the moments after its student did something. Pure: the time is handed in.
-const EVERY = 900; // milliseconds between two looks, at least
+// When a lab page requests its step again: after a change that can affect the step, and otherwise on a slow timer. A page whose
+// requests are slow sends fewer, except right after its student has acted. Pure: the caller passes the time.
+const EVERY = 900; // milliseconds between two requests, at least
 const RARELY = 8000; // and at most
-const PROMPT = 150; // milliseconds that an answer may take where nobody else is there
+const FALLBACK = 5000; // milliseconds without news, for changes that the feed does not report
+const PROMPT = 150; // milliseconds that a response may take on an idle server
 const SHARE = 0.04; // of the time may go into waiting longer than that
-const EAGER = 3000; // milliseconds after a deed in which that does not count
+const EAGER = 3000; // milliseconds after an action in which that does not count
+
+/** The value of `data-triggers` for a step that any change can affect (core/labs/step_state.py). */
+export const ANY_CHANGE = '*';
+
+/** Whether a batch of the feed has one of the resources or journal kinds that `triggers` lists, separated by spaces. */
+export function affects(batch, triggers) {
+  const names = new Set(triggers.split(' '));
+  return Boolean(batch.objects?.some(([resource]) => names.has(resource)) || batch.journal?.some(({ k }) => names.has(k)));
+}
 
 export class Asking {
   constructor(now) {
@@ -14,20 +24,21 @@ export class Asking {
     this.eagerUntil = 0;
   }
 
-  /** The cluster moved on. */
+  /** Something that the step reads has changed. */
   hear() {
     this.hasNews = true;
   }
 
-  /** Somebody wrote or broke something. */
+  /** A person wrote an object or injected a fault. */
   hurry(now) {
     this.hasNews = true;
     this.eagerUntil = now + EAGER;
   }
 
-  /** Whether to ask now; if so, `end` is owed. An answer that never comes is not waited for. */
-  begin(now) {
-    if (!this.hasNews || now < this.due) return false;
+  /** Whether to send a request now; if so, call `end` when it is done. The timer runs only while the feed `isLive`. */
+  begin(now, isLive = false) {
+    const isStale = isLive && now >= (this.answered ?? this.asked) + FALLBACK;
+    if (!(this.hasNews || isStale) || now < this.due) return false;
     Object.assign(this, { hasNews: false, asked: now, answered: null });
     return true;
   }

@@ -1,21 +1,23 @@
-// The lesson pane. htmx sends its forms. This script requests the step again when the cluster has changed, arranges the panes for each
+// The lesson pane. htmx sends its forms. This script requests the step again when its inputs have changed, arranges the panes for each
 // step, and takes a click in the diagram as an answer.
 import { showProgram } from './lab-code.js';
 import './lab-presentation.js';
-import { Asking } from './asking.js';
+import { affects, ANY_CHANGE, Asking } from './asking.js';
 import { showStep } from './panes/page.js';
 import { listenForOrders } from './sorting.js';
 
 const column = document.getElementById('lab');
 const heading = () => column.querySelector('article h3');
 const article = () => column.querySelector('article');
-let { place } = article().dataset;
+let { place, triggers = '' } = article().dataset;
 const asking = new Asking(performance.now());
 
-document.addEventListener('told', () => asking.hear());
+document.addEventListener('told', () => triggers === ANY_CHANGE && asking.hear());
+document.addEventListener('feed:batch', ({ detail }) => affects(detail, triggers) && asking.hear());
+document.addEventListener('feed:snapshot', () => asking.hear());
 document.addEventListener('deed', () => asking.hurry(performance.now()));
 setInterval(async () => {
-  if (document.hidden || !asking.begin(performance.now())) return;
+  if (document.hidden || !asking.begin(performance.now(), document.body.dataset.link === 'live')) return;
   try {
     await window.htmx.ajax('GET', column.dataset.step, { source: column, target: column, swap: 'innerMorph' });
   } finally {
@@ -31,7 +33,9 @@ function arrangePanes() {
 /** Another step starts at its top, in its own layout. */
 document.addEventListener('htmx:after:swap', () => {
   const isNew = article().dataset.place !== place;
-  ({ place } = article().dataset);
+  const before = triggers;
+  ({ place, triggers = '' } = article().dataset);
+  if (triggers !== before) asking.hear(); // a batch may have arrived before this response
   if (isNew) document.dispatchEvent(new Event('step:changed'));
   showProgram(place);
   if (!isNew) return;

@@ -59,10 +59,12 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     page.dataset.drawn = 'true';
     past.started = json.started;
     room.load();
+    document.dispatchEvent(new Event('feed:snapshot'));
     if (!past.isOn) play.begin(json);
   },
   batch(batch) {
     room.hear(batch);
+    document.dispatchEvent(new CustomEvent('feed:batch', { detail: batch }));
     if (batch.journal?.some(isDeed)) document.dispatchEvent(new Event('deed'));
     if (missed) missed.push(batch);
     else if (!past.isOn) play.hear(batch);

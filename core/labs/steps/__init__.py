@@ -16,8 +16,10 @@ from core.labs.steps.order import Arrange
 from core.labs.steps.predict import Predict
 from core.labs.steps.write import Write
 
-__all__ = ["KINDS", "ActStep", "Broken", "Diagnose", "Predict", "Step", "Write"]
+__all__ = ["EXPRESSION_STEPS", "KINDS", "ActStep", "Broken", "Diagnose", "Predict", "Step", "Write"]
 
 LAB_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Diagnose, Build, Write)
+EXPRESSION_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Build, Write)
+"""The kinds that read the cluster only through `CelContext.ask`. Any other kind is judged on every request."""
 GAME_DAY_STEPS: tuple[type[Step], ...] = (Experiment,)
 KINDS: dict[str, type[Step]] = {kind.kind: kind for kind in (*LAB_STEPS, *GAME_DAY_STEPS, *DRILL_STEPS)}

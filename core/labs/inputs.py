@@ -1,0 +1,56 @@
+"""What the result of a step depends on besides its lab run, so that the step is judged again only after that has changed."""
+
+from dataclasses import dataclass, field
+
+from django.db.models import QuerySet
+
+from core.journal.reading import of_kinds
+from core.labs import attribution
+from core.labs.expressions import Expression, stored_name
+from core.labs.query_filters import only
+from core.models import Cluster, Revision
+from core.models.prepared import prepared
+
+TRACKED = frozenset({"objects", "history", "journal", "began", "answers"})
+"""The variables that change only with a write, a journal entry, a reset or the lab run."""
+
+
+@dataclass(slots=True)
+class Inputs:
+    """Collects what is read while a step is judged.
+
+    resources    the resources whose objects or history were read
+    kinds        the kinds of journal entry that were read
+    has_actions  whether it matters if a person writes an object or injects a fault
+    is_volatile  whether something else was read, such as the time, the status or the network
+    """
+
+    resources: set[str] = field(default_factory=set)
+    kinds: set[str] = field(default_factory=set)
+    has_actions: bool = False
+    is_volatile: bool = False
+
+    def add(self, expression: Expression) -> None:
+        """Record the variables of an expression that is evaluated."""
+        self.is_volatile |= not expression.names <= TRACKED
+        self.resources.update(map(stored_name, expression.resources))
+        for variable, name, values in (("history", "resource", self.resources), ("journal", "kind", self.kinds)):
+            if variable in expression.names:
+                wanted = only(expression.filters[variable], name)
+                self.is_volatile |= wanted is None
+                values.update(wanted or ())
+
+    def have_changed(self, cluster: Cluster, revision: int, seq: int) -> bool:
+        """Whether an input that is not volatile may have changed between this position and that of the row `cluster`."""
+        has_writes, has_entries = cluster.revision != revision, cluster.journal_seq != seq
+        return (
+            (has_writes and any(_first_write(cluster.pk, revision, resource) for resource in self.resources))
+            or (has_entries and bool(of_kinds(cluster.pk, seq, self.kinds)))
+            or (self.has_actions and (has_writes or has_entries) and attribution.has_acted(cluster, revision, seq))
+        )
+
+
+@prepared
+def _first_write(cluster_id: int, after: int, resource: str) -> QuerySet[Revision, tuple[int | None]]:
+    later = Revision.objects.filter(cluster_id=cluster_id, revision__gt=after, resource=resource)
+    return later.order_by("revision").values_list("revision")[:1]

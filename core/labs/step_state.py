@@ -1,0 +1,135 @@
+"""The part of the lab column that depends on the cluster, and a cache that tells when it is unchanged.
+
+The cache holds only a digest of that state. Every request compares the entry with the database, so an entry is also
+outdated by what another process has written. Nothing has to announce a change.
+"""
+
+import threading
+from collections import OrderedDict
+from dataclasses import dataclass, replace
+from hashlib import sha256
+from time import monotonic
+from typing import Any
+
+from core.dashboard.feed.compact import COMPACT
+from core.journal.events import KINDS
+from core.labs.drills import page as drill_page
+from core.labs.drills.session import lab_of
+from core.labs.game_days import page as game_day_page
+from core.labs.inputs import Inputs
+from core.labs.lab import Lab
+from core.labs.lab_run import LabSession, is_revealed
+from core.labs.records import Fact
+from core.labs.registry import is_current
+from core.labs.step import StepResult
+from core.labs.steps import Predict
+from core.models import LabRun
+from core.readmodel.hidden_components import is_told
+
+ANNOUNCED_MAX = 5  # faults, the newest
+RUNS_MAX = 1024  # in the cache
+MAX_AGE = 60.0  # wall seconds; nothing else shows that old journal entries were deleted
+ANY_CHANGE = "*"
+
+
+@dataclass(frozen=True, slots=True)
+class StepState:
+    """The judged step of a lab or game day. `triggers` tells the page which updates of its feed can change it."""
+
+    game_day: dict[str, Any] | None
+    verdict: StepResult
+    locked: str
+    facts: list[Fact]
+    teacher_faults: list[str]
+    triggers: str
+
+
+def judge(session: LabSession) -> StepState:
+    """Judge the current step, and store a pass and the predictions that have become known."""
+    game_day = game_day_page.panel_of(session)
+    verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
+    return StepState(game_day, verdict, locked, facts, faults, _triggers(session))
+
+
+def announced_faults(session: LabSession) -> list[str]:
+    """Return the instructor's faults during this step, and earlier ones that still last, unless they are hidden."""
+    if not session.run.has_teacher_faults:
+        return []
+    teacher, record = session.teacher_faults(session.moment), session.record(session.step)
+    starts = [override.seq for override in teacher.active.values()]
+    since = min([record.began.seq + 1 if record else 0, *starts])
+    faults = [entry.event for entry in teacher.faults if entry.seq >= since and is_told(entry.event, session.run.fog)]
+    return [fault.message for fault in faults[-ANNOUNCED_MAX:]]
+
+
+def _triggers(session: LabSession) -> str:
+    """Return the resources and journal kinds that the step has read, or `ANY_CHANGE` if the feed omits some of them."""
+    inputs = session.inputs
+    is_in_feed = inputs.resources <= COMPACT.keys() and not any(KINDS[k].fine for k in inputs.kinds if k in KINDS)
+    if inputs.is_volatile or session.run.fog or not is_in_feed:
+        return ANY_CHANGE
+    return " ".join(sorted(inputs.resources | inputs.kinds))
+
+
+@dataclass(frozen=True, slots=True)
+class _Entry:
+    """The digest of a run's state, which holds up to `revision` and `seq`. `key` is what `_key` gave before judging."""
+
+    digest: str
+    lab: Lab
+    key: tuple[object, ...]
+    inputs: Inputs
+    revision: int
+    seq: int
+    expires: float
+
+
+_entries: OrderedDict[int, _Entry] = OrderedDict()
+_lock = threading.Lock()
+
+
+def cached_digest(run: LabRun) -> str | None:
+    """Return the digest of the run's state if it is known to be unchanged. `run` and its cluster must be freshly read."""
+    entry, cluster = _entries.get(run.pk), run.cluster
+    if entry is None or monotonic() > entry.expires or not is_current(entry.lab) or entry.key != _key(run, entry.lab):
+        return None
+    if entry.inputs.have_changed(cluster, entry.revision, entry.seq):
+        return None
+    _store(run, replace(entry, revision=cluster.revision, seq=cluster.journal_seq))
+    return entry.digest
+
+
+def check(run: LabRun) -> tuple[LabSession, StepState | None, str]:
+    """Judge the run. Return its session, the state of its step and their digest. A drill has no such state."""
+    lab = lab_of(run)
+    if lab.drill:
+        session = LabSession(run, lab)
+        return session, None, _digest(session, (drill_page.poll(run), announced_faults(session)))
+    # Both are taken first, so that a change during judging outdates the entry. That includes a pass that it stores.
+    key, position = _key(run, lab), (run.cluster.revision, run.cluster.journal_seq)
+    session = LabSession(run, lab)
+    state = judge(session)
+    digest = _digest(session, state)
+    if not session.inputs.is_volatile:
+        _store(run, _Entry(digest, lab, key, session.inputs, *position, monotonic() + MAX_AGE))
+    return session, state, digest
+
+
+def _key(run: LabRun, lab: Lab) -> tuple[object, ...]:
+    """A reset, a fault and a new component change `topology`. Deleting old revisions changes `forgotten`."""
+    step, cluster = lab.steps[min(run.step, len(lab.steps) - 1)], run.cluster
+    is_shown = isinstance(step, Predict) and is_revealed(cluster, step)
+    return run.lab, run.step, run.steps, run.fog, run.has_teacher_faults, is_shown, cluster.topology, cluster.forgotten
+
+
+def _digest(session: LabSession, state: object) -> str:
+    lab, run = session.lab, session.run
+    return sha256(repr((state, lab.name, lab.edition, lab.modified, run.step, run.steps)).encode()).hexdigest()
+
+
+def _store(run: LabRun, entry: _Entry) -> None:
+    with _lock:
+        _entries[run.pk] = entry
+        _entries.move_to_end(run.pk)
+        if len(_entries) > RUNS_MAX:
+            _entries.popitem(last=False)
