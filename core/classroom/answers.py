@@ -11,7 +11,9 @@ from functools import partial
 from typing import Any
 
 from core.classroom.assignments import lab_of
+from core.classroom.progress import Seat
 from core.labs.answer_types import Choice, Say
+from core.labs.lab import Lab
 from core.labs.question import Question
 from core.labs.records import has_passed
 from core.labs.steps import Predict, Step
@@ -71,12 +73,11 @@ class Believed:
     is_told: bool
 
 
-def polls(classroom: Classroom, say: Say = str) -> list[Poll]:
+def polls(classroom: Classroom, lab: Lab | None, seats: list[Seat], say: Say = str) -> list[Poll]:
     """Each question that somebody answered."""
-    lab = lab_of(classroom)
     if lab is None:
         return []
-    records = [student.cluster.run.steps for student in classroom.seated if hasattr(student.cluster, "run")]
+    records = [seat.records for seat in seats]
     found = (
         poll_of(step, step.question, records, Reveal(classroom.told.get(step.id, "")), say)
         for step in lab.steps
@@ -89,30 +90,29 @@ def poll_of(step: Step, question: Question, records: list[dict[str, Any]], shown
     """Choices in the order of the lab, everything else by number."""
     kept = [record[step.id] for record in records if record.get(step.id, {}).get("given") is not None]
     truths = {question.answer.tell(record["truth"]["value"]) for record in kept if record.get("truth")}
-    counts = Counter(question.answer.tell(record["given"]) for record in kept)
-    firsts = Counter(question.answer.tell(_first(record)) for record in kept)
+    given = [(question.answer.tell(record["given"]), record["given"]) for record in kept]
+    first = [(question.answer.tell(value), value) for value in map(_first, kept)]
+    counts, firsts = Counter(text for text, _ in given), Counter(text for text, _ in first)
     offered = list(question.answer.choices.values()) if isinstance(question.answer, Choice) else []
     words = [*offered, *(said for said, _ in (counts | firsts).most_common() if said not in offered)]
-    given = (value for record in kept for value in (record["given"], _first(record)))
     labels = {each: say(each) for each in offered}
-    labels |= {question.answer.tell(value): question.answer.tell(value, say) for value in given}
+    labels |= {text: question.answer.tell(value, say) for text, value in dict(given + first).items()}
     bars = tuple(Bar(labels[each], counts[each], firsts[each], each in truths) for each in words)
     return Poll(step.id, step.title, say(question.ask), len(kept), bars, shown)
 
 
-def misconceptions(classroom: Classroom) -> list[Believed]:
+def misconceptions(classroom: Classroom, lab: Lab | None, seats: list[Seat]) -> list[Believed]:
     """How many guessed otherwise than it was, at the step that a misconception names."""
-    lab = lab_of(classroom)
     if lab is None:
         return []
-    rows = list(table(classroom))
-    found = []
+    questions, found = {step.id: step for step in lab.steps if getattr(step, "question", None)}, []
     for each in lab.misconceptions:
-        title = lab.title_of(each.step)
-        answered = [row for row in rows if row["step"] == title and row["right"] is not None]
-        wrong = sum(not row["right"] for row in answered)
+        step = questions.get(each.step)
+        records = (seat.records[each.step] for seat in seats if each.step in seat.records)
+        results = [_is_right(step, record) for record in records if step and record["given"] is not None]
+        wrong, right = results.count(False), results.count(True)
         is_told = classroom.told.get(each.step) == Reveal.TRUTH
-        found.append(Believed(each.belief, title, wrong, len(answered), is_told))
+        found.append(Believed(each.belief, lab.title_of(each.step), wrong, wrong + right, is_told))
     return found
 
 

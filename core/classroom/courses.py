@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from django.contrib.auth.models import User
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils.crypto import salted_hmac
 
 from core.classroom import runs
@@ -17,6 +17,7 @@ from core.engine.clock import WallClock
 from core.engine.loop.control import pause
 from core.language import marked
 from core.models import Cluster, Course
+from core.models.prepared import prepared
 from core.models.turns import turn
 
 LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"  # none that another looks like
@@ -39,7 +40,12 @@ def create(name: str = "", time_zone: str = "UTC", teacher: User | None = None, 
 
 def find(code: str) -> Course | None:
     """Return the class with this code, open or ended, ignoring case and punctuation."""
-    return Course.objects.filter(code=re.sub(r"[^A-Z0-9]", "", unicodedata.normalize("NFKC", code).upper())).first()
+    return next(iter(_with_code(re.sub(r"[^A-Z0-9]", "", unicodedata.normalize("NFKC", code).upper()))), None)
+
+
+@prepared
+def _with_code(code: str) -> QuerySet[Course]:
+    return Course.objects.filter(code=code)
 
 
 @contextmanager

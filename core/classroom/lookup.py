@@ -1,11 +1,14 @@
-"""Finds what a class code in an instructor's URL refers to."""
+"""Finds what a class code in a URL refers to. Open pages poll these views, so the queries are prepared."""
 
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest
 
 from core.classroom import courses
+from core.dashboard.access import student_sessions
 from core.engine.clock import WallClock
 from core.language import tr
-from core.models import Classroom, Course
+from core.models import Classroom, Course, Enrollment, Student
+from core.models.prepared import prepared
 from core.models.turns import turn
 
 
@@ -14,6 +17,8 @@ def course_with(code: str) -> Course:
     course = courses.find(code)
     if course is None:
         raise Http404(tr(courses.UNKNOWN, code=code))
+    for assignment in _assignment(course.current_id) if course.current_id else ():
+        course.current = assignment
     return course
 
 
@@ -37,3 +42,37 @@ def current_of(course: Course) -> Classroom:
         raise Http404(tr("the class {code} has no assignment yet", code=course.code))
     course.current.course = course
     return course.current
+
+
+def enrollment_in(request: HttpRequest, code: str) -> Enrollment | None:
+    """Return the session's person in the class with this code; without a code, the one who joined last."""
+    for enrollment in student_sessions.enrollments_of(request.session):
+        for course in _course(enrollment.course_id):
+            enrollment.course = course
+            if code.upper() in ("", course.code):
+                return enrollment
+    return None
+
+
+def student_of(enrollment: Enrollment, assignment_id: str) -> Student | None:
+    """Return the person's row in the assignment with this ID; without an ID, the one used last."""
+    for student in _students(enrollment.pk):
+        for assignment in _assignment(student.classroom_id) if assignment_id in ("", str(student.classroom_id)) else ():
+            student.classroom, assignment.course = assignment, enrollment.course
+            return student
+    return None
+
+
+@prepared
+def _course(pk: int) -> QuerySet[Course]:
+    return Course.objects.filter(pk=pk)
+
+
+@prepared
+def _assignment(pk: int) -> QuerySet[Classroom]:
+    return Classroom.objects.filter(pk=pk)
+
+
+@prepared
+def _students(enrollment_id: int) -> QuerySet[Student]:
+    return Student.objects.filter(enrollment_id=enrollment_id).order_by("-seen")

@@ -1,110 +1,140 @@
-"""How far everybody is, and who needs help: a row a student, from the run of the lab."""
+"""How far each student is, and who needs help. The number of queries does not depend on the size of the class."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import NamedTuple
+from collections.abc import Mapping
+from typing import Any, NamedTuple
 
-from core.classroom.assignments import lab_of
-from core.dashboard.views.miniature import SIGNS
+from django.db.models import Q, QuerySet, TextField
+from django.db.models.functions import Cast
+
 from core.labs.lab import Lab
 from core.labs.records import has_passed
-from core.models import Classroom, Component, EtcdMember, LabRun, State, Student
+from core.models import Classroom, Component, EtcdMember, State, Student
+from core.models.fields import load_json
+from core.models.prepared import prepared
 
-STUCK = 240.0  # wall seconds at one step after which somebody may want help
+STUCK = 240.0  # wall seconds at one step after which a student may want help
 AWAY = 60.0  # wall seconds without a request
+NEEDS_HELP = 2  # a `Progress.need` from which the console marks the student
 
 
-class Part(NamedTuple):
-    """A member or a machine of a student's cluster, as a dot: its name, how it is, and the sign of that."""
+class Seat(NamedTuple):
+    """A student who has a cluster. `step`, `moved` and `records` come from its lab run, if it has one."""
 
+    student: int
+    enrollment: int
     name: str
-    state: str
-    sign: str
+    roster_id: str
+    joined: float | None
+    seen: float
+    submissions: list[Any]
+    points: float
+    maximum: float | None
+    cluster: int
+    asleep: float | None
+    step: int | None
+    moved: float | None
+    records: dict[str, Any]
 
 
-Health = Mapping[int, Sequence[Part]]
-"""Cluster → its parts."""
+class Row(NamedTuple):
+    """What the console shows about a student, apart from the time.
 
-
-@dataclass(frozen=True, slots=True)
-class Row:
-    """A student at a glance.
-
-    place    the number of the step, from 1; `steps` there are, or 0 if the assignment has no single lab
-    passed   how many were passed
-    since    wall seconds at this step
-    parts    how the cluster is, as a miniature
+    place    the number of the step, from 1; there are `steps`, or 0 if the assignment has no single lab
+    parts    the name and state of each etcd member and node, and of each other component that is not running
     """
 
-    student: Student
-    cluster: str
+    code: str
+    student: int
+    enrollment: int
+    name: str
+    roster_id: str
     place: int
     steps: int
     title: str
     passed: int
     tries: int
     hints: int
-    since: float
+    points: float
+    maximum: float | None
+    parts: tuple[tuple[str, str], ...]
+    has_handed_in: bool
     is_away: bool
-    parts: Sequence[Part] = ()
-    is_asleep: bool = False
-
-    @property
-    def need(self) -> float:
-        """Who should be visited first: long at a step, many tries, all hints used."""
-        if self.is_away or not self.steps or self.student.submissions:
-            return 0.0
-        return self.since / STUCK + self.tries / 3 + self.hints / 3
-
-    @property
-    def is_stuck(self) -> bool:
-        """Whether it is time to go there."""
-        return self.need >= 2
+    is_stuck: bool
+    is_asleep: bool
+    is_projected: bool
 
 
-def rows(classroom: Classroom, now: float) -> list[Row]:
-    """Whoever needs help first."""
-    lab, health = lab_of(classroom), health_of(classroom)
-    found = (row_of(student, lab, now, health) for student in classroom.seated)
-    return sorted(found, key=lambda row: (-row.need, row.student.name))
+class Progress(NamedTuple):
+    """`since` is the wall seconds at this step. `need` grows with that time, with attempts and with hints."""
+
+    row: Row
+    since: float
+    need: float
 
 
-def health_of(classroom: Classroom) -> Health:
-    """Of all clusters at once: three questions to the database, however many students there are."""
-    found = defaultdict(list)
-    own = {"cluster__student__classroom": classroom}
-    members = EtcdMember.objects.filter(**own).order_by("node_id").values_list("cluster", "name", "state")
-    parts = Component.objects.filter(**own).order_by("id").values_list("cluster", "target", "state")
-    broken = parts.exclude(kind="node").exclude(state=State.RUNNING)
-    for cluster, name, state in [*members, *parts.filter(kind="node"), *broken]:
-        found[cluster].append(Part(name, state, SIGNS.get(state, "")))
-    return found
+def seats_of(classroom: Classroom) -> list[Seat]:
+    """Return the students who have a cluster, by name."""
+    return [Seat._make((*row, load_json(records or "{}"))) for *row, records in _seats(classroom.pk)]
 
 
-def row_of(student: Student, lab: Lab | None, now: float, health: Health) -> Row:
-    """Of one."""
-    assert student.cluster is not None
-    run = getattr(student.cluster, "run", None) or LabRun()
-    steps = lab.steps if lab else ()
-    step = steps[min(run.step, len(steps) - 1)] if steps else None
-    record = run.steps.get(step.id, {}) if step else {}
-    return Row(
-        student=student,
-        cluster=student.cluster.name,
-        place=run.step + 1,
-        steps=len(steps),
-        title=step.heading if step else "",
-        passed=count_passed(run.steps.values()),
-        tries=record.get("tries", 0),
-        hints=record.get("hints", 0),
-        since=now - max(run.moved, student.joined or now),
-        is_away=now - student.seen > AWAY,
-        parts=health.get(student.cluster.pk, ()),
-        is_asleep=student.cluster.asleep is not None,
+def progress_of(classroom: Classroom, lab: Lab | None, seats: list[Seat], now: float) -> list[Progress]:
+    """Return the progress of these students. Those who most likely need help come first."""
+    parts = defaultdict(list)
+    components = sorted(_components(classroom.pk), key=lambda row: row[3] != "node")
+    for cluster, name, state, *_ in (*_members(classroom.pk), *components):
+        parts[cluster].append((name, state))
+    found = (_progress(classroom, lab, seat, parts, now) for seat in seats)
+    return sorted(found, key=lambda each: (-each.need, each.row.name))
+
+
+def _progress(classroom: Classroom, lab: Lab | None, seat: Seat, parts: Mapping[int, Any], now: float) -> Progress:
+    place, records = seat.step or 0, seat.records
+    step = lab.steps[min(place, len(lab.steps) - 1)] if lab else None
+    record = records.get(step.id, {}) if step else {}
+    tries, hints = record.get("tries", 0), record.get("hints", 0)
+    since, is_away = now - max(seat.moved or 0, seat.joined or now), now - seat.seen > AWAY
+    need = 0.0 if is_away or not lab or seat.submissions else since / STUCK + tries / 3 + hints / 3
+    row = Row(
+        code=classroom.code,
+        student=seat.student,
+        enrollment=seat.enrollment,
+        name=seat.name,
+        roster_id=seat.roster_id,
+        place=place + 1,
+        steps=len(lab.steps) if lab else 0,
+        title=lab.translations.say(step.heading) if lab and step else "",
+        passed=sum(map(has_passed, records.values())),
+        tries=tries,
+        hints=hints,
+        points=seat.points,
+        maximum=seat.maximum,
+        parts=tuple(parts[seat.cluster]),
+        has_handed_in=bool(seat.submissions),
+        is_away=is_away,
+        is_stuck=need >= NEEDS_HELP,
+        is_asleep=seat.asleep is not None,
+        is_projected=seat.student == classroom.mirrored_id,
     )
+    return Progress(row, since, need)
 
 
-def count_passed(records: Iterable[dict[str, object]]) -> int:
-    """Of what is kept of the steps."""
-    return sum(map(has_passed, records))
+@prepared
+def _seats(classroom_id: int) -> QuerySet[Student, Any]:
+    person = "pk", "enrollment_id", "enrollment__name", "enrollment__student_id"
+    work = "joined", "seen", "submissions", "points", "maximum", "cluster_id", "cluster__asleep"
+    run = "cluster__run__step", "cluster__run__moved", Cast("cluster__run__steps", TextField())  # for orjson
+    students = Student.objects.filter(classroom_id=classroom_id, cluster__isnull=False)
+    return students.order_by("enrollment__name", "pk").values_list(*person, *work, *run)
+
+
+@prepared
+def _members(classroom_id: int) -> QuerySet[EtcdMember, Any]:
+    members = EtcdMember.objects.filter(cluster__student__classroom=classroom_id)
+    return members.order_by("node_id").values_list("cluster_id", "name", "state")
+
+
+@prepared
+def _components(classroom_id: int) -> QuerySet[Component, Any]:
+    shown = Component.objects.filter(Q(kind="node") | ~Q(state=State.RUNNING), cluster__student__classroom=classroom_id)
+    return shown.order_by("id").values_list("cluster_id", "target", "state", "kind")

@@ -14,6 +14,7 @@ from django_htmx.http import HttpResponseClientRedirect
 
 from core.classroom import courses, forms, personal_data, roster, runs, scores, waiting
 from core.classroom.grade_labels import work_of
+from core.classroom.lookup import enrollment_in, student_of
 from core.classroom.retention import kept_until
 from core.classroom.roster import NotJoined
 from core.dashboard.access import student_sessions
@@ -153,22 +154,15 @@ def _own_assignment(request: HtmxHttpRequest, number: int) -> tuple[Classroom, E
 def word(request: HtmxHttpRequest) -> HttpResponse:
     """Show the instructor's notices on the lab page, and take the student's choice about the projector."""
     enrollment = _enrollment(request)
-    if enrollment is None or (student := _student(request, enrollment)) is None:
+    if enrollment is None or (student := student_of(enrollment, request.GET.get("assignment", ""))) is None:
         return HttpResponse()
     student_sessions.record_seen(enrollment, student)
-    if answer := forms.ProjectorConsentForm.read(request.POST)["answer"]:
+    if request.method == "POST" and (answer := forms.ProjectorConsentForm.read(request.POST)["answer"]):
         student.shown = answer
         student.save(update_fields=["shown"])
     is_mirrored = student.classroom.mirrored_id == student.pk
     context = {"student": student, "is_mirrored": is_mirrored, "choices": Student.Shown.choices}
     return render(request, "classroom/word.html", context)
-
-
-def _student(request: HtmxHttpRequest, enrollment: Enrollment) -> Student | None:
-    """Return the person's row in `?assignment=ID`; without an ID, the one used last."""
-    students = enrollment.students.select_related("classroom__course", "cluster").order_by("-seen")
-    wanted = request.GET.get("assignment", "")
-    return next((student for student in students if wanted in ("", str(student.classroom_id))), None)
 
 
 @never_cache
@@ -198,5 +192,4 @@ def me(request: HtmxHttpRequest) -> HttpResponse:
 
 def _enrollment(request: HtmxHttpRequest) -> Enrollment | None:
     """Return the session's person in the class `?class=CODE`; without a code, the one who joined last."""
-    code, enrollments = request.GET.get("class", "").upper(), student_sessions.enrollments_of(request.session)
-    return next((each for each in enrollments if not code or each.course.code == code), None)
+    return enrollment_in(request, request.GET.get("class", ""))

@@ -5,6 +5,7 @@ from typing import Any
 
 import segno
 from django.contrib import messages
+from django.db.models import QuerySet
 from django.http import Http404, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -14,6 +15,7 @@ from django_htmx.http import HttpResponseClientRefresh
 
 from core.classroom import answers, assignments, forms, gradebook, progress
 from core.classroom.actions import ACTIONS, Arguments, StalePage, last_action, perform
+from core.classroom.console_rows import render_rows
 from core.classroom.lookup import course_with, current_assignment, current_of
 from core.classroom.room import own_polls
 from core.classroom.room.views import console_context
@@ -24,9 +26,11 @@ from core.dashboard.origins import absolute_url
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
 from core.engine.clock import WallClock
 from core.labs.game_days.activity import GameDayActivity, ranking
+from core.labs.lab import Lab
 from core.labs.report import as_csv
 from core.language import ENGLISH, speaking, tr
-from core.models import Classroom, Student
+from core.models import Classroom, Enrollment, Student
+from core.models.prepared import prepared
 
 
 @ensure_csrf_cookie
@@ -37,9 +41,10 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     if request.htmx and request.GET.get("shown") not in (None, str(course.current_id or "")):
         return HttpResponseClientRefresh()  # another instructor has selected another assignment
     context: dict[str, Any] = {"course": course, "said": last_action(course), "since": now - course.acted}
-    context |= console_context(request, course)
+    lab = assignments.lab_of(course.current) if course.current else None
+    context |= console_context(request, course, lab)
     if course.current is not None:
-        context |= _progress(current_of(course), now)
+        context |= _progress(current_of(course), lab, now)
     if request.htmx:
         return render(request, "classroom/grid.html", context)
     address = absolute_url(request, reverse("join-class", args=[course.code]))
@@ -50,18 +55,24 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     return render(request, "classroom/console.html", context)
 
 
-def _progress(classroom: Classroom, now: float) -> dict[str, Any]:
-    lab = assignments.lab_of(classroom)
-    seated = [student.enrollment_id for student in classroom.seated]
+def _progress(classroom: Classroom, lab: Lab | None, now: float) -> dict[str, Any]:
+    seats = progress.seats_of(classroom)
     return {
         "classroom": classroom,
         "lab": lab,
-        "rows": progress.rows(classroom, now),
+        "rows": render_rows(progress.progress_of(classroom, lab, seats, now)),
+        "seated": len(seats),
         "ranking": ranking(classroom) if classroom.kind == GameDayActivity.kind else None,
-        "without_cluster": classroom.course.enrollments.exclude(pk__in=seated).order_by("name"),
-        "polls": answers.polls(classroom, lab.translations.say if lab else str),
-        "misconceptions": answers.misconceptions(classroom),
+        "without_cluster": _without_cluster(classroom.course_id, classroom.pk),
+        "polls": answers.polls(classroom, lab, seats, lab.translations.say if lab else str),
+        "misconceptions": answers.misconceptions(classroom, lab, seats),
     }
+
+
+@prepared
+def _without_cluster(course_id: int, classroom_id: int) -> QuerySet[Enrollment]:
+    seated = Student.objects.filter(classroom_id=classroom_id, cluster__isnull=False).values("enrollment_id")
+    return Enrollment.objects.filter(course_id=course_id).exclude(pk__in=seated).order_by("name")
 
 
 @require_POST
@@ -96,14 +107,15 @@ def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
     classroom = current_assignment(code)
     rows = list(answers.table(classroom))
     if form == "json":
+        lab, seats = assignments.lab_of(classroom), progress.seats_of(classroom)
         return JsonResponse(
             {
                 "class": classroom.code,
                 "lab": classroom.lab,
                 "answers": rows,
-                "polls": [poll.as_json() for poll in answers.polls(classroom)],
+                "polls": [poll.as_json() for poll in answers.polls(classroom, lab, seats)],
                 "questions": own_polls.results_of(classroom.course),
-                "misconceptions": [asdict(each) for each in answers.misconceptions(classroom)],
+                "misconceptions": [asdict(each) for each in answers.misconceptions(classroom, lab, seats)],
             }
         )
     headers = {"Content-Disposition": f'attachment; filename="{classroom.code}.csv"'}

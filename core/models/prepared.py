@@ -56,7 +56,7 @@ class Statement:
         columns = [column for column, _, _ in self.compiler.select]
         self.converters = self.compiler.get_converters(columns)
         self.model = query.model if shape is ModelIterable else None
-        self.names = [column.target.attname for column in columns]
+        self.names = [column.target.attname for column in columns] if self.model else []
 
     def rows(self, values: tuple[Any, ...]) -> list[Any]:
         """Run the query with `values` in the places of the stand-ins."""

@@ -12,7 +12,7 @@ from core.labs.registry import lab_named
 from core.labs.report import side_by_side, spreadsheet
 from core.labs.submissions import Origin, create_submission
 from core.labs.views import session_of
-from core.models import Classroom, Cluster
+from core.models import Cluster
 
 CARD = """title: A lab
 about: Of nothing.
@@ -100,14 +100,16 @@ def test_stored_data_survives_new_titles(folder, client):
     assert [(fact.given, fact.is_met) for fact in run.facts()] == [("is-not", False)]
 
     classroom.refresh_from_db()
-    (poll,) = answers.polls(classroom)
+    lab, seats = run.lab, progress.seats_of(classroom)
+    (poll,) = answers.polls(classroom, lab, seats)
     assert (poll.step_id, poll.title, poll.answered, poll.shown) == ("Old question", "New question", 1, "truth")
     assert list(poll.as_json()) == ["title", "ask", "answered", "bars", "shown"]
-    assert answers.misconceptions(classroom) == [answers.Believed("It is no.", "New question", 1, 1, True)]
+    assert answers.misconceptions(classroom, lab, seats) == [answers.Believed("It is no.", "New question", 1, 1, True)]
     assert [row["step"] for row in answers.table(classroom)] == ["New question", "New task", "Undo it"]
     assert "“New question”" in actions.last_action(classroom.course)
     run.go_to(0)
-    assert [(row.title, row.tries) for row in progress.rows(Classroom.objects.get(), 0)] == [("New question", 1)]
+    (only,) = progress.progress_of(classroom, lab, progress.seats_of(classroom), 0)
+    assert (only.row.title, only.row.tries) == ("New question", 1)
 
     checkpoints = client.get(f"/clusters/{run.run.cluster.name}/inspect/moments/").content.decode()
     assert "New task" in checkpoints

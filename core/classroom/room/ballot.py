@@ -5,9 +5,9 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from core.classroom.lookup import enrollment_in
 from core.classroom.room import own_polls
 from core.classroom.room.forms import VoteForm
-from core.dashboard.access import student_sessions
 from core.dashboard.errors import BadRequest
 from core.dashboard.security import HtmxHttpRequest
 from core.models import Enrollment, OwnPoll
@@ -17,8 +17,7 @@ from core.models import Enrollment, OwnPoll
 @require_http_methods(["GET", "POST"])
 def ballot(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """Take a vote, and return the active poll of a class as a part of another page."""
-    enrollments = student_sessions.enrollments_of(request.session)
-    enrollment = next((each for each in enrollments if each.course.code == code.upper()), None)
+    enrollment = enrollment_in(request, code)
     if enrollment is None:
         return HttpResponse() if request.htmx else redirect("join-class", code)
     poll = own_polls.active_poll(enrollment.course)

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from core.classroom.answers import Reveal
 from core.classroom.assignments import lab_of
+from core.classroom.progress import seats_of
 from core.classroom.room.chart import Bar, Chart, counted_bar
 from core.classroom.room.lab_polls import lab_chart
 from core.classroom.room.own_polls import active_poll, own_chart
@@ -16,7 +17,7 @@ from core.labs.activities import LabActivity, activities
 from core.labs.lab import Lab
 from core.labs.records import is_finished
 from core.language import tr
-from core.models import Classroom, Course, Student
+from core.models import Classroom, Course, LabRun, Student
 
 PROGRESS_BARS = 6  # a longer lab has several steps in each bar
 
@@ -36,7 +37,7 @@ class Content:
 def content_of(course: Course) -> Content:
     """Return what the room may see now."""
     classroom = course.current
-    lab = public_lab(classroom) if classroom else None
+    lab = public_lab(classroom, lab_of(classroom)) if classroom else None
     title = " · ".join(filter(None, (course.name, _title(classroom, lab) if classroom else ""))) or course.code
     if poll := active_poll(course):
         return Content(title, chart=own_chart(poll, poll.phase))
@@ -51,10 +52,9 @@ def content_of(course: Course) -> Content:
     return Content(title, joined=course.enrollments.exclude(joined=None).count(), progress=progress)
 
 
-def public_lab(classroom: Classroom) -> Lab | None:
+def public_lab(classroom: Classroom, lab: Lab | None) -> Lab | None:
     """Return the assignment's lab, or None if the assignment is of a kind that must stay secret."""
-    lab = lab_of(classroom) if classroom.kind == LabActivity.kind else None
-    return None if lab is None or lab.drill else lab
+    return lab if lab and not lab.drill and classroom.kind == LabActivity.kind else None
 
 
 def _title(classroom: Classroom, lab: Lab | None) -> str:
@@ -65,13 +65,13 @@ def _projected_chart(classroom: Classroom, lab: Lab) -> Chart | None:
     step = next((step for step in lab.steps if step.id == classroom.projected_step), None)
     if step is None or not hasattr(step, "question"):
         return None
-    records = [student.cluster.run.steps.get(step.id, {}) for student in classroom.seated]
+    records = [seat.records.get(step.id, {}) for seat in seats_of(classroom)]
     return lab_chart(lab, step, step.question, records, Reveal(classroom.told.get(step.id, "")))
 
 
 def _step_bars(classroom: Classroom, lab: Lab) -> tuple[Bar, ...]:
     """Steps have numbers here, because the title of a later step can answer an earlier question."""
-    runs = [student.cluster.run for student in classroom.seated]
+    runs = [LabRun(step=seat.step or 0, steps=seat.records) for seat in seats_of(classroom)]
     width = -(-len(lab.steps) // PROGRESS_BARS)
     counts = Counter(run.step // width for run in runs if not is_finished(run, lab))
     bars = []
@@ -83,6 +83,6 @@ def _step_bars(classroom: Classroom, lab: Lab) -> tuple[Bar, ...]:
 
 
 def _finished_bars(classroom: Classroom) -> tuple[Bar, ...]:
-    total = len(classroom.seated)
-    finished = sum(bool(student.submissions) for student in classroom.seated)
+    seats = seats_of(classroom)
+    total, finished = len(seats), sum(bool(seat.submissions) for seat in seats)
     return counted_bar(tr("Working"), total - finished, total), counted_bar(tr("Handed in"), finished, total)

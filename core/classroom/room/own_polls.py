@@ -4,10 +4,12 @@ from collections import Counter
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet, prefetch_related_objects
 
 from core.classroom import courses
 from core.classroom.room.chart import Bar, Chart, counted_bar
 from core.models import Course, Enrollment, OwnPoll, Vote
+from core.models.prepared import prepared
 
 Phase = OwnPoll.Phase
 POLLS_MAX = 100  # in one class
@@ -16,7 +18,24 @@ LETTERS = "ABCDEF"  # one for each choice
 
 def active_poll(course: Course) -> OwnPoll | None:
     """Return the poll that students see. A class that has ended has none."""
-    return None if course.closed else course.own_polls.exclude(phase=Phase.CLOSED).first()
+    return None if course.closed else next(iter(_active(course.pk)), None)
+
+
+@prepared
+def _active(course_id: int) -> QuerySet[OwnPoll]:
+    return OwnPoll.objects.filter(course_id=course_id).exclude(phase=Phase.CLOSED)[:1]
+
+
+def with_votes(course: Course) -> list[OwnPoll]:
+    """Return all polls of the class, oldest first, with their votes loaded."""
+    polls = _polls(course.pk)
+    prefetch_related_objects(polls, "votes")
+    return polls
+
+
+@prepared
+def _polls(course_id: int) -> QuerySet[OwnPoll]:
+    return OwnPoll.objects.filter(course_id=course_id)
 
 
 def set_phase(poll: OwnPoll, phase: str) -> None:

@@ -20,6 +20,7 @@ from core.classroom.room.own_polls import POLLS_MAX, Phase
 from core.dashboard.errors import BadRequest
 from core.dashboard.origins import absolute_url, is_loopback
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
+from core.labs.lab import Lab
 from core.language import marked, tr
 from core.models import Course
 
@@ -48,14 +49,14 @@ def local_host(request: HtmxHttpRequest) -> str:
     return host if is_loopback(host) or host in ("localhost", "0.0.0.0", "::") or host.endswith(".localhost") else ""
 
 
-def console_context(request: HtmxHttpRequest, course: Course) -> dict[str, Any]:
-    """Return what `classroom/room/controls.html` needs."""
-    active, polls = own_polls.active_poll(course), course.own_polls.prefetch_related("votes")
+def console_context(request: HtmxHttpRequest, course: Course, lab: Lab | None) -> dict[str, Any]:
+    """Return what `classroom/room/controls.html` needs. `lab` is that of the current assignment."""
+    active, polls = own_polls.active_poll(course), own_polls.with_votes(course)
     return {
         "local_host": "" if course.closed else local_host(request),
         "active_poll": active and (active, own_polls.own_chart(active, Phase.ANSWER)),
         "closed_polls": [(poll, own_polls.own_chart(poll, Phase.ANSWER)) for poll in polls if poll != active],
-        "is_secret": course.current is not None and public_lab(course.current) is None,
+        "is_secret": course.current is not None and public_lab(course.current, lab) is None,
     }
 
 

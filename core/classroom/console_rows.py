@@ -1,0 +1,30 @@
+"""Renders the console's table of students. It reloads every second, and most rows then differ only in their time."""
+
+import re
+from collections.abc import Iterable
+from functools import lru_cache
+
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString, mark_safe
+
+from core.classroom.progress import Progress, Row
+from core.dashboard.views.miniature import SIGNS
+from core.language import durations, language
+
+ROWS_MAX = 1024  # in the cache
+TIME = mark_safe("<time>")  # marks where the time goes; names are escaped, so none can contain it
+INDENT = re.compile(r"\n\s+")
+
+
+def render_rows(students: Iterable[Progress]) -> SafeString:
+    """Return the `<tr>` elements in the current language."""
+    code = language()
+    return mark_safe("".join(_render(each.row, code).replace(TIME, durations.span(each.since)) for each in students))
+
+
+@lru_cache(ROWS_MAX)
+def _render(row: Row, language_code: str) -> str:
+    """The key is all that the template reads, so an entry is never outdated."""
+    parts = [(name, state, SIGNS.get(state, "")) for name, state in row.parts]
+    html = render_to_string("classroom/student_row.html", {"row": row, "parts": parts, "time": TIME})
+    return INDENT.sub("\n", html)
