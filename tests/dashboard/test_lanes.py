@@ -14,7 +14,7 @@ from core.dashboard.pages import THREADS, Pages
 def test_the_teacher_does_not_wait_behind_the_class(rf: RequestFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     pages, judged, step = Pages(), Event(), reverse("lab-step", args=["ada"])
 
-    def slowly(request: HttpRequest) -> HttpResponse:
+    def slowly(request: HttpRequest, queued: float) -> HttpResponse:
         if request.path == step:
             judged.wait()
         return HttpResponse(request.path)
