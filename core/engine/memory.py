@@ -9,15 +9,22 @@ import ctypes
 import gc
 import threading
 import time
+from collections.abc import Callable
 
 EVERY = 60.0  # wall seconds; a look costs some milliseconds
 
 _dropped = threading.Event()
+_trimmers: list[Callable[[], None]] = []
 
 
 def dropped() -> None:
     """Something large was let go of that only the collector can free."""
     _dropped.set()
+
+
+def before_giving_back(trim: Callable[[], None]) -> None:
+    """Have the thread call `trim` once a minute, to shrink a cache."""
+    _trimmers.append(trim)
 
 
 def give_back() -> None:
@@ -38,4 +45,6 @@ def keep_giving_back() -> None:
 def _run() -> None:
     while True:
         time.sleep(EVERY)
+        for trim in _trimmers:
+            trim()
         give_back()

@@ -123,3 +123,26 @@ def test_a_worker_keeps_the_changes_that_its_informers_have_missed(monkeypatch):
     workers.world.create("namespaces", {"metadata": {"name": "more"}})
     host.refresh()
     assert [event.key.name for event in host.server.cache.since(host.informers.revision)] == ["more"]
+
+
+def test_clusters_share_the_memory_for_older_changes(monkeypatch):
+    def write(names):
+        for name in names:
+            world.create("configmaps", {"metadata": {"name": name, "namespace": "default"}, "data": {"a": "x" * 5000}})
+        cache.catch_up()
+
+    def kept():
+        servers.trim_windows()
+        return "".join(event.key.name for event in cache.window)
+
+    monkeypatch.setattr(servers, "_trimmed_at", {})
+    monkeypatch.setattr(servers, "WINDOWS_BYTES", 24_000)
+    monkeypatch.setattr(servers, "WINDOW_BYTES_MIN", 1)
+    world = World(members=1, workers=1)
+    cache = servers.server_of(world.cluster.pk).cache
+    write("abcdef")
+    assert [kept(), kept()] == ["abcdef", "cdef"]
+    servers.server_of(World("other", members=1, workers=1).cluster.pk)
+    assert kept() == "ef"
+    write("ghi")
+    assert kept() == "ghi"

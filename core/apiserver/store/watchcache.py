@@ -152,10 +152,10 @@ class WatchCache:
         with self.lock:
             return list(self.window), self.window_start
 
-    def forget(self, revision: int) -> None:
-        """Drop the changes up to `revision` from the window, because every watcher has seen them."""
+    def forget(self, revision: int, keep_bytes: int = 0) -> None:
+        """Drop the changes up to `revision` from the window, which every watcher has seen, until it fits `keep_bytes`."""
         with self.lock:
-            while self.window and self.window[0].revision <= revision:
+            while self.window and self.window[0].revision <= revision and self.window_bytes >= keep_bytes:
                 gone = self.window.popleft()
                 self.window_bytes -= gone.size
                 self.window_start = gone.revision

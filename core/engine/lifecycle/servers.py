@@ -16,8 +16,12 @@ from core.engine.nodes.kubelets import Kubelets
 from core.journal import Announcement, on_announcement
 from core.models import Cluster
 
+WINDOWS_BYTES = 32 << 20  # of JSON in the older changes of all clusters; parsed, they take four times as much
+WINDOW_BYTES_MIN = 1 << 20  # of each cluster: about two rollouts of ten Pods
+
 _servers: dict[int, ApiServer] = {}
 _lock = threading.Lock()
+_trimmed_at: dict[int, int] = {}  # cluster → its revision at the last `trim_windows`
 
 
 def server_of(cluster_id: int) -> ApiServer:
@@ -59,6 +63,18 @@ def forget(cluster_id: int) -> None:
         memory.dropped()
 
 
+def trim_windows() -> None:
+    """Shrink each cluster's window of recent changes to its share, but keep the changes since the last call.
+
+    Without this, each student of a class would in time hold ten thousand old versions of objects.
+    """
+    servers, before = dict(_servers), dict(_trimmed_at)
+    _trimmed_at.clear()
+    for cluster_id, server in servers.items():
+        server.cache.forget(before.get(cluster_id, 0), max(WINDOW_BYTES_MIN, WINDOWS_BYTES // len(servers)))
+        _trimmed_at[cluster_id] = server.cache.revision
+
+
 def _forget_deleted() -> None:
     for gone in set(_servers) - set(Cluster.objects.values_list("pk", flat=True)):
         forget(gone)
@@ -74,3 +90,4 @@ def _hear(announcement: Announcement) -> None:
 
 
 on_announcement(_hear)
+memory.before_giving_back(trim_windows)
