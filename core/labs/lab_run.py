@@ -57,7 +57,7 @@ class LabSession:
     `inputs` collects what the session reads from the cluster.
     """
 
-    def __init__(self, run: LabRun, lab: Lab, look: Callable[[Cluster], ClusterView] = ClusterView.bare) -> None:
+    def __init__(self, run: LabRun, lab: Lab, look: Callable[[Cluster], ClusterView] = ClusterView.for_judging) -> None:
         self.run = run
         self.lab = lab
         self._look = look
@@ -300,7 +300,8 @@ class LabSession:
             self._keep(self.step, replace(record, began=mark(self.moment)))
 
     def _veil(self) -> None:
-        veiled = hidden_parts(self.run, self.lab, list(self.moment.parts))
+        can_hide = any(step.fog or isinstance(step, Diagnose) for step in self.lab.steps)
+        veiled = hidden_parts(self.run, self.lab, list(self.moment.parts) if can_hide else [])
         if veiled != self.run.fog:
             self.run.fog = veiled
             self.run.save(update_fields=["fog"])

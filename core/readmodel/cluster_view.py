@@ -6,10 +6,11 @@ view works for both. Data that was not recorded for the past raises `NotKept` an
 All fields are plain values or callables, so a test can build its own view (`tests/dashboard/scene.py`).
 """
 
+from collections import UserDict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, cached_property, partial
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Generic, Protocol, TypeVar, cast
 
 from core.apimachinery.clienttime import to_client_time
 from core.apiserver.server import ApiServer
@@ -196,14 +197,20 @@ class ClusterView:
         return cls._now(cluster, {})
 
     @classmethod
-    def _now(cls, cluster: Cluster, hidden: Mapping[str, str]) -> "ClusterView":
+    def for_judging(cls, cluster: Cluster) -> "ClusterView":
+        """Return the same view as `bare`, but read its status on first use. Most lab steps never use it."""
+        cluster.reread()
+        return cls._now(cluster, {}, cast("Status", _LazyStatus(cluster)))
+
+    @classmethod
+    def _now(cls, cluster: Cluster, hidden: Mapping[str, str], status: Status | None = None) -> "ClusterView":
         server = server_of(cluster.pk)
         server.cache.catch_up()
         now = WallClock().now(cluster)
         return cls(
             cluster,
             now,
-            as_shown(cluster_status(cluster, nodes=False), hidden),
+            as_shown(cluster_status(cluster, nodes=False), hidden) if status is None else status,
             server.cache,
             _journal_of(cluster, now, hidden),
             partial(load_disk, cluster.pk),
@@ -276,6 +283,15 @@ class ClusterView:
 
 Moment = ClusterView
 """The earlier name, kept for panels that were written against it."""
+
+
+class _LazyStatus(UserDict[str, Any]):
+    def __init__(self, cluster: Cluster) -> None:
+        self._cluster = cluster
+
+    @cached_property
+    def data(self) -> Status:  # type: ignore[override]
+        return cluster_status(self._cluster, nodes=False)
 
 
 def _watching(cluster: Cluster, server: ApiServer) -> WatchState:

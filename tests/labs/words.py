@@ -80,7 +80,7 @@ def begin(desk: Desk, words: list[str], given: str) -> str:
     desk.world.run(60)
     commands.look(desk, [], "")
     run = LabRun.objects.create(cluster=desk.world.cluster, lab=desk.lab.name)
-    desk.sitting = LabSession(run, desk.lab, lambda cluster: moment_of(desk.on, ClusterView.bare))
+    desk.sitting = LabSession(run, desk.lab, lambda cluster: moment_of(desk.on, ClusterView.for_judging))
     return desk.sitting.step.title
 
 
