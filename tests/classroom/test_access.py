@@ -8,11 +8,15 @@ from typing import Any
 import pytest
 import yaml
 from django.contrib.auth.models import User
+from django.contrib.sessions.backends import db
+from django.contrib.sessions.models import Session
 from django.core.management import call_command
 from django.test import Client
+from django.utils import timezone
 
 from core.apiserver.http.certificates import ALWAYS
 from core.classroom import roster
+from core.dashboard.access.sessions import SessionStore
 from core.labs.registry import lab_named
 from core.models import ApiToken, Cluster
 
@@ -128,3 +132,17 @@ def test_student_takes_a_kubeconfig_to_the_own_laptop(settings: Any, address: st
     assert door["tls-server-name"] in ALWAYS
     kept = ApiToken.objects.get(digest=sha256(token.encode()).hexdigest())
     assert (kept.cluster.name, round((kept.expires - time.time()) / 3600)) == (name, 12)
+
+
+def test_a_session_of_djangos_own_store_holds_until_it_expires_or_is_deleted() -> None:
+    old = db.SessionStore()
+    old["others"] = [1]
+    old.create()
+    SessionStore(old.session_key)["others"].append(2)
+    assert SessionStore(old.session_key).load() == {"others": [1]}
+    Session.objects.update(expire_date=timezone.now())
+    assert SessionStore(old.session_key).load() == {}
+    old.save()
+    assert SessionStore(old.session_key).load() == {"others": [1]}
+    old.delete()
+    assert SessionStore(old.session_key).load() == {}

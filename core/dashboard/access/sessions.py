@@ -1,14 +1,18 @@
-"""Django's database sessions, read with a prepared query. Nothing is cached, so a logout takes effect in every process."""
+"""Django's database sessions, with a prepared query. Each request reads its row, so a logout takes effect at once."""
 
 from datetime import datetime
 from typing import Any
 
+import orjson
 from django.contrib.sessions.backends import db
 from django.contrib.sessions.models import Session
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from core.kube.remembering import remembered
 from core.models.prepared import prepared
+
+SESSIONS_MAX, DATA_MAX = 1024, 1024  # whose signature is remembered, and the characters of each
 
 
 class SessionStore(db.SessionStore):
@@ -18,8 +22,14 @@ class SessionStore(db.SessionStore):
         """Return the session's data. Django handles a session that is missing or has expired."""
         for data, expiry in _stored(self.session_key or ""):
             if expiry > timezone.now():
-                return self.decode(data)
+                return dict(orjson.loads(_verified(data)))
         return super().load()
+
+
+@remembered(SESSIONS_MAX, DATA_MAX)
+def _verified(data: str) -> bytes:
+    """Check the signature, and return JSON, so that each request gets objects of its own."""
+    return orjson.dumps(SessionStore().decode(data))
 
 
 @prepared
