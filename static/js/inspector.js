@@ -1,11 +1,14 @@
 // The inspector pane: the event log, or the panel that the address names. Panels come from the server. The open one is requested again
-// when the cluster changes, at most once a second. An address that names a manifest opens the editor pane instead.
+// when the cluster changes, at most once a second, and less often while the server is slow. An address that names a manifest opens the
+// editor pane instead.
 
 import { isManifest, ManifestEditor } from './editor/pane.js';
 import { tr } from './language.js';
 import { reveal } from './proof.js';
 
 const EVERY = 1000;
+const RARELY = 4000;
+const BACKOFF = 8; // a busy server gets a pause this many times as long as its last response took
 const RENEWAL = 'innerMorph';
 
 const addressed = () => decodeURIComponent(location.hash.slice(1));
@@ -20,6 +23,7 @@ export class Inspector {
     this.subject = '';
     this.opener = null;
     this.due = null;
+    this.pause = EVERY;
     this.proof = ''; // what is to be shown of the next panel
     this.at = null; // the moment of the past that is looked at, as addresses name it
     this.editor = new ManifestEditor((subject) => this.addressOf(subject), () => this.editorClosed());
@@ -132,15 +136,17 @@ export class Inspector {
   async load(swap = RENEWAL, sync = 'queue last') {
     const subject = this.subject;
     this.panel.setAttribute('hx-sync', sync);
+    const began = performance.now();
     try {
       await window.htmx.ajax('GET', this.addressOf(subject), { source: this.panel, target: this.panel, swap });
+      if (swap === RENEWAL) this.pause = Math.min(RARELY, Math.max(EVERY, BACKOFF * (performance.now() - began)));
     } catch {
       if (subject === this.subject && !this.panel.children.length) this.panel.textContent = tr('The server is not responding. Retrying…');
     }
   }
 
   /** Something changed: ask again soon; at once (0) for the answer to one's own command. */
-  refresh(delay = EVERY) {
+  refresh(delay = this.pause) {
     if (!this.subject || (this.due && delay)) return;
     if (delay && this.panel.querySelector('[data-settled]')) return; // it tells of what is over
     clearTimeout(this.due);
