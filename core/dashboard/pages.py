@@ -15,7 +15,7 @@ from time import monotonic
 from typing import Any
 
 from asgiref.sync import sync_to_async
-from django.core.handlers.asgi import ASGIHandler, get_script_prefix
+from django.core.handlers.asgi import ASGIHandler
 from django.db import close_old_connections
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import ResolverMatch, set_script_prefix
@@ -58,7 +58,6 @@ class Pages(ASGIHandler):
             await self.handle(scope, receive, send)
 
     async def _get(self, scope: dict[str, Any], send: Any) -> None:
-        set_script_prefix(get_script_prefix(scope))
         request, response = self.create_request(scope, BytesIO())
         if request is not None:
             response = await self.get_response_async(request)
@@ -83,6 +82,7 @@ class Pages(ASGIHandler):
 
     def _answer(self, request: HttpRequest, queued: float) -> HttpResponseBase:
         page_waits.note(monotonic() - queued)
+        set_script_prefix(request.META["SCRIPT_NAME"])
         close_old_connections()
         response = self.get_response(request)
         if request.method == "GET" and not response.streaming:
