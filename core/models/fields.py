@@ -87,7 +87,7 @@ class JSONField(models.JSONField):
         return name, "django.db.models.JSONField", args, kwargs
 
 
-class RowIdField(models.BigAutoField):
+class RowIdField(models.BigAutoField):  # type: ignore[type-arg]  # not generic at run time
     """The primary key of a table that every write adds to, and whose IDs nothing refers to.
 
     On SQLite it has no AUTOINCREMENT, which costs a lookup for each row and a page for each commit. A new row still gets
