@@ -14,6 +14,7 @@ from core.kube.objects import Obj
 
 ADDRESS_TYPES = ("FQDN", "IPv4", "IPv6")
 ENDPOINTS_MAX, ADDRESSES_MAX, PORTS_MAX, TOPOLOGY_MAX, ZONES_MAX = 1000, 100, 20000, 16, 8
+PLAIN_FIELDS = frozenset({"addresses", "conditions", "nodeName", "targetRef", "zone"})
 
 NO_ADDRESSES = "must specify `addresses` or `notReadyAddresses`"
 ONE_ADDRESS = "must contain at least 1 address"
@@ -64,7 +65,8 @@ def endpointslice(obj: Obj) -> Iterator[Cause]:
         yield too_many("endpoints", len(entries), ENDPOINTS_MAX)
     else:
         for index, endpoint in enumerate(entries):
-            yield from _endpoint(endpoint, kind, f"endpoints[{index}]")
+            if kind != "IPv4" or not _is_plain(endpoint):
+                yield from _endpoint(endpoint, kind, f"endpoints[{index}]")
     ports = obj.get("ports") or []
     if len(ports) > PORTS_MAX:
         yield too_many("ports", len(ports), PORTS_MAX)
@@ -81,6 +83,18 @@ def endpointslice(obj: Obj) -> Iterator[Cause]:
             yield not_supported(f"{path}.protocol", port["protocol"], PROTOCOLS)
         if "appProtocol" in port:
             yield from checked(f"{path}.appProtocol", port["appProtocol"], formats.qualified_name)
+
+
+def _is_plain(endpoint: Obj) -> bool:
+    """Whether it is a valid IPv4 endpoint of a Pod. Every update of a slice checks all of its endpoints again."""
+    addresses = endpoint.get("addresses") or ()
+    return (
+        len(addresses) == 1
+        and endpoint.keys() <= PLAIN_FIELDS
+        and addresses[0].startswith(formats.PRIVATE_PREFIXES)
+        and formats.ip_address(addresses[0]) is None
+        and formats.dns_subdomain(endpoint.get("nodeName", "")) is None
+    )
 
 
 def _endpoint(endpoint: Obj, kind: str, field: str) -> Iterator[Cause]:

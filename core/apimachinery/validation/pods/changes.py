@@ -238,6 +238,8 @@ def _addresses(kind: str, status: Obj) -> Iterator[Cause]:
     addresses = [entry.get("ip", "") for entry in status[kind]]
     if kind == "hostIPs" and addresses and status.get("hostIP", "") != addresses[0]:
         yield invalid_value(f"{field}[0].ip", addresses[0], HOST_IP_FIRST)
+    if len(addresses) == 1 and formats.ip_address(addresses[0]) is None:
+        return
     faults = [
         cause for index, ip in enumerate(addresses) for cause in checked(f"{field}[{index}]", ip, formats.ip_address)
     ]
