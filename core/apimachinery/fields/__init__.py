@@ -5,7 +5,7 @@ manager. An apply states the manager's full intent: a field that it no longer li
 owns it. Changing a field that another manager owns is a conflict, unless the apply is forced.
 
 `paths.py` has path sets and their wire format, `typed.py` walks objects by their schema, and `managers.py` has the
-rules.
+rules. `created.py` caches their result for new objects.
 
 Simplified for speed: built-in components are recorded only on objects that already have managed fields, and never in
 `status`.

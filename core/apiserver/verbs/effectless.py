@@ -142,7 +142,8 @@ BY_RESOURCE = _by_resource()
 def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
     """A sentence for each thing without effect that `new` has and `old`, if there is one, has not or otherwise."""
     sentences = []
-    for row in (*rows_of(resource), *_ingress_annotations(resource, new)):
+    rows = rows_of(resource)
+    for row in (*rows, *_ingress_annotations(new)) if resource == INGRESSES else rows:
         if not row.path:
             if old is None or {**old, "metadata": None, "status": None} != {**new, "metadata": None, "status": None}:
                 sentences.append(WHOLE.format(kind=new.get("kind", resource), why=row.why))
@@ -165,11 +166,11 @@ def _matches_connect(obj: Obj | None) -> bool:
     return any("CONNECT" in _found(obj, (*path, "*", "operations", "*")) for path in paths)
 
 
-def _ingress_annotations(resource: str, obj: Obj) -> Iterator[Silent]:
-    for name in annotations_of(obj) if resource == INGRESSES else ():
+def _ingress_annotations(obj: Obj) -> Iterator[Silent]:
+    for name in annotations_of(obj):
         if name.startswith(ANNOTATION_PREFIX) and name not in ANNOTATIONS:
             why = noted("the simulated ingress controller reads only rewrite-target, use-regex and ssl-redirect")
-            yield Silent(resource, ("metadata", "annotations", name), why)
+            yield Silent(INGRESSES, ("metadata", "annotations", name), why)
 
 
 def _found(value: Any, path: tuple[str, ...]) -> Iterator[Any]:

@@ -10,6 +10,7 @@ import orjson
 from core.apimachinery import customresources
 from core.apimachinery.conversion import from_stored, spoken_row, to_stored
 from core.apimachinery.fields import Author, apply, update
+from core.apimachinery.fields.created import first_entries
 from core.apimachinery.fields.typed import Malformed
 from core.apimachinery.structs import completed
 from core.apiserver.section.batch import Batch
@@ -53,6 +54,10 @@ def record(row: Resource, request: Request, old: Obj | None, new: Obj, batch: Ba
         return
     if _fields(row, new) > FIELDS_MAX:
         new["metadata"].pop("managedFields", None)
+        return
+    if old is None and not (given or request.subresource) and not isinstance(row, CustomResource):
+        if entries := first_entries(row, new, _manager(request), timestamp(batch.now)):
+            new["metadata"]["managedFields"] = entries
         return
     author = Author(_manager(request), "Update", row.api_version, request.subresource)
     before, after = completed(row, old or {"metadata": {}}), completed(row, new)
