@@ -87,7 +87,7 @@ def endpointslice(obj: Obj) -> Iterator[Cause]:
 
 def _is_plain(endpoint: Obj) -> bool:
     """Whether it is a valid IPv4 endpoint of a Pod. Every update of a slice checks all of its endpoints again."""
-    addresses = endpoint.get("addresses") or ()
+    addresses = endpoint.get("addresses") or []
     return (
         len(addresses) == 1
         and endpoint.keys() <= PLAIN_FIELDS
