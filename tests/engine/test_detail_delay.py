@@ -11,6 +11,7 @@ from core.engine.roles import CONTROL_PLANE
 from core.journal.events import Reconciled, RuntimeCalled, WatchDelivered
 from core.kube.objects import revision_of
 from core.models import Cluster, JournalEntry
+from core.processes import tasks
 from tests.engine.test_pacing import Workers
 
 pytestmark = pytest.mark.django_db
@@ -58,10 +59,14 @@ def test_a_write_takes_the_waiting_detail_along(workers):
     assert second()
 
 
-def test_the_detail_can_be_saved_without_a_drive(workers):
+def test_a_pause_saves_the_waiting_detail(workers, monkeypatch):
     change(workers, "first")
     second = change(workers, "second")
-    workers.drivers[CONTROL_PLANE].flush()
+    monkeypatch.setattr(tasks, "owner", lambda: CONTROL_PLANE)
+    monkeypatch.setitem(tasks.drivers, (workers.pk, CONTROL_PLANE), workers.drivers[CONTROL_PLANE])
+    Cluster.objects.filter(pk=workers.pk).update(paused=True)
+    assert not second()
+    assert tasks.driver_of(workers.pk, CONTROL_PLANE) is None
     assert second()
 
 

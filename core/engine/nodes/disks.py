@@ -16,7 +16,7 @@ from core.models.fields import dump_json, load_json
 from core.runtime import Disk, records
 from core.runtime.disk import LOGS
 
-Statement = tuple[str, list[tuple[object, ...]]]
+Statement = tuple[str, list[tuple[Any, ...]]]
 """SQL, and the rows to execute it with."""
 
 
@@ -140,8 +140,8 @@ def save_changes(cluster_id: int, disk: Disk) -> None:
 
 def _take_statements(cluster_id: int, disks: Iterable[Disk]) -> list[Statement]:
     """Take the changes of the disks, and return at most two statements for each table that store them."""
-    deleted: defaultdict[str, list[tuple[object, ...]]] = defaultdict(list)
-    written: defaultdict[str, list[tuple[object, ...]]] = defaultdict(list)
+    deleted: defaultdict[str, list[tuple[Any, ...]]] = defaultdict(list)
+    written: defaultdict[str, list[tuple[Any, ...]]] = defaultdict(list)
     for disk in disks:
         for (shelf, key), record in disk.take_changes().items():
             if record is None:
