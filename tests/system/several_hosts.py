@@ -56,13 +56,13 @@ class Student:
         self.cluster = self.browser.submit(f"/join/{code}", code=code, name=name).split("/")[2]
         text = self.browser.get(f"/clusters/{self.cluster}/kubeconfig").text
         self.kubectl, config = Kubectl(folder, text), yaml.safe_load(text)
-        self.server, self.token = config["clusters"][0]["cluster"]["server"], config["users"][0]["user"]["token"]
+        self.server = config["clusters"][0]["cluster"]["server"]
+        self.headers = {"Authorization": f"Bearer {config['users'][0]['user']['token']}"}
         self.acknowledged: list[str] = []
 
     def request(self, method: str, path: str, body: dict | None = None, timeout: float = WAIT) -> requests.Response:
-        headers = {"Authorization": f"Bearer {self.token}"}
         return requests.request(
-            method, self.server + path, json=body, headers=headers, verify=self.authority, timeout=timeout
+            method, self.server + path, json=body, headers=self.headers, verify=self.authority, timeout=timeout
         )
 
     def get(self, path: str) -> dict:
@@ -106,6 +106,17 @@ class Student:
                 return output
 
         return asyncio.run(asyncio.wait_for(run(), WAIT))
+
+    def check_consistency(self, name: str) -> None:
+        """Send consecutive requests, which reach different hosts."""
+        before = self.get(CONFIG_MAPS)["metadata"]["resourceVersion"]
+        created = self.request("POST", CONFIG_MAPS, {"metadata": {"name": name}}).json()["metadata"]
+        assert self.get(f"{CONFIG_MAPS}/{name}")["metadata"]["uid"] == created["uid"]
+        url = f"{self.server}{CONFIG_MAPS}?watch=1&resourceVersion={before}&fieldSelector=metadata.name={name}"
+        with requests.get(url, headers=self.headers, verify=self.authority, timeout=WAIT, stream=True) as watch:
+            event = json.loads(next(watch.iter_lines()))
+        # A process that has loaded the cluster only now has no earlier changes.
+        assert event["object"].get("code") == 410 or event["object"]["metadata"]["uid"] == created["uid"], event
 
     def check_exec(self) -> None:
         assert (
@@ -171,6 +182,7 @@ def run_class(stack: ExitStack, folder: Path, east: Host, west: Host) -> None:
     eventually(lambda: len(owners(database)) == 4, WAIT)
     for number in range(2):  # once through each host
         students[0].check_exec()
+        students[0].check_consistency(f"fresh-{number}")
         students[0].type(f"echo line {number} >> notes")
     step("the class is working")
 
