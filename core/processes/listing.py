@@ -1,10 +1,17 @@
 """The processes of this machine, from `/proc` or, where the system has none (macOS), from `ps`."""
 
+import socket
 import subprocess
 from pathlib import Path
 
 PROC = Path("/proc")
 PS_SECONDS = 2.0
+HOST_NAME_MAX = 36  # characters, so that `RoleState.owner` also has room for a PID and a time
+
+
+def host_name() -> str:
+    """Return the name by which a worker records this machine."""
+    return socket.gethostname()[:HOST_NAME_MAX]
 
 
 def command_of(pid: int) -> str:

@@ -6,7 +6,6 @@ hosts it drove, so the caches of a cluster stay warm where its tasks go.
 
 import logging
 import os
-import socket
 import time
 from collections import OrderedDict
 from functools import cache
@@ -31,6 +30,7 @@ from core.models import Cluster, RoleState, WebhookCall
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable, Said
 from core.models.turns import turn
+from core.processes.listing import host_name
 from core.processes.role_backoff import RoleBackoffs
 from core.processes.streams.frames import Frame, Kind
 from core.processes.streams.worker import Relay
@@ -167,7 +167,7 @@ def wake_after(cluster_id: int, role: str, delay: float) -> None:
 @cache
 def owner() -> str:
     """This process's name in the fence. Not made at import: forks of one process are several owners."""
-    return f"{socket.gethostname()}:{os.getpid()}:{time.monotonic_ns()}"
+    return f"{host_name()}:{os.getpid()}:{time.monotonic_ns()}"
 
 
 def driver_of(cluster_id: int, role: str, *, is_opening: bool = False) -> Driver | None:

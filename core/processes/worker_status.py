@@ -7,7 +7,6 @@ and the panel invites the user to kill them.
 
 import os
 import re
-import socket
 from collections.abc import Iterable
 from dataclasses import dataclass
 
@@ -16,7 +15,7 @@ from django.conf import settings
 
 from core.engine.roles import ROLES
 from core.models import Cluster, RoleState
-from core.processes.listing import children_of, command_of
+from core.processes.listing import children_of, command_of, host_name
 from core.processes.placement import ALIVE, home, mark
 from core.processes.wakeups import SWEPT
 
@@ -143,6 +142,6 @@ def supervised_processes() -> dict[str, int]:
 
 def is_running(host: str, pid: int, role: str) -> bool | None:
     """Whether the process is still what it was said to be; None when it is on another machine."""
-    if host != socket.gethostname():
+    if host != host_name():
         return None
     return bool(re.search(COMMAND_PATTERNS[role], command_of(pid)))

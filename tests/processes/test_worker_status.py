@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from core.models import Cluster, RoleState
-from core.processes import listing, worker_status
+from core.processes import listing, tasks, worker_status
 from core.processes.tasks import owner
 from core.processes.worker_status import Assignment, assignment_of, assignments, is_running, owner_of
 from tests.world import World
@@ -30,7 +30,7 @@ def test_owner_is_a_host_and_a_process(text: str, found: tuple[str, int | None])
 
 
 def test_a_worker_names_itself_so_that_it_is_found() -> None:
-    assert owner_of(owner()) == (socket.gethostname(), os.getpid())
+    assert owner_of(owner()) == (listing.host_name(), os.getpid())
 
 
 @pytest.mark.parametrize(
@@ -76,7 +76,14 @@ def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_a_number_is_believed_only_with_its_command(
     proc: Path, host: str, pid: int, role: str, running: bool | None
 ) -> None:
-    assert is_running(host or socket.gethostname(), pid, role) is running
+    assert is_running(host or listing.host_name(), pid, role) is running
+
+
+def test_a_long_host_name_fits_into_the_owner_column(proc: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(socket, "gethostname", lambda: "h" * 64)
+    owner = tasks.owner.__wrapped__()
+    assert len(owner) <= RoleState._meta.get_field("owner").max_length
+    assert is_running(worker_status.owner_of(owner)[0], 7, "nodes")
 
 
 def test_without_a_supervisor_there_is_no_crew(proc: Path) -> None:
