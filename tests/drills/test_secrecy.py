@@ -61,7 +61,7 @@ WITHOUT_CLUSTER_STATE = {
     *("login", "admin-login", "logout", "join", "join-class", "me", "my-labs", "word", "trouble", "glossary"),
     *("check", "kinds", "schema", "nowhere", "nothing-here", "api-docs", "api-openapi"),
     *("open-file", "begin-lab", "begin-script", "showing", "do-showing", "lab-picture"),
-    *("open-assignment", "hand-in-assignment", "game-day-runs", "ballot"),
+    *("open-assignment", "wait-for-cluster", "hand-in-assignment", "game-day-runs", "ballot"),
 }
 CLOSED_PANELS = {
     *("packet", "follow", "attempt", "controller", "container", "files", "secret-file", "keys", "values"),
