@@ -22,6 +22,7 @@ from bench import (
     streams,
 )
 from bench.budgets import BUDGETS
+from bench.instance import Instance
 from bench.manifests import deployment
 from bench.pods import all_ready
 from bench.usage import cpu_percent, rss_mib
@@ -74,7 +75,7 @@ def measure(wanted: set[str]) -> Iterator[tuple[str, float]]:
     plain = set(BUDGETS).difference(*(names for names, _, _ in special))
     for names, options, figures in [(plain, (), _figures), *special]:
         if not wanted or wanted & names:
-            with Machine(*options) as machine:
+            with Instance(*options) as machine:
                 yield from ((name, value) for name, value in figures(machine) if not wanted or name in wanted)
 
 

@@ -12,10 +12,11 @@ from pathlib import Path
 from typing import Any
 
 from bench.connection import Connection, Kubeconfig
+from bench.instance import Instance
 from bench.manifests import config_map
 from bench.real_api_server import real_api_server
 from bench.rounds import alternate, print_table, ratios
-from tests.machine import Machine, eventually, is_ready
+from tests.machine import eventually, is_ready
 
 NAMESPACES = "/api/v1/namespaces"
 CLIENTS, LISTS, NODES = 8, 9, 3
@@ -41,7 +42,7 @@ def main() -> None:
         peer = Kubeconfig.read(options.kubeconfig) if options.kubeconfig else stack.enter_context(real_api_server())
         with closing(peer.connect()) as connection:
             print(f"The peer is Kubernetes {connection.json('GET', '/version')['gitVersion']}.", flush=True)
-        cluster = stack.enter_context(Machine("--no-demo")).create_cluster("bench", members=3, workers=NODES)
+        cluster = stack.enter_context(Instance("--no-demo")).create_cluster("bench", members=3, workers=NODES)
         eventually(lambda: sum(map(is_ready, cluster.get("/api/v1/nodes")["items"])) == NODES, 120, 0.5)
         sides = {OURS: Kubeconfig.read(cluster.kubeconfig), PEER: peer}
         samples = alternate(sides, partial(measure, creates=options.creates, cleanup=stack))

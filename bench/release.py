@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from bench import api, classroom, pods, sizing
+from bench.instance import Instance
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
 from tests.machine import ROOT, Machine, eventually
@@ -18,14 +19,6 @@ from tests.machine import ROOT, Machine, eventually
 OURS, RELEASE = "this tree", "release"
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
-
-
-class Checkout(Machine):
-    """An instance of the source tree in `folder`, with that tree's virtual environment."""
-
-    def __init__(self, folder: Path, *options: str) -> None:
-        super().__init__(*options)
-        self.cwd, self.command = folder, (str(folder / ".venv" / "bin" / "python"), "manage.py")
 
 
 def main() -> None:
@@ -66,7 +59,7 @@ def source_tree(release: str) -> Iterator[Path]:
 
 def _alternate(measure: Callable[[Machine], Figures], sides: Mapping[str, Path]) -> Samples:
     def on_new_instance(folder: Path) -> Iterator[tuple[str, float]]:
-        with Checkout(folder, "--no-demo") as machine:
+        with Instance("--no-demo", folder=folder) as machine:
             yield from measure(machine)
 
     return alternate(sides, on_new_instance)
@@ -101,7 +94,7 @@ def _idle_samples(sides: Mapping[str, Path]) -> Samples:
     with ExitStack() as stack:
         for figure in ("idle_no_traffic_cpu_percent", "idle_cpu_percent"):
             for side, folder in sides.items():
-                machines[figure, side] = stack.enter_context(Checkout(folder))
+                machines[figure, side] = stack.enter_context(Instance(folder=folder))
         for (figure, _), machine in machines.items():
             demo = pods.running_demo(machine)
             if "no_traffic" in figure:

@@ -12,6 +12,7 @@ from typing import Any
 
 from bench.budgets import BUDGETS
 from bench.classroom import SECONDS, STUDENTS, Lesson, lesson
+from bench.instance import Instance
 from bench.manifests import deployment
 from bench.rounds import alternate, print_table
 from bench.student import DEPLOYMENTS, NAMESPACE, Student
@@ -34,7 +35,7 @@ def main() -> None:
 
 
 def _on_new_instance(count: int) -> Iterator[tuple[str, float]]:
-    with Machine("--no-demo") as machine:
+    with Instance("--no-demo") as machine:
         yield from figures(machine, count)
 
 

@@ -18,7 +18,8 @@ STEPS_BEFORE = 2  # the first step that checks the cluster's state
 PATIENCE = 300.0  # seconds that a student works longer to see the first rollout end
 PAUSE = 1.0  # seconds between two lists of the Pods
 REPLICAS = 10
-PROMPT, STEP_SHARE, RARELY, EAGER = 0.15, 0.04, 8.0, 3.0  # as in static/js/asking.js
+# As in static/js/asking.js, for the worst case: a step that every change can affect.
+PROMPT, STEP_SHARE, RARELY, EAGER = 0.15, 0.04, 8.0, 3.0
 NAMESPACE = "/api/v1/namespaces/default"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
 MERGE = {"Content-Type": "application/merge-patch+json"}

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from tests.machine import Machine
 
-ROLE = re.compile(r"--role.([\w-]+)|(?:redis|valkey)-server")
+ROLE = re.compile(r"--role.([\w-]+)|cluster_viz\.(beat)|(?:redis|valkey)-server")
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 
 
@@ -50,8 +50,9 @@ def processes(machine: Machine) -> dict[int, str]:
     while pending:
         pid, role = pending.pop()
         with suppress(OSError):
-            if named := ROLE.search(Path(f"/proc/{pid}/cmdline").read_text(errors="replace")):
-                role = named[1] or "redis"
+            named = ROLE.search(Path(f"/proc/{pid}/cmdline").read_text(errors="replace"))
+            if named and roles:  # the supervisor comes first, and its arguments name its children
+                role = named[1] or named[2] or "redis"
             roles[pid] = role
             pending += [(child, role) for child in children[pid]]
     return roles

@@ -1,0 +1,18 @@
+"""The instance that a benchmark measures."""
+
+import os
+from pathlib import Path
+
+from tests.machine import ONE_OF_EACH, ROOT, Machine
+
+
+class Instance(Machine):
+    """Runs the source tree in `folder`. Unlike a test's instance, it starts as many processes as `make run` would."""
+
+    def __init__(self, *options: str, folder: Path = ROOT) -> None:
+        super().__init__(*options)
+        for variable in ONE_OF_EACH:
+            del self.environment[variable]
+        self.environment |= {variable: os.environ[variable] for variable in ONE_OF_EACH if variable in os.environ}
+        if folder != ROOT:
+            self.cwd, self.command = folder, (str(folder / ".venv" / "bin" / "python"), "manage.py")
