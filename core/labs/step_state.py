@@ -11,8 +11,6 @@ from hashlib import sha256
 from time import monotonic
 from typing import Any
 
-from core.dashboard.feed.compact import COMPACT
-from core.journal.events import KINDS
 from core.labs.drills import page as drill_page
 from core.labs.drills.session import lab_of
 from core.labs.game_days import page as game_day_page
@@ -29,26 +27,24 @@ from core.readmodel.hidden_components import is_told
 ANNOUNCED_MAX = 5  # faults, the newest
 RUNS_MAX = 1024  # in the cache
 MAX_AGE = 60.0  # wall seconds; nothing else shows that old journal entries were deleted
-ANY_CHANGE = "*"
 
 
 @dataclass(frozen=True, slots=True)
 class StepState:
-    """The judged step of a lab or game day. `triggers` tells the page which updates of its feed can change it."""
+    """The judged step of a lab or game day."""
 
     game_day: dict[str, Any] | None
     verdict: StepResult
     locked: str
     facts: list[Fact]
     teacher_faults: list[str]
-    triggers: str
 
 
 def judge(session: LabSession) -> StepState:
     """Judge the current step, and store a pass and the predictions that have become known."""
     game_day = game_day_page.panel_of(session)
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
-    return StepState(game_day, verdict, locked, facts, faults, _triggers(session))
+    return StepState(game_day, verdict, locked, facts, faults)
 
 
 def announced_faults(session: LabSession) -> list[str]:
@@ -60,15 +56,6 @@ def announced_faults(session: LabSession) -> list[str]:
     since = min([record.began.seq + 1 if record else 0, *starts])
     faults = [entry.event for entry in teacher.faults if entry.seq >= since and is_told(entry.event, session.run.fog)]
     return [fault.message for fault in faults[-ANNOUNCED_MAX:]]
-
-
-def _triggers(session: LabSession) -> str:
-    """Return the resources and journal kinds that the step has read, or `ANY_CHANGE` if the feed omits some of them."""
-    inputs = session.inputs
-    is_in_feed = inputs.resources <= COMPACT.keys() and not any(KINDS[k].fine for k in inputs.kinds if k in KINDS)
-    if inputs.is_volatile or session.run.fog or not is_in_feed:
-        return ANY_CHANGE
-    return " ".join(sorted(inputs.resources | inputs.kinds))
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,8 +110,9 @@ def _key(run: LabRun, lab: Lab) -> tuple[object, ...]:
 
 
 def _digest(session: LabSession, state: object) -> str:
-    lab, run = session.lab, session.run
-    return sha256(repr((state, lab.name, lab.edition, lab.modified, run.step, run.steps)).encode()).hexdigest()
+    lab, run, inputs = session.lab, session.run, session.inputs
+    read = sorted(inputs.resources | inputs.kinds), inputs.is_volatile  # the column lists them for the page
+    return sha256(repr((state, read, lab.name, lab.edition, lab.modified, run.step, run.steps)).encode()).hexdigest()
 
 
 def _store(run: LabRun, entry: _Entry) -> None:

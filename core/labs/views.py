@@ -22,6 +22,7 @@ from cluster_viz import paths
 from core.dashboard import gallery
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.api.copies import PACKED
+from core.dashboard.feed.compact import COMPACT
 from core.dashboard.found import cluster_named
 from core.dashboard.pages import in_a_lane
 from core.dashboard.security import HtmxHttpRequest
@@ -29,6 +30,7 @@ from core.dashboard.views.stage import context_of
 from core.engine.creation import clusters
 from core.engine.history.clusterfile import SUFFIX
 from core.engine.lifecycle import suspension
+from core.journal.events import KINDS
 from core.labs import step_state, submissions
 from core.labs.answer_types import BadAnswer, Number, Order, Say
 from core.labs.drills import jobs, page
@@ -50,6 +52,8 @@ from core.labs.text import html
 from core.language import language, retold, tr
 from core.models import Cluster, LabRun
 from core.models.prepared import prepared
+
+ANY_CHANGE = "*"
 
 
 class StepMarker(NamedTuple):
@@ -245,7 +249,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "question": question,
         "locked": state.locked,
         "teacher_faults": state.teacher_faults,
-        "triggers": state.triggers,
+        "triggers": _triggers(session),
         "points": _points(session),
         "is_finished": is_finished(session.run, session.lab),
         "parts": sorted(session.moment.parts) if isinstance(session.step, Diagnose) else (),
@@ -257,6 +261,15 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "is_last": session.run.step + 1 == len(session.lab.steps),
         "started": session.run.cluster.started,
     }
+
+
+def _triggers(session: LabSession) -> str:
+    """Return the resources and journal kinds that the step has read, or `ANY_CHANGE` if the feed omits some of them."""
+    inputs = session.inputs
+    is_in_feed = inputs.resources <= COMPACT.keys() and not any(KINDS[k].fine for k in inputs.kinds if k in KINDS)
+    if inputs.is_volatile or session.run.fog or not is_in_feed:
+        return ANY_CHANGE
+    return " ".join(sorted(inputs.resources | inputs.kinds))
 
 
 def _points(session: LabSession) -> dict[str, Any]:
