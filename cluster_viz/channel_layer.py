@@ -23,6 +23,8 @@ class WaitingPubSub(PubSub):
 class Shard(pubsub.RedisSingleShardConnection):  # type: ignore[misc]
     """The connection to one Redis server."""
 
+    _redis: Any
+
     def _ensure_redis(self) -> None:
         if self._redis is None:
             super()._ensure_redis()
