@@ -24,6 +24,7 @@ BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", *FORMATS}
 ENTRIES = {
     "core/admin.py",
     "core/apps.py",
+    "core/dashboard/access/sessions.py",  # SESSION_ENGINE
     "core/dashboard/urls.py",
     "core/classroom/urls.py",
     "core/labs/urls.py",
