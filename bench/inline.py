@@ -9,7 +9,7 @@ import django
 from django.core.management import call_command
 from django.db import connection
 
-from bench.usage import pss_mib
+from bench.usage import anonymous_mib
 from core.engine import memory
 
 
@@ -34,7 +34,7 @@ def resident_mib() -> float:
     """Return this process's memory, after it has freed what it can, as a worker does once a minute."""
     memory.dropped()
     memory.give_back()
-    return pss_mib(os.getpid())
+    return anonymous_mib(os.getpid())
 
 
 def _pragma(statement: str) -> int:

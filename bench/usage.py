@@ -77,10 +77,15 @@ def cpu_percent(machine: Machine, seconds: float) -> float:
 
 def rss_mib(machine: Machine) -> float:
     """Return the resident memory of all processes. A page that several of them share counts once."""
-    return sum(map(pss_mib, processes(machine)))
+    return sum(map(_pss_mib, processes(machine)))
 
 
-def pss_mib(pid: int) -> float:
+def anonymous_mib(pid: int) -> float:
+    """Return a process's resident memory without mapped files, whose share depends on what else is running."""
+    return _field(pid, "smaps_rollup", "Anonymous") / 1024
+
+
+def _pss_mib(pid: int) -> float:
     """Return a process's proportional set size (proc_pid_smaps(5)), or 0 if it has ended."""
     try:
         return _field(pid, "smaps_rollup", "Pss") / 1024
