@@ -9,6 +9,7 @@ import sqlite3
 from collections.abc import Iterable
 from typing import Any, Self
 
+from django.conf import settings
 from django.db.backends.sqlite3 import base
 from django.db.transaction import TransactionManagementError
 
@@ -76,9 +77,14 @@ def with_question_marks(sql: str) -> str:
 class DatabaseWrapper(base.DatabaseWrapper):
     """One thread's connection."""
 
+    def __init__(self, *arguments: Any, **options: Any) -> None:
+        super().__init__(*arguments, **options)
+        self._is_debugging = settings.DEBUG  # reading a setting takes as long as the rest of `cursor`
+
     def cursor(self) -> Any:
         """Return the light cursor if none of the features of Django's is needed."""
-        if self.connection is None or self.queries_logged or self.execute_wrappers or self.closed_in_transaction:
+        is_logged = self._is_debugging or self.force_debug_cursor
+        if self.connection is None or is_logged or self.execute_wrappers or self.closed_in_transaction:
             return super().cursor()
         cursor = self.connection.cursor(Cursor)
         cursor.db = self

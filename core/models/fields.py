@@ -77,7 +77,7 @@ class JSONField(models.JSONField):
     def from_db_value(self, value: Any, expression: Any, connection: Any) -> Any:
         """Skip the custom decoder, which is slower, for a row that holds no escape."""
         if isinstance(value, str) and r"\u001a" not in value and isinstance(expression, Col):
-            return json.loads(value)
+            return {} if value == "{}" else json.loads(value)
         return super().from_db_value(value, expression, connection)
 
     def deconstruct(self) -> Any:

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 from time import monotonic
 
-from django.db import connection
+from django.db import DEFAULT_DB_ALIAS, connections
 
 from core.models.refusals import naming_refusals
 
@@ -79,7 +79,8 @@ def turn() -> Iterator[None]:
 
 def _line() -> Line | None:
     """None for who need not queue: within a transaction one is the writer already."""
-    name = str(connection.settings_dict["NAME"])
-    if connection.vendor != "sqlite" or "memory" in name or connection.in_atomic_block:
+    database = connections[DEFAULT_DB_ALIAS]
+    name = str(database.settings_dict["NAME"])
+    if database.vendor != "sqlite" or "memory" in name or database.in_atomic_block:
         return None
     return _lines.get(name) or _lines.setdefault(name, Line(name))
