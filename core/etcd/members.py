@@ -118,7 +118,7 @@ class Member:
     def grow(self, before: Row, row: Row) -> bool:
         """Take in the entries that another process stored, where only commit, runs and memory can differ between the rows.
 
-        Return False if its memory differs, as a leader's does: then it has to be built anew.
+        Return False if its memory differs, as a leader's does: then it has to be rebuilt.
         """
         log = self.log
         if self.raft is None or row[MEMORY] != before[MEMORY] or row[COMMIT] < log.commit or log.is_changing:
