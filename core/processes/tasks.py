@@ -230,15 +230,16 @@ def finish(driver: Driver, role: str, next_due: float | None, *, busy: bool, wit
 def note(driver: Driver, role: str, due: float | None, wall: float) -> None:
     """Tell the sweep when the role is due and what it has seen.
 
-    Not after each of many small drives: a note that is due too early, or has seen too little, makes the sweep wake the role
-    once for nothing. One that is due too late would lose a timer with this process, so an earlier one is noted at once.
-    The others wait for each other: with many clusters at work, a turn for each note would be every second turn.
+    The notes of all clusters share one transaction a second, because an outdated note only makes the sweep wake the role
+    once for nothing. The exception is a timer that would be lost with this process: one that is earlier than the stored
+    note says, while that note is not behind the cluster's revision.
     """
     host = driver.host
     unnoted[driver] = Note(role, due, host.informers.revision, host.server.cache.loaded_at, wall)
     noted = notes.get(driver)
     is_earlier = noted is not None and due is not None and (noted.due is None or due < noted.due)
-    if noted is not None and not is_earlier and wall - max(one.wall for one in notes.values()) < NOTE_EVERY:
+    can_wait = noted is not None and (not is_earlier or noted.seen < host.informers.revision)
+    if can_wait and wall - max(one.wall for one in notes.values()) < NOTE_EVERY:
         return
     rows = [
         (one.due, one.seen, one.watched_from, one.wall, each.host.cluster_id, one.role, owner())
