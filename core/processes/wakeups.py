@@ -118,8 +118,9 @@ class Wakeups:
             self._away(error)
 
     def end(self) -> None:
-        """The drive is over: commits of this process wake its role again."""
+        """End a drive: announce its last commits without a pause, and let this process wake its role again."""
         self._quiet = None
+        self._publisher.flush()
 
     def _away(self, error: Exception) -> None:
         if monotonic() > self._away_until + 10:
