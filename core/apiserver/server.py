@@ -87,6 +87,7 @@ class ApiServer:
         window_bytes: int = WINDOW_BYTES,
     ) -> None:
         self.cluster_id = cluster_id
+        self.batch_max = self.BATCH
         self.group = Group(cluster_id, now, watched=watched)
         self.cache = WatchCache(cluster_id, window, window_bytes)
         self.stopwatch = stopwatch
@@ -154,8 +155,8 @@ class ApiServer:
         `also` runs first inside each critical section; what it raises abandons the section.
         """
         answers: list[Obj | ApiError] = []
-        for start in range(0, max(len(requests), 1), self.BATCH):
-            answers += self._answer(requests[start : start + self.BATCH], also)
+        for start in range(0, max(len(requests), 1), self.batch_max):
+            answers += self._answer(requests[start : start + self.batch_max], also)
         return answers
 
     def follow_up(

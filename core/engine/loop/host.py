@@ -70,6 +70,7 @@ from core.runtime.tasks import Tasks
 from core.runtime.volumes import Volumes
 
 RELIST_EVERY = 600.0  # virtual seconds
+WORKER_BATCH = 150  # requests in one transaction; inline, the size stays, because it determines names and UIDs
 WEBHOOK_BUDGET = 0.1  # wall seconds that processes may run at once for calls of webhooks
 WINDOW = 2_000  # changes kept in memory: its informers, which alone read them, look after each batch
 WINDOW_BYTES = 8 * 1024 * 1024  # of JSON in them; informers that miss some of a burst of huge objects list anew
@@ -97,6 +98,8 @@ class Host:
             window=WINDOW,
             window_bytes=WINDOW_BYTES,
         )
+        if isinstance(clock, WallClock):
+            self.server.batch_max = WORKER_BATCH
         self.transport = InProcess(self.server)
         self.informers = Informers(self.transport)
         self.agenda: Agenda[Reconciler] = Agenda(clock.now(self.cluster))
