@@ -56,14 +56,14 @@ class Agenda(Generic[Loop]):
         self._count += 1
         heapq.heappush(self._timers, (due, self._count, action, owner))
 
-    def every(self, period: float, action: Callable[[], None]) -> None:
-        """Call `action` whenever virtual time is a multiple of `period`: also whoever drives next knows when that is."""
+    def every(self, period: float, action: Callable[[], None], phase: float = 0.0) -> None:
+        """Call `action` at `phase` after each multiple of `period`, so that the next driver keeps the same times."""
 
         def fire() -> None:
             action()
-            self.every(period, action)
+            self.every(period, action, phase)
 
-        self.at(next_multiple(self.now, period), fire)
+        self.at(next_multiple(self.now - phase, period) + phase, fire)
 
     def next_due(self) -> float | None:
         """When the earliest timer is due; None when there is none."""

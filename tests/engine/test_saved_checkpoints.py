@@ -5,6 +5,7 @@ from itertools import pairwise
 
 import pytest
 
+from core.client import Agenda
 from core.engine.history import checkpoints
 from core.engine.history.checkpoints import Why, keep, opened, surplus
 from core.engine.history.forks import reset
@@ -115,3 +116,12 @@ class TestMoments:
         with pytest.raises(NothingToDo):
             dispatch.do(world.cluster, "partition", "etcd-0", "apiserver")
         assert not SavedCheckpoint.objects.exists()
+
+
+def test_the_clusters_of_a_class_save_at_different_times():
+    agenda, times = Agenda(0.0), []
+    for cluster_id in range(1, 41):
+        agenda.every(checkpoints.EVERY, lambda: times.append(agenda.now), checkpoints.stagger(cluster_id))
+    for second in range(1, 2 * int(checkpoints.EVERY)):
+        agenda.advance(float(second))
+    assert len(times) == len(set(times)) == 80

@@ -21,6 +21,7 @@ from core.engine.lifecycle.upgrade_nodes import upgrade_nodes
 from core.kube.pods import phase_of
 from core.kube.resources import CHATTER
 from core.models import Cluster, Revision, SavedCheckpoint
+from core.models.cluster import REPORT_EVERY
 from core.models.turns import turn
 
 Why = SavedCheckpoint.Why
@@ -77,7 +78,7 @@ def keep(cluster: Cluster, why: Why, about: str = "", *, found: Checkpoint | Non
     return saved
 
 
-def follow(agenda: Agenda[Reconciler], cache: WatchCache, now: Callable[[], float]) -> None:
+def follow(agenda: Agenda[Reconciler], cache: WatchCache, now: Callable[[], float], phase: float = 0.0) -> None:
     """Save periodic checkpoints, in virtual time, of a cluster that this process drives."""
     since = now()
 
@@ -97,7 +98,12 @@ def follow(agenda: Agenda[Reconciler], cache: WatchCache, now: Callable[[], floa
             keep(cluster, Why.TIME)
 
     agenda.at(since + REST, begin)
-    agenda.every(EVERY, go_on)
+    agenda.every(EVERY, go_on, phase)
+
+
+def stagger(cluster_id: int) -> float:
+    """Return a `phase` for `follow`. The clusters of a class share one time, and would otherwise all save at once."""
+    return cluster_id * REPORT_EVERY % EVERY
 
 
 def after_changes(agenda: Agenda[Reconciler], cluster_id: int) -> Callable[[], None]:

@@ -167,7 +167,7 @@ class Host:
                 self.agenda, lambda: retention.expire_events(self.cluster, self.server, self.now())
             )
             if isinstance(clock, WallClock):  # not in steps, tests and predictions, whose pasts nobody goes back to
-                checkpoints.follow(self.agenda, self.server.cache, self.now)
+                checkpoints.follow(self.agenda, self.server.cache, self.now, checkpoints.stagger(self.cluster_id))
 
     def now(self) -> float:
         """The cluster's virtual time."""
