@@ -55,7 +55,7 @@ class Wakeups:
         roles = [(said.cluster_id, role) for said, woken in commits for role in sorted(woken)]
         try:
             self.placement.wake(roles, publication([said for said, _ in commits], self.name))
-        except redis.RedisError as error:
+        except Exception as error:  # the publisher's thread has to survive it
             self._away(error)
 
     def wake(self, cluster_id: int, role: str) -> None:
