@@ -96,7 +96,7 @@ def test_only_what_is_seen_to_run_can_be_killed() -> None:
 PROCESSES = {
     "control-plane": "a Celery worker for the controllers, the scheduler, the cloud and the etcd timers",
     "nodes": "a Celery worker for the kubelets, container runtimes and kube-proxies",
-    "web": "one process that serves the dashboard (Daphne) and the Kubernetes API (Uvicorn)",
+    "web": "a process that serves the dashboard (Daphne) and the Kubernetes API (Uvicorn)",
     "beat": "Celery beat: schedules a sweep for pending work every 3 s",
     "redis": "the Celery broker, worker wake-ups and the Channels layer",
 }

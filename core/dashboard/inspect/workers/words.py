@@ -1,11 +1,9 @@
-"""What each process is, and what follows when it is killed. The times are those of the supervisor, the sweep and the
-controllers themselves."""
+"""What each process is, and what follows when it is killed. The times are those of the supervisor and the sweep."""
 
 import socket
 from typing import NamedTuple
 
 from cluster_viz.beat import SWEEP_EVERY
-from core.controllers.nodes.nodelifecycle import GRACE
 from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.workers.facts import Crew, Driver
 from core.dashboard.templatetags.formatting import span
@@ -16,7 +14,7 @@ from core.processes.tasks import LOOKAHEAD
 from core.processes.worker_status import Broker
 
 SOON, LATE = RESTART_PAUSE
-TIMES = {"soon": SOON, "late": LATE, "grace": GRACE, "sweep": SWEEP_EVERY, "lookahead": LOOKAHEAD, "poll": POLL}
+TIMES = {"soon": SOON, "late": LATE, "sweep": SWEEP_EVERY, "lookahead": LOOKAHEAD, "poll": POLL}
 """Seconds, by the names that they have in the sentences below."""
 RESTARTED = marked("The supervisor restarts it after {soon:g} s, or after up to {late:g} s if it keeps crashing.")
 NOT_RESTARTED = marked("No supervisor manages this process, so you must restart it yourself.")
@@ -40,15 +38,15 @@ PROCESSES = {
     "nodes": About(
         marked("a Celery worker for the kubelets, container runtimes and kube-proxies"),
         marked(
-            "Node heartbeats stop until it restarts. After {grace:g} s of cluster time without a heartbeat, "
-            "nodes become NotReady. Containers keep running, because they are stored in the database."
+            "Node heartbeats stop until it restarts. The simulator holds the cluster's clock meanwhile, so no node "
+            "becomes NotReady. Containers keep running, because they are stored in the database."
         ),
     ),
     "web": About(
-        marked("one process that serves the dashboard (Daphne) and the Kubernetes API (Uvicorn)"),
+        marked("a process that serves the dashboard (Daphne) and the Kubernetes API (Uvicorn)"),
         marked(
-            "The dashboard and the API are unavailable until it restarts. Open pages reconnect automatically, "
-            "and kubectl watches end. The workers keep running."
+            "Unless another web process runs, the dashboard and the API are unavailable until it restarts. Open pages "
+            "reconnect automatically, and kubectl watches end. The workers keep running."
         ),
     ),
     "beat": About(
