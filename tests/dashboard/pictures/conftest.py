@@ -36,11 +36,17 @@ def files(
 
 
 @pytest.fixture(scope="module")
-def album(files: dict[Story, Path]) -> Iterator[str]:
-    """The address of a machine that has these clusters."""
+def album_machine(files: dict[Story, Path]) -> Iterator[Machine]:
+    """A machine that has these clusters."""
     with Machine("--no-demo", environment={EMBED_ORIGINS: "https://slides.example"}) as machine:
-        home, packed = f"http://127.0.0.1:{machine.port}/", {"Content-Type": "application/gzip"}
         for file in files.values():
-            address = f"{home}api/clusters/{file.stem}/file"
+            address = f"http://127.0.0.1:{machine.port}/api/clusters/{file.stem}/file"
+            packed = {"Content-Type": "application/gzip"}
             requests.post(address, file.read_bytes(), headers=packed, timeout=120).raise_for_status()
-        yield home
+        yield machine
+
+
+@pytest.fixture(scope="module")
+def album(album_machine: Machine) -> str:
+    """The address of that machine."""
+    return f"http://127.0.0.1:{album_machine.port}/"

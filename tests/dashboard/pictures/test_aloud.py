@@ -5,18 +5,22 @@ and languages are dealt out, not multiplied. The states of the picture are judge
 """
 
 import re
+import sqlite3
+import time
 from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import pytest
 from django.template.loader import render_to_string
 from playwright.sync_api import Browser, WebSocketRoute, expect
 
+from cluster_viz.environment import DATABASE
 from core.dashboard.inspect.registry import PANELS
 from tests.axe import violations
 from tests.dashboard.pictures.states import Story, eventful
 from tests.language.english import english_in
-from tests.machine import ROOT, eventually
+from tests.machine import ROOT, Machine, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -359,6 +363,39 @@ def test_a_class(visit: Visit) -> None:
     teacher.page.goto(f"class/{code}/room/")
     teacher.see("#room-poll rect[width='100%']")
     teacher.judge("classroom/room/page.html")
+
+
+def test_waiting_in_line(visit: Visit, album_machine: Machine) -> None:
+    teacher, late = visit("laptop"), visit("phone")
+    teacher.page.goto("class/")
+    teacher.page.select_option("[name=lab]", "why-three")
+    teacher.press("form:has([name=lab]) button", ".typed-code")
+    code = teacher.page.inner_text(".typed-code")
+    with overloaded(album_machine):
+        late.page.goto(f"join/{code}")
+        late.page.fill("[name=name]", "Ben")
+        late.press("main button", ".waiting .place")
+        late.judge("classroom/waiting.html")
+        teacher.page.goto(f"class/{code}/")
+        teacher.see("#overload .admission strong")
+        teacher.judge("the warning of an overload")
+        teacher.page.click("#overload button")
+        late.see("#lab-on")
+
+
+@contextmanager
+def overloaded(machine: Machine) -> Iterator[None]:
+    """Store an episode of strain that outlasts the block."""
+    with closing(sqlite3.connect(machine.data / DATABASE, timeout=60, isolation_level=None)) as database:
+        database.execute(
+            "REPLACE INTO core_serverload (id, strained_since, strained_at, running, slow, page_wait, admitted_at)"
+            " VALUES (1, 0, ?, 10, 10, 2, 0)",
+            [time.time() + 3600],
+        )
+        try:
+            yield
+        finally:
+            database.execute("DELETE FROM core_serverload")
 
 
 def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
