@@ -1,10 +1,13 @@
 """The panes in a browser. tests/dashboard/js/panes.test.mjs tests the layout model."""
 
+from collections.abc import Iterator
+
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.axe import violations
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
+from tests.dashboard.staging import stage
 from tests.machine import Machine
 
 pytestmark = pytest.mark.slow
@@ -51,7 +54,6 @@ def drag(page: Page, separator: Locator, pixels: int) -> None:
 
 
 def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
-    page.keyboard.press("Escape")  # the hints
     side, separator = page.locator("#side"), page.get_by_role("separator", name="Inspector width")
     default = width_of(side)
     drag(page, separator, -200)
@@ -87,7 +89,15 @@ def test_panes_resize_and_collapse_and_are_remembered(page: Page) -> None:
     expect_panes(page, "diagram", "inspector")
 
 
-def test_hints_come_one_at_a_time_at_every_level(page: Page) -> None:
+@pytest.fixture
+def first_visit(machine: Machine, browser: Browser) -> Iterator[Page]:
+    with stage(machine, browser, has_hints=True) as (page, problems):
+        yield page
+        assert not problems, problems
+
+
+def test_hints_come_one_at_a_time_at_every_level(first_visit: Page) -> None:
+    page = first_visit
     hints = page.locator("#pointers p:visible")
     for level in ("Overview", "Components", "Objects", "Internals"):
         page.locator("#levels").get_by_role("button", name=level).click()
