@@ -26,8 +26,9 @@ class Shard(pubsub.RedisSingleShardConnection):  # type: ignore[misc]
     _redis: Any
 
     def _ensure_redis(self) -> None:
-        if self._redis is None:
-            super()._ensure_redis()
+        is_new = self._redis is None
+        super()._ensure_redis()
+        if is_new:
             self._pubsub = WaitingPubSub(self._redis.connection_pool)
 
 
