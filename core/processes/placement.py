@@ -116,7 +116,7 @@ class Placement:
         arguments: list[int | str | bytes] = [*publish]
         for cluster_id, role in roles:
             keys += mark(cluster_id, role), home(cluster_id, role)
-            arguments += cluster_id, role, task_message(DRIVE_TASK, [cluster_id, role])
+            arguments += cluster_id, role, task_message(DRIVE_TASK, [cluster_id, role], role)
         return [queue.decode() for queue in self._wake(keys, arguments)]
 
     def begin(

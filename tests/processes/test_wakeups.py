@@ -95,3 +95,12 @@ async def test_the_channel_layer_receives_what_the_script_published(line: Wakeup
     line.publish(said)
     assert from_message(await asyncio.wait_for(layer.receive(channel), 30)) == [said]
     await layer.flush()
+
+
+def test_a_worker_that_stops_can_return_its_task_to_the_shared_queue(line: Wakeups) -> None:
+    with Celery(broker=line.url, set_as_current=False, fixups=[]) as app:
+        app.conf.broker_transport_options = {"ack_emulation": False}
+        with app.connection_for_read() as broker:
+            broker.default_channel.basic_get(own_queue(ROLE))
+            assert broker.default_channel.qos.restore_unacked() == []
+    assert waiting(line) == (len(CLUSTERS) - 1, 1)
