@@ -38,7 +38,7 @@ NO_MATCH = marked("the student ID or name does not match the access word; check 
 TOO_MANY_MISMATCHES = marked("too many wrong access words; wait a minute and try again")
 
 
-_guesses = Tries(10, name="word")  # at a student's word, whoever tries
+_guesses = Tries(10, name="word")  # of one student's recovery word, from any address
 
 
 class NotJoined(ValueError):

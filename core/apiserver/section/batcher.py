@@ -211,7 +211,7 @@ class Batcher:
         return mine
 
     def _lead(self) -> None:
-        """Execute what is on the list, up to about one batch; whoever leads is first on it."""
+        """Execute what is on the list, up to about one batch. The requests of this thread come first."""
         with self._lock:
             batch, others = list(self._list.popleft()), []
             while self._list and len(batch) < ApiServer.BATCH:
