@@ -32,6 +32,7 @@ function remove() {
   clearTimeout(saving); // the server would store it for the next step
   current.view?.destroy();
   pane.querySelector('.code')?.remove();
+  delete lesson.dataset.hasEditor;
   current = null;
 }
 
@@ -44,6 +45,7 @@ async function mount(step) {
   const wasFocused = area === document.activeElement;
   const parent = Object.assign(document.createElement('div'), { className: 'code' });
   pane.querySelector('header').after(parent);
+  lesson.dataset.hasEditor = '';
   program.view = editor(parent, { text: area.value, label: area.getAttribute('aria-label'), changed, run });
   if (wasFocused) program.view.focus();
 }

@@ -118,3 +118,11 @@ def test_no_two_meanings_have_colours_that_look_alike(scheme: str) -> None:
 def test_the_legend_has_a_word_for_every_colour() -> None:
     legend = render_to_string("dashboard/legend.html")
     assert re.findall(r'<li class="(\w+)">\w[^<]+</li>', legend) == MEANINGS
+
+
+def test_no_selector_makes_the_browser_restyle_the_whole_page_after_each_change() -> None:
+    """A `:has()` that searches the whole page is checked again whenever an element changes, which takes most of a frame."""
+    searches_the_page = re.compile(r"(?:\b(?:html|body)|:root|#panes|#diagram|#stage)[^\s,]*:has\((?!>)")
+    selects_any_element = re.compile(r":has\(.*\)[\s>~+]+(?:\*|:not\([^()]*\))\s*[,{]")
+    lines = [line for sheet in STYLES.glob("*.css") for line in sheet.read_text().splitlines()]
+    assert [line for line in lines if searches_the_page.search(line) or selects_any_element.search(line)] == []
