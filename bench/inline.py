@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 import django
-from django.core.management import call_command
 from django.db import connection
 
 from bench.usage import anonymous_mib
@@ -20,7 +19,9 @@ def temporary_database() -> Iterator[None]:
         os.environ.pop("DATABASE_URL", None)
         os.environ |= {"CLUSTER_VIZ_DATA": folder, "DJANGO_SETTINGS_MODULE": "cluster_viz.settings"}
         django.setup()
-        call_command("migrate", verbosity=0)
+        from core.models.schema import update_schema
+
+        update_schema()
         _pragma("synchronous=OFF")
         yield
 

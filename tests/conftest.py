@@ -1,18 +1,13 @@
 """Options and order of the test run, and the running instance that the slow tests share."""
 
-import fcntl
 import gc
-import os
-import shutil
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 from django.db.models.signals import post_migrate
 from hypothesis import settings
 from playwright.sync_api import expect
 
-from cluster_viz.environment import DATABASE
 from cluster_viz.public import EMBED_ORIGINS
 from tests.machine import Machine
 from tests.ports import free_port
@@ -74,25 +69,6 @@ def django_db_setup(django_db_setup: None) -> None:
     """Emptying the tables after a test would make Django write all its permissions anew: a quarter of a test's time."""
     post_migrate.receivers.clear()
     post_migrate.sender_receivers_cache.clear()
-
-
-@pytest.fixture(scope="session", autouse=True)
-def empty_database(tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Instances start from a database that one worker has migrated. The README's test starts without any."""
-    base = tmp_path_factory.getbasetemp()
-    folder = (base.parent if "PYTEST_XDIST_WORKER" in os.environ else base) / "empty-database"
-
-    def migrated() -> Path:
-        with folder.with_suffix(".lock").open("w") as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX)
-            if not folder.exists():
-                machine = Machine()
-                machine.manage("migrate")
-                shutil.move(machine.data, folder)
-                machine.folder.cleanup()
-        return folder / DATABASE
-
-    Machine.empty_database = staticmethod(migrated)
 
 
 @pytest.fixture(scope="session")

@@ -1,7 +1,6 @@
 """The whole machine as `make run` starts it, for tests and measurements: real processes on free loopback ports."""
 
 import os
-import shutil
 import signal
 import subprocess
 import sys
@@ -46,7 +45,6 @@ class Machine:
     command = (sys.executable, "manage.py")
     cwd = ROOT
     start_seconds = 60
-    empty_database: Callable[[], Path] | None = None  # a migrated one to start from, which saves four seconds
 
     def __init__(self, *options: str, environment: dict[str, str] | None = None) -> None:
         self.folder = tempfile.TemporaryDirectory(prefix="cluster viz %20-")  # any name will do
@@ -72,9 +70,6 @@ class Machine:
 
     def __enter__(self) -> "Machine":
         try:
-            if self.empty_database and "DATABASE_URL" not in self.environment and not self.data.exists():
-                self.data.mkdir(mode=0o700)
-                shutil.copy(self.empty_database(), self.data)
             self.start()
         except BaseException:
             self.__exit__()

@@ -1,8 +1,11 @@
-"""Compares the migrations that a database has applied with those of this version."""
+"""Brings a database to the schema of this version, and compares the migrations that it has applied with ours."""
 
 from django.apps import apps
-from django.db import DEFAULT_DB_ALIAS, connections
+from django.core.management import call_command
+from django.core.management.sql import emit_post_migrate_signal
+from django.db import DEFAULT_DB_ALIAS, connection, connections, transaction
 from django.db.migrations.loader import MigrationLoader
+from django.db.migrations.recorder import MigrationRecorder
 
 
 def newer_migrations(alias: str = DEFAULT_DB_ALIAS) -> list[str]:
@@ -24,3 +27,29 @@ def is_migrated() -> bool:
     permissions = apps.get_model("auth", "Permission").objects
     known = set(permissions.values_list("content_type__app_label", "content_type__model"))
     return all((model._meta.app_label, model._meta.model_name) in known for model in apps.get_models())
+
+
+def update_schema() -> None:
+    """Do what `migrate` does, but faster if the database is up to date, or a new SQLite file."""
+    if connection.vendor == "sqlite" and not connection.introspection.table_names():
+        create_schema()
+    elif not is_migrated():
+        call_command("migrate", verbosity=0, interactive=False)
+
+
+def create_schema() -> None:
+    """Create the tables of an empty database from the models, and record every migration as applied.
+
+    Replaying the migrations gives the same schema, but takes ten times as long. So a migration may convert rows, but
+    must not create any that a new database needs.
+    """
+    recorder = MigrationRecorder(connection)
+    graph = MigrationLoader(None).graph
+    in_order = dict.fromkeys(node for leaf in graph.leaf_nodes() for node in graph.forwards_plan(leaf))
+    with connection.schema_editor() as editor:  # one transaction
+        for model in (recorder.Migration, *apps.get_models()):
+            if not model._meta.proxy:
+                editor.create_model(model)
+        recorder.migration_qs.bulk_create(recorder.Migration(app=app, name=name) for app, name in in_order)
+    with transaction.atomic():
+        emit_post_migrate_signal(verbosity=0, interactive=False, db=DEFAULT_DB_ALIAS)

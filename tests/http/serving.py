@@ -19,7 +19,6 @@ import django
 django.setup()
 
 from django.conf import settings
-from django.core.management import call_command
 
 from core.apiserver.http.application import KubernetesApplication
 from core.apiserver.http.certificates import server_certificate
@@ -30,6 +29,7 @@ from core.engine.loop.drive import Driver
 from core.engine.loop.host import Host
 from core.engine.roles import ROLES
 from core.models import Cluster
+from core.models.schema import update_schema
 from core.processes.web import run
 
 
@@ -41,7 +41,7 @@ def drive(cluster: Cluster) -> None:
 
 
 def main() -> None:
-    call_command("migrate", verbosity=0)
+    update_schema()
     cluster = clusters.create("demo", members=3, workers=2, profile="instant", seed=1)
     threading.Thread(target=drive, args=(cluster,), daemon=True).start()
     certificate = server_certificate(settings.DATA_DIR, "127.0.0.1")

@@ -46,7 +46,6 @@ def installed_machine(prefix: Path, packages: Path) -> Machine:
         (tools / tool).symlink_to(shutil.which(tool))
 
     machine = Machine()
-    machine.empty_database = None  # the installed command must create and migrate its own
     machine.command, machine.cwd = (str(prefix / "bin" / "cluster-viz"),), home
     machine.start_seconds = 180  # without forks, five processes import Django at once
     machine.options = ("--port", str(machine.port), "--api-port", str(machine.api_port))

@@ -5,9 +5,9 @@ from argparse import ArgumentParser
 from typing import Any
 
 from django.contrib.auth import get_user_model
-from django.core.management import call_command
 
 from core.management.commands._command import ClusterCommand
+from core.models.schema import update_schema
 
 
 class Command(ClusterCommand):
@@ -18,7 +18,7 @@ class Command(ClusterCommand):
         parser.add_argument("name", metavar="NAME", help="the user name")
 
     def handle(self, *args: Any, name: str, **options: Any) -> None:
-        call_command("migrate", verbosity=0)  # it may come before the first start
+        update_schema()  # it may come before the first start
         password = secrets.token_urlsafe(12)
         users = get_user_model()
         user, _ = users._default_manager.get_or_create(username=name)

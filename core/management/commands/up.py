@@ -23,7 +23,7 @@ from core.classroom.scores import record_missing
 from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import keep_all
 from core.engine.lifecycle.suspension import resume_clocks
-from core.models.schema import is_migrated, newer_migrations
+from core.models.schema import newer_migrations, update_schema
 from core.models.space import compact_at_start
 from core.processes import sizing
 from core.processes.lifetime import HAS_DEATH_SIGNAL
@@ -291,8 +291,7 @@ def prepare_database() -> None:
                 " choose another --data"
             )
         compact_at_start(lambda text: print(f"{'up':>13} | {text}", flush=True))
-        if not is_migrated():
-            call_command("migrate", verbosity=0, interactive=False)
+        update_schema()
         forget_the_old()
         call_command("clearsessions")
         record_missing()
