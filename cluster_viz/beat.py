@@ -1,24 +1,34 @@
-"""Celery's beat, in a process that loads no Django: it only puts the sweep on the queue every few seconds.
+"""Celery's beat, which only puts the sweep on the queue every few seconds.
 
-`python -m cluster_viz.beat`. Half the memory of a beat that imports the tasks it names.
+`python -m cluster_viz.beat` runs it without Django, in half the memory of a beat that imports the tasks that it names.
 """
 
 import os
 import socket
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 
 import redis
 from celery import Celery
 from celery.beat import PersistentScheduler, ScheduleEntry
+from redis.commands.core import Script
 
 from cluster_viz import paths, settings, titles
-from cluster_viz.broker import SWEEP_MARK, verified
+from cluster_viz.broker import SWEEP_MARK, task_message, verified
 
 SWEEP = "core.processes.tasks.sweep"
 SWEEP_EVERY = 3.0  # wall seconds
+QUEUE = "control-plane"
 SENDER = "sweep:sender"  # the key that names the beat that sent the last sweep, for one period
 MARK_SECONDS = 8  # the longest that the mark of a lost sweep holds back the next one
+SEND = f"""
+local sender, mark, queue, me, period, message = KEYS[1], KEYS[2], KEYS[3], ARGV[1], ARGV[2], ARGV[3]
+if (redis.call('GET', sender) or me) == me and redis.call('SET', mark, 1, 'NX', 'EX', {MARK_SECONDS}) then
+  redis.call('SET', sender, me, 'PX', period)
+  redis.call('LPUSH', queue, message)
+end
+"""
 
 
 class SweepScheduler(PersistentScheduler):
@@ -27,43 +37,42 @@ class SweepScheduler(PersistentScheduler):
     Celery's `expires` would compare the clocks of two machines instead.
     """
 
+    producer = None  # `apply_entry` needs none of Celery's connections
+
     @cached_property
-    def sender(self) -> bytes:
+    def sender(self) -> str:
         """The name of this beat."""
-        return f"{socket.gethostname()}:{os.getpid()}:{id(self)}".encode()
+        return f"{socket.gethostname()}:{os.getpid()}:{id(self)}"
 
     @cached_property
     def server(self) -> redis.Redis:
-        """Where the mark is kept."""
+        """The broker, which also keeps the mark."""
         return redis.Redis.from_url(settings.REDIS_URL, socket_timeout=2, socket_connect_timeout=1)
+
+    @cached_property
+    def _send(self) -> Script:
+        return self.server.register_script(SEND)
+
+    def adjust(self, n: float, drift: float = 0.0) -> float:
+        """Sleep until the sweep is due. Celery would wake up 10 ms early, and spend that time in a busy loop."""
+        return n
 
     def apply_entry(self, entry: ScheduleEntry, producer: Any = None) -> None:
         """Send the sweep if its mark is new. While Redis is away, there is no queue to send it to either."""
-        try:
-            if self.server.get(SENDER) not in (None, self.sender):
-                return
-            if is_new := self.server.set(SWEEP_MARK, 1, nx=True, ex=MARK_SECONDS):
-                self.server.set(SENDER, self.sender, px=int(SWEEP_EVERY * 1000))
-        except redis.RedisError:
-            return
-        if is_new:
-            super().apply_entry(entry, producer)
+        message = task_message(entry.task, [], QUEUE)
+        with suppress(redis.RedisError):
+            self._send([SENDER, SWEEP_MARK, QUEUE], [self.sender, int(SWEEP_EVERY * 1000), message])
 
 
-os.environ.pop("DJANGO_SETTINGS_MODULE", None)  # its presence makes Celery load Django
-app = Celery("cluster_viz", broker=verified(settings.CELERY_BROKER_URL))
-app.conf.update(
-    broker_connection_retry_on_startup=True,
-    beat_scheduler=SweepScheduler,
-    beat_schedule={
-        "sweep": {
-            "task": SWEEP,
-            "schedule": SWEEP_EVERY,
-            "options": {"queue": "control-plane"},
-        },
-    },
-)
+app = Celery("cluster_viz", broker=verified(settings.CELERY_BROKER_URL), fixups=[], set_as_current=False)
+app.conf.update(beat_scheduler=SweepScheduler, beat_schedule={"sweep": {"task": SWEEP, "schedule": SWEEP_EVERY}})
 
-if __name__ == "__main__":
+
+def main() -> None:
+    """Run until a signal stops the process."""
     titles.set_title([*paths.PYTHON_ARGUMENTS, "up", "--role", "beat"])
     app.Beat(schedule=str(settings.DATA_DIR / "beat"), loglevel="WARNING", quiet=True, pidfile=None).run()
+
+
+if __name__ == "__main__":
+    main()

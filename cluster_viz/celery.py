@@ -14,6 +14,7 @@ from cluster_viz.broker import verified
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_viz.settings")
 os.environ.setdefault("CELERY_SKIP_CHECKS", "1")  # Django's checks are CI's affair, not every worker's start
 
+POLL_SECONDS = 10  # the longest that one BRPOP waits for a task; a worker that stops sends itself one
 
 app = Celery("cluster_viz")
 app.conf.update(
@@ -24,7 +25,7 @@ app.conf.update(
     worker_prefetch_multiplier=1,
     worker_hijack_root_logger=False,
     broker_connection_retry_on_startup=True,
-    broker_transport_options={"ack_emulation": False},
+    broker_transport_options={"ack_emulation": False, "polling_interval": POLL_SECONDS},
     task_create_missing_queues=True,
 )
 app.config_from_object("django.conf:settings", namespace="CELERY")

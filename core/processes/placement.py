@@ -12,6 +12,7 @@ from collections.abc import Iterable
 import redis
 from django.conf import settings
 
+from cluster_viz.beat import SWEEP
 from cluster_viz.broker import task_message
 
 HEARTBEAT_EVERY = 2.0  # wall seconds, like the other times here
@@ -135,8 +136,9 @@ class Placement:
         return bytes(self._heartbeat(args=[role, own_queue(role)]) or b"")
 
     def leave(self, role: str) -> None:
-        """Give up this worker's clusters at once."""
+        """Give up this worker's clusters at once, and send it a sweep, which ends its wait for a task."""
         self._server.delete(ALIVE + own_queue(role))
+        self._server.lpush(own_queue(role), task_message(SWEEP, [], own_queue(role)))
 
 
 def mark(cluster_id: int, role: str) -> str:

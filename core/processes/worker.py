@@ -11,6 +11,7 @@ from contextlib import suppress
 
 import redis
 from celery.exceptions import SecurityWarning
+from celery.signals import worker_shutting_down
 from django.conf import settings
 from django.utils.module_loading import import_string
 
@@ -74,6 +75,7 @@ def run_worker(role: str) -> None:
         target=keep_in_touch, args=(role, death_signal(), stopping), name="broker", daemon=True
     )
     heartbeats.start()
+    worker_shutting_down.connect(lambda **_: stopping.set(), weak=False)
     from core.processes import tasks  # noqa: F401  registers the tasks
 
     spare_memory()
@@ -98,7 +100,7 @@ def run_worker(role: str) -> None:
 
 
 def run_beat() -> None:
-    """Celery's beat, in a process of its own without Django."""
+    """Start Celery's beat over without Django, which it does not need. `prefork` shares the loaded code instead."""
     os.execv(sys.executable, [sys.executable, "-m", "cluster_viz.beat"])
 
 

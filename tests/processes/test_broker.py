@@ -1,5 +1,6 @@
 """How Celery uses Redis: with verified TLS, and with one sweep in the queue at a time."""
 
+import json
 import ssl
 
 import pytest
@@ -57,20 +58,27 @@ def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monk
         scheduler = beat.SweepScheduler(app, lazy=True, schedule_filename=str(tmp_path / "beat"))
         monkeypatch.setattr(beat, "SWEEP_EVERY", 600)
         entry = ScheduleEntry(name="sweep", app=app, **beat.app.conf.beat_schedule["sweep"])
-        monkeypatch.setattr(scheduler, "should_sync", lambda: False)
         for _ in range(3):
             scheduler.apply_entry(entry)
         (message,) = scheduler.server.lrange("control-plane", 0, -1)
-        assert b'"expires": null' in message
+        assert json.loads(message)["headers"]["task"] == beat.SWEEP
+        assert b"expires" not in message
         line.note_sweep(0.0)
         scheduler.apply_entry(entry)
         assert scheduler.server.llen("control-plane") == 2
 
         line.note_sweep(0.0)
         standby = beat.SweepScheduler(app, lazy=True, schedule_filename=str(tmp_path / "standby"))
-        monkeypatch.setattr(standby, "should_sync", lambda: False)
         standby.apply_entry(entry)
         assert scheduler.server.llen("control-plane") == 2
         scheduler.server.delete(beat.SENDER)
         standby.apply_entry(entry)
         assert scheduler.server.llen("control-plane") == 3
+
+
+def test_beat_sleeps_until_the_sweep_is_due(tmp_path):
+    with Celery(set_as_current=False, fixups=[]) as app:
+        app.conf.beat_schedule = {"sweep": {"task": beat.SWEEP, "schedule": 600}}
+        scheduler = beat.SweepScheduler(app, schedule_filename=str(tmp_path / "beat"), max_interval=600)
+        assert scheduler.adjust(0.005) == 0.005, "Celery's scheduler would poll in a busy loop"
+        scheduler.close()

@@ -7,6 +7,7 @@ import pytest
 import redis
 from django.test import override_settings
 
+from cluster_viz.beat import SWEEP
 from core.processes import placement
 from core.processes.placement import Placement
 from core.processes.wakeups import Wakeups
@@ -119,3 +120,11 @@ def test_an_old_task_takes_back_neither_the_cluster_nor_its_frames(workers: Work
     assert workers.begin("a", 1, inbox="frames", items_max=10) is None
     assert workers.wake(1) == "", "b already has a task"
     assert workers.begin("b", 1, inbox="frames", items_max=10) == [b"\0frame"]
+
+
+def test_a_worker_that_leaves_gets_a_task_that_ends_its_wait(workers: Workers) -> None:
+    workers.start("a")
+    with override_settings(WORKER_NAME="a"):
+        workers.placement.leave(ROLE)
+    (message,) = workers.server.lrange(f"{ROLE}.a", 0, -1)
+    assert SWEEP.encode() in message
