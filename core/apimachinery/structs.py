@@ -133,12 +133,12 @@ def completed(resource: Resource, obj: Obj) -> Obj:
     """`obj`, which conforms to its kind, with all that Go would have written; the same object if nothing was missing."""
     if isinstance(resource, CustomResource):
         return obj
-    return obj if _checker(resource).is_valid(obj) else _struct(obj, shape(definition_name(resource)))
+    return obj if completeness_validator(resource).is_valid(obj) else _struct(obj, shape(definition_name(resource)))
 
 
 @cache
-def _checker(resource: Resource) -> Any:
-    """Whether an object of this type is complete, yes or no: most are, and a compiled schema knows it in microseconds."""
+def completeness_validator(resource: Resource) -> Any:
+    """Return a compiled schema that tells in microseconds whether an object of this type is complete. Most are."""
     name = definition_name(resource)
     found: dict[str, Definition] = {}
     return jsonschema_rs.Draft4Validator({"allOf": [_described(shape(name), name, found)], "definitions": found})

@@ -28,12 +28,29 @@ from core.processes.supervisor import COMMANDS, STOP_SIGNALS, WORKER_NAME, Child
 WORKER_MODULES = (
     "core.processes.tasks",
     "core.processes.worker",
+    "celery.app.amqp",
+    "celery.app.log",
     "celery.apps.worker",
+    "celery.backends.base",
     "celery.concurrency.solo",
+    "celery.worker.components",
+    "celery.worker.consumer",
+    "celery.worker.strategy",
     "celery.worker.worker",
+    "cluster_viz.channel_layer",
+    "django.db.models.sql.compiler",
     "kombu.transport.redis",
 )
 WEB_MODULES = ("cluster_viz.asgi", "cluster_viz.urls", "core.processes.web")
+COMMON_RESOURCES = (  # that more than one role writes in almost every cluster
+    "pods",
+    "nodes",
+    "events",
+    "services",
+    "deployments.apps",
+    "replicasets.apps",
+    "leases.coordination.k8s.io",
+)
 
 _outputs: list[int] = []  # of the children so far, for the supervisor to read
 
@@ -50,12 +67,15 @@ def run_in_background(work: Callable[[], None]) -> Callable[[], None]:
 
 
 def import_everything() -> None:
-    """Import the modules and load the API definitions that the roles need, so that no child repeats the work."""
+    """Import the modules and compile the schemas that the roles need, so that no child repeats the work."""
     for module in WORKER_MODULES + WEB_MODULES:
         import_module(module)
-    from core.kube.definitions import definitions
+    from core.apimachinery import compiled, structs
+    from core.kube.resources import resource
 
-    definitions()
+    for row in map(resource, COMMON_RESOURCES):
+        compiled.validator(row)
+        structs.completeness_validator(row)
 
 
 def fork_role(role: str, work: Callable[[], None]) -> list[str]:

@@ -133,6 +133,7 @@ class Command(BaseCommand):
 
     def fork_roles(self, redis: list[str], *, demo: bool) -> list[str]:
         """Fork Redis and the roles, which starts them faster. Return the options that hand them to the supervisor."""
+        from cluster_viz import beat
         from core.processes import prefork
 
         options = []
@@ -146,6 +147,7 @@ class Command(BaseCommand):
         self.prepare_handover(demo=demo)
         for role in ("web", "control-plane", "nodes"):
             options += prefork.fork_role(role, partial(run_role, role))
+        options.append(prefork.fork_child("beat", beat.main))
         if demo:
             options.append(prefork.fork_child("demo", demonstrate))
         return options
