@@ -52,7 +52,7 @@ class NodeInfo:
         self.requested: Amounts = {CPU: 0, MEMORY: 0, EPHEMERAL: 0}
         self.scored_cpu = 0
         self.scored_memory = 0
-        self.scores: dict[tuple[str, int, int], int] = {}
+        self.scores: dict[str, int] = {}
         """By plugin, CPU and memory asked for, until the node or its pods change: of a thousand nodes, the pod before has
         changed one."""
         self.ports: dict[tuple[str, int], dict[str, int]] = {}

@@ -102,17 +102,16 @@ class Profile:
             status = preparing.pre_score(state, pod, nodes)
             if status is not None and status.code is Code.SKIP:
                 state.skip_score.add(preparing.name)
-        totals = [0] * len(nodes)
         detail: list[PluginScores] = []
         for plugin in self.scores:
             if plugin.name in state.skip_score:
                 continue
-            weight = self.weights[plugin.name]
             raw = plugin.score(state, pod, nodes)
-            normalized = plugin.normalize(state, nodes, raw)
-            totals = [total + score * weight for total, score in zip(totals, normalized, strict=True)]
-            detail.append(PluginScores(plugin.name, weight, raw, normalized))
-        return totals, detail
+            detail.append(
+                PluginScores(plugin.name, self.weights[plugin.name], raw, plugin.normalize(state, nodes, raw))
+            )
+        weighted = [each.normalized for each in detail for _ in range(each.weight)]
+        return list(map(sum, zip([0] * len(nodes), *weighted, strict=True))), detail
 
     def reserve(self, state: CycleState, pod: PodInfo, node: str) -> Status | None:
         """Reserve, then Permit; whoever rejects, everything reserved is given back."""

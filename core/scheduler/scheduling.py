@@ -10,7 +10,6 @@ As `pkg/scheduler/schedule_one.go`. `scheduler.py` carries the decision out.
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from heapq import nlargest
 from itertools import islice
 
 from core.journal.events import Considered, Decided
@@ -53,7 +52,10 @@ class Decision:
         nodes, totals = self.feasible, self.totals
         best: Sequence[int] = range(len(nodes))
         if len(nodes) > TOLD_MAX:
-            best = nlargest(TOLD_MAX, best, key=lambda index: (totals[index], nodes[index].name == self.winner))
+            winner = [node.name for node in nodes].index(self.winner)
+            ranked = sorted(best, key=totals.__getitem__, reverse=True)
+            ranked.remove(winner)
+            best = [winner, *ranked[: TOLD_MAX - 1]]
         rows = [Considered(nodes[index].name, totals[index] if totals else None, "") for index in best]
         rows.sort(key=lambda row: (row.name != self.winner, -(row.total or 0), row.name))
         for name, verdict in islice(self.verdicts.items(), TOLD_MAX - len(rows)):
@@ -119,15 +121,13 @@ class Cycle:
         else:
             start, wanted = self.start % len(nodes), worth_scoring(len(nodes))
         feasible: list[NodeInfo] = []
-        looked_at = 0
-        for index in range(start, start + len(nodes)):
-            node = nodes[index % len(nodes)]
-            looked_at += 1
-            if self.cache.nominated:
+        checks, has_nominations = [plugin.filter for plugin in filters], bool(self.cache.nominated)
+        for node in (*nodes[start:], *nodes[:start]):
+            if has_nominations:
                 verdict = self._verdict(state, pod, node, filters)
             else:  # the usual case, without a call for each node
-                for plugin in filters:
-                    verdict = plugin.filter(state, pod, node)
+                for check in checks:
+                    verdict = check(state, pod, node)
                     if verdict is not None:
                         break
                 else:
@@ -139,7 +139,7 @@ class Cycle:
             if len(feasible) >= wanted:
                 break
         if state.only is None:
-            self.start = (start + looked_at) % len(nodes)
+            self.start = (start + len(feasible) + len(decision.verdicts)) % len(nodes)
         return feasible
 
     def _verdict(self, state: CycleState, pod: PodInfo, node: NodeInfo, filters: Sequence[Filter]) -> Status | None:

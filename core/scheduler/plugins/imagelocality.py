@@ -42,10 +42,9 @@ class ImageLocality(PreScore, Score):
         """From the bytes that need not be pulled, each counted by how common the image is."""
         images, containers, total_nodes = state.data[self.name]
         most = MOST_PER_CONTAINER * containers
-        scores = []
-        for node in nodes:
-            held = sum(
-                int(node.images[image] * (having / total_nodes)) for image, having in images if image in node.images
-            )
-            scores.append(SCORE_MAX * (min(max(held, LEAST), most) - LEAST) // (most - LEAST))
-        return scores
+        held = [0] * len(nodes)
+        for image, having in images:
+            share = having / total_nodes
+            held = [size + int(node.images.get(image, 0) * share) for size, node in zip(held, nodes, strict=True)]
+        scores = {size: SCORE_MAX * (min(max(size, LEAST), most) - LEAST) // (most - LEAST) for size in set(held)}
+        return [scores[size] for size in held]

@@ -74,14 +74,8 @@ def remembered_scores(
     name: str, score: Callable[[NodeInfo, int, int], int], nodes: Sequence[NodeInfo], cpu: int, memory: int
 ) -> list[int]:
     """What `score` answers for each node, asked again only of those that have changed."""
-    key = (name, cpu, memory)
-    scores = []
-    for node in nodes:
-        known = node.scores.get(key)
-        if known is None:
-            known = node.scores[key] = score(node, cpu, memory)
-        scores.append(known)
-    return scores
+    key = f"{name} {cpu} {memory}"  # a tuple would be hashed again for each node
+    return [node.scores.get(key) or node.scores.setdefault(key, score(node, cpu, memory)) for node in nodes]
 
 
 def least_allocated(node: NodeInfo, cpu: int, memory: int) -> int:

@@ -111,16 +111,16 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         wishes = Wishes()
         if own:
             wishes.ignored = {node.name for node in nodes if not all(each.key in node.labels for each in constraints)}
-        kept = [node for node in nodes if node.name not in wishes.ignored]
+        kept = [node for node in nodes if node.name not in wishes.ignored] if wishes.ignored else nodes
         for constraint in constraints:
-            counts = self._matching(pod, constraint)
-            if constraint.key == HOSTNAME:
+            counts, key = self._matching(pod, constraint), constraint.key
+            if key == HOSTNAME:
                 wishes.constraints.append((constraint, math.log(len(kept) + 2), counts))
                 continue
-            values = dict.fromkeys((node.labels[constraint.key] for node in kept if constraint.key in node.labels), 0)
+            values = {node.labels[key]: 0 for node in kept if key in node.labels}
             if not values:
                 continue  # no node has the label: nothing to spread over
-            known, key, counts_all = self.handle.cache.nodes, constraint.key, constraint.counts_all(pod)
+            known, counts_all = self.handle.cache.nodes, constraint.counts_all(pod)
             for name, count in counts.items():
                 node = known[name]
                 value = node.labels.get(key)
@@ -141,7 +141,7 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
                 if value is not None:
                     # A topology of many values is a fine one: its counts are small, so the weight makes up for it.
                     totals[index] += counts.get(node.name if is_host else value, 0) * weight + base
-        return [round(total) for total in totals]
+        return list(map(round, totals))
 
     def normalize(self, state: CycleState, nodes: Sequence[NodeInfo], scores: list[int]) -> list[int]:
         """Turned round: 100 for the fewest pods, 0 for nodes that lack a label."""
