@@ -1,6 +1,7 @@
 """`make bench-release`: compares this working tree with an earlier release. This tree generates the load for both."""
 
 import argparse
+import os
 import subprocess
 import sys
 import tempfile
@@ -44,7 +45,7 @@ def main() -> None:
 
 @contextmanager
 def source_tree(release: str) -> Iterator[Path]:
-    """Yield the folder `release`, or a temporary export of that commit. Create its virtual environment if it has none."""
+    """Yield the folder `release`, or an export of that commit. If it has no environment, create one with this Python."""
     with tempfile.TemporaryDirectory(prefix="cluster-viz-release-") as export:
         folder = Path(release if Path(release, "manage.py").exists() else export).resolve()
         if not (folder / "manage.py").exists():
@@ -53,7 +54,7 @@ def source_tree(release: str) -> Iterator[Path]:
                 sys.exit(f"{release} is neither a commit nor a folder with a source tree")
             subprocess.run(["tar", "-x"], cwd=folder, input=archive.stdout, check=True)
         if not (folder / ".venv").exists():
-            subprocess.run(["make", "setup"], cwd=folder, check=True)
+            subprocess.run(["make", "setup", f"PYTHON={os.path.realpath(sys.executable)}"], cwd=folder, check=True)
         yield folder
 
 

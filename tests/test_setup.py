@@ -22,6 +22,7 @@ case "$1 $2" in
   *) cat >/dev/null; echo 3.11.7 ;;
 esac
 """
+OPTIMIZED = GOOD.replace("  *)", '  "-c import sys, sysconfig"*) echo True ;;\n  *)')
 
 
 @pytest.fixture
@@ -98,6 +99,26 @@ def test_environment_is_made_once_and_anew_when_it_no_longer_fits(project: Path)
     code, said = setup(moved, pythons)
     assert (code, "in another location" in said, made in said) == (0, True, True)
     assert setup(moved, pythons) == (0, "")
+
+
+@pytest.mark.parametrize(
+    ("other", "environment", "chosen"),
+    [
+        pytest.param(OPTIMIZED, {}, "system/python3", id="optimized"),
+        pytest.param(OPTIMIZED, {"PYTHON": "python3"}, "python3", id="named"),
+        pytest.param(OPTIMIZED.replace("echo 3.11.7", "printf '3.9.2\\nis too old\\n'"), {}, "python3", id="unusable"),
+        pytest.param(GOOD, {}, "python3", id="not optimized"),
+    ],
+)
+def test_optimized_python_is_preferred_to_one_that_is_earlier_on_the_path(
+    project: Path, other: str, environment: dict[str, str], chosen: str
+):
+    system = project / "system"
+    system.mkdir()
+    (system / "python3").write_text(other)
+    (system / "python3").chmod(0o755)
+    code, output = setup(project, {"python3": GOOD}, PATH=f"{project.parent / 'path'}:system", **environment)
+    assert (code, f"creating .venv with {chosen} (" in output) == (0, True), output
 
 
 def test_run_time_option_leaves_out_the_tools_until_they_are_asked_for(project: Path):
