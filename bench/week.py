@@ -1,6 +1,7 @@
 """`make bench-week`: runs a cluster inline for a virtual week, and prints its rows, disk space and memory after each day."""
 
 import argparse
+import sys
 import time
 
 from bench.inline import database_mib, resident_mib, temporary_database
@@ -19,14 +20,14 @@ def main() -> None:
         from tests.long_running import long_running_world, row_counts
 
         world, step = long_running_world(request_every=options.request_every), options.days / options.reports
-        _print("day", *TABLES, "other rows", "database MiB", "memory MiB", "CPU seconds")
+        _print("day", *TABLES, "other rows", "database MiB", "memory MiB", "CPU seconds", "Python objects")
         for number in range(1, options.reports + 1):
             began = time.process_time()
             world.run(step * DAY)
             seconds, rows = time.process_time() - began, row_counts()
             counts = [rows.pop(table, 0) for table in TABLES]
             sizes = (f"{value:.1f}" for value in (database_mib(), resident_mib(), seconds))
-            _print(f"{number * step:.3g}", *counts, sum(rows.values()), *sizes)
+            _print(f"{number * step:.3g}", *counts, sum(rows.values()), *sizes, sys.getallocatedblocks())
 
 
 def _print(day: str, *cells: object) -> None:
