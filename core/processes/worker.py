@@ -7,9 +7,7 @@ import socket
 import sys
 import threading
 import warnings
-from contextlib import suppress
 
-import redis
 from celery.exceptions import SecurityWarning
 from celery.signals import worker_shutting_down
 from django.conf import settings
@@ -18,11 +16,10 @@ from django.utils.module_loading import import_string
 from cluster_viz.celery import app
 from core.apiserver.http.certificates import ServerCertificate, server_certificate
 from core.engine import memory
-from core.processes.lifetime import death_signal, set_death_signal
-from core.processes.placement import HEARTBEAT_EVERY, Placement, own_queue
-from core.processes.supervisor import COMMANDS
+from core.processes.heartbeats import send_heartbeats
+from core.processes.lifetime import death_signal
+from core.processes.placement import HEARTBEAT_EVERY, own_queue
 
-RETRY_AFTER = 0.5  # wall seconds after a failed heartbeat
 GC_THRESHOLDS = 20_000, 20, 20
 M_TRIM_THRESHOLD, M_MMAP_THRESHOLD, M_ARENA_MAX = -1, -3, -8  # <malloc.h>
 # uvloop allocates 256 KiB for each read from TLS. With lower thresholds, every request would map and unmap memory.
@@ -46,33 +43,11 @@ def spare_memory() -> None:
     memory.keep_giving_back()
 
 
-def keep_in_touch(role: str, death_signal: int, stopping: threading.Event) -> None:
-    """Send the worker's heartbeats until it stops, and start its command again if Redis restarts. Run it in a thread.
-
-    After a restart of the broker, a Celery consumer sometimes stays connected and never gets a task again. A worker can
-    be abandoned at any instruction, so it starts over in the same process. `death_signal` is that of the main thread.
-    """
-    server, known = redis.Redis.from_url(settings.REDIS_URL, socket_timeout=2), b""
-    placement = Placement(server)
-    while not stopping.is_set():
-        try:
-            run, pause = placement.send_heartbeat(role), HEARTBEAT_EVERY
-        except (redis.RedisError, OSError):
-            run, pause = known, RETRY_AFTER
-        if known and run != known:
-            set_death_signal(death_signal)
-            os.execv(sys.executable, [sys.executable, *COMMANDS[role]])
-        known = run
-        stopping.wait(pause)
-    with suppress(redis.RedisError, OSError):
-        placement.leave(role)
-
-
 def run_worker(role: str) -> None:
     """A Celery worker of one process (`--pool solo`): a cluster's caches live in one place."""
     stopping = threading.Event()
     heartbeats = threading.Thread(
-        target=keep_in_touch, args=(role, death_signal(), stopping), name="broker", daemon=True
+        target=send_heartbeats, args=(role, death_signal(), stopping), name="broker", daemon=True
     )
     heartbeats.start()
     worker_shutting_down.connect(lambda **_: stopping.set(), weak=False)
