@@ -1,6 +1,7 @@
 """With the wall clock, Events and journal events that only follow up on a write can wait for a later transaction."""
 
 from math import inf
+from unittest.mock import Mock
 
 import pytest
 
@@ -10,7 +11,8 @@ from core.engine.notes import Notes
 from core.engine.roles import CONTROL_PLANE
 from core.journal.events import Reconciled, RuntimeCalled, WatchDelivered
 from core.kube.objects import revision_of
-from core.models import Cluster, JournalEntry
+from core.kube.requests import ADMIN, Request
+from core.models import Cluster, JournalEntry, RoleState
 from core.processes import tasks
 from tests.engine.test_pacing import Workers
 
@@ -93,3 +95,36 @@ def test_the_events_of_a_large_rollout_follow_its_pods_and_none_is_lost(monkeypa
     started = [revision_of(event) for event in workers.world.all("events", "default") if event["reason"] == "Started"]
     assert len(started) == 40
     assert sum(revision > last_ready for revision in started) > 30
+
+
+def test_a_worker_stores_the_waiting_events_of_a_cluster_that_has_moved(workers, monkeypatch):
+    event = {"metadata": {"name": "late", "namespace": "default"}, "involvedObject": {"namespace": "default"}}
+    driver = workers.drivers[CONTROL_PLANE]
+    driver.host.outbox.send(Request("create", "events", "default", body=event, user=ADMIN), pytest.fail)
+    monkeypatch.setitem(tasks.drivers, (workers.pk, CONTROL_PLANE), driver)
+    monkeypatch.setattr(tasks, "line", lambda: Mock(**{"begin.return_value": None}))
+    monkeypatch.setattr(tasks, "close_old_connections", lambda: None)  # it would end the test's transaction
+    tasks.drive(workers.pk, CONTROL_PLANE)
+    assert (workers.pk, CONTROL_PLANE) not in tasks.drivers
+    assert "late" in [one["metadata"]["name"] for one in workers.world.all("events", "default")]
+
+
+@pytest.mark.parametrize(
+    ("due", "is_behind", "seconds", "stored"),
+    [
+        pytest.param(20.0, False, 0.1, 10.0, id="later timer"),
+        pytest.param(20.0, False, tasks.NOTE_EVERY, 20.0, id="later timer, after the interval"),
+        pytest.param(5.0, False, 0.1, 5.0, id="earlier timer that the sweep would miss"),
+        pytest.param(5.0, True, 0.1, 10.0, id="earlier timer of a role that the sweep wakes anyway"),
+    ],
+)
+def test_a_workers_note_waits_unless_the_sweep_needs_it(workers, monkeypatch, due, is_behind, seconds, stored):
+    monkeypatch.setattr(tasks, "owner", lambda: CONTROL_PLANE)
+    for name in ("notes", "unnoted"):
+        monkeypatch.setattr(tasks, name, {})
+    driver = workers.drivers[CONTROL_PLANE]
+    tasks.note(driver, CONTROL_PLANE, 10.0, 1000.0)
+    if is_behind:
+        change(workers, "first")
+    tasks.note(driver, CONTROL_PLANE, due, 1000.0 + seconds)
+    assert RoleState.objects.get(cluster_id=workers.pk, role=CONTROL_PLANE).due_at == stored
