@@ -114,7 +114,7 @@ ABSOLUTE = "must be a relative path"
 STARTS_WITH_DOTS = "must not start with '..'"
 
 
-@remembered(8192)
+@remembered(2048)
 def dns_subdomain(text: str) -> str | None:
     """RFC 1123 subdomain: what most objects are called."""
     if len(text) > SUBDOMAIN_MAX:
@@ -122,7 +122,7 @@ def dns_subdomain(text: str) -> str | None:
     return None if _SUBDOMAIN.fullmatch(text) else SUBDOMAIN
 
 
-@remembered(4096)
+@remembered(1024)
 def dns_label(text: str) -> str | None:
     """RFC 1123 label: namespaces, containers."""
     if len(text) > LABEL_MAX:
@@ -167,7 +167,7 @@ def qualified_name(text: str) -> str | None:
     return None if _QUALIFIED.fullmatch(name) else QUALIFIED
 
 
-@remembered(4096)
+@remembered(1024)
 def label_value(text: str) -> str | None:
     """May be empty."""
     if len(text) > LABEL_MAX:
