@@ -37,7 +37,7 @@ class SweepScheduler(PersistentScheduler):
     Celery's `expires` would compare the clocks of two machines instead.
     """
 
-    producer = None  # `apply_entry` needs none of Celery's connections
+    producer: Any = None  # `apply_entry` needs none of Celery's connections
 
     @cached_property
     def sender(self) -> str:
@@ -59,7 +59,7 @@ class SweepScheduler(PersistentScheduler):
 
     def apply_entry(self, entry: ScheduleEntry, producer: Any = None) -> None:
         """Send the sweep if its mark is new. While Redis is away, there is no queue to send it to either."""
-        message = task_message(entry.task, [], QUEUE)
+        message = task_message(SWEEP, [], QUEUE)
         with suppress(redis.RedisError):
             self._send([SENDER, SWEEP_MARK, QUEUE], [self.sender, int(SWEEP_EVERY * 1000), message])
 

@@ -1,5 +1,7 @@
 """Brings a database to the schema of this version, and compares the migrations that it has applied with ours."""
 
+from typing import Any
+
 from django.apps import apps
 from django.core.management import call_command
 from django.core.management.sql import emit_post_migrate_signal
@@ -46,8 +48,9 @@ def create_schema() -> None:
     recorder = MigrationRecorder(connection)
     graph = MigrationLoader(None).graph
     in_order = dict.fromkeys(node for leaf in graph.leaf_nodes() for node in graph.forwards_plan(leaf))
+    models: list[Any] = [recorder.Migration, *apps.get_models()]
     with connection.schema_editor() as editor:  # one transaction
-        for model in (recorder.Migration, *apps.get_models()):
+        for model in models:
             if not model._meta.proxy:
                 editor.create_model(model)
         recorder.migration_qs.bulk_create(recorder.Migration(app=app, name=name) for app, name in in_order)
