@@ -12,7 +12,7 @@ _ESCAPE = r"""\\(?:[abfnrtv"'\\?`]|[0-3][0-7]{2}|[xX][0-9a-fA-F]{2}|u[0-9a-fA-F]
 _QUOTED = "|".join(
     [rf"[rR]{quote * 3}[\s\S]*?{quote * 3}|[rR]{quote}[^{quote}\r\n]*{quote}" for quote in "'\""]
     + [rf"{quote * 3}(?:{_ESCAPE}|[^\\])*?{quote * 3}" for quote in "'\""]
-    + [rf"{quote}(?:{_ESCAPE}|[^\\{quote}\r\n])*+{quote}" for quote in "'\""]
+    + [rf"{quote}(?:{_ESCAPE}|[^\\{quote}\r\n]|(?!))*+{quote}" for quote in "'\""]
 )
 _TOKEN = re.compile(
     r"(?P<space>[ \t\r\n\f]+|//[^\n]*)"
@@ -21,7 +21,7 @@ _TOKEN = re.compile(
     r"|(?P<int>(?:0x[0-9a-fA-F]+|[0-9]+)[uU]?)"
     r"|(?P<sign>[=!<>]=|&&|\|\||[-+*/%!<>?:.,(){}\[\]]|(?:in|true|false|null)(?![A-Za-z0-9_]))"
     r"|(?P<name>[A-Za-z_][A-Za-z0-9_]*)"
-    rf"""|(?P<error>(?P<quote>['"])(?:{_ESCAPE}|[^\\\r\n])*+\\?[\s\S]?|[=&|][\s\S]?|[\s\S])"""
+    rf"""|(?P<error>(?P<quote>['"])(?:{_ESCAPE}|[^\\\r\n]|(?!))*+\\?[\s\S]?|[=&|][\s\S]?|[\s\S])"""
 )
 
 

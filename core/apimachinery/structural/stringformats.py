@@ -15,7 +15,7 @@ Check = Callable[[str], object]
 UUID = "[0-9a-f]{{8}}-?[0-9a-f]{{4}}-?{version}[0-9a-f]{{3}}-?{variant}[0-9a-f]{{3}}-?[0-9a-f]{{12}}"
 DATE = re.compile(r"([0-9]{4})-([0-9]{2})-([0-9]{2})")
 TIME = re.compile(r"([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](.[0-9]+)?(z|[+-][0-9]{2}:[0-9]{2})")
-GO_DURATION = re.compile(r"[-+]?(0|(([0-9]++\.?[0-9]*+|\.[0-9]++)(ns|us|µs|μs|ms|s|m|h))++)")
+GO_DURATION = re.compile(r"[-+]?(0|(([0-9]++\.?[0-9]*+|\.[0-9]++)(ns|us|µs|μs|ms|s|m|h)|(?!))++)")
 DURATION_PART = re.compile(r"[0-9]\s*+([A-Za-zµ]+)")
 UNITS = ("ns", "us", "µs", "ms", "s", "m", "h", "hr", "d", "w", "wk")
 UNIT_PREFIXES = ("nano", "micro", "milli", "sec", "min", "hour", "day", "week")
@@ -23,7 +23,7 @@ HOST_LABEL = re.compile(r"[^\W_](([^\W_]|-){0,61}[^\W_])?")
 CARD = re.compile(
     r"4\d{12}(\d{3})?|5[1-5]\d{14}|6(011|5\d\d)\d{12}|3[47]\d{13}|3(0[0-5]|[68]\d)\d{11}|(2131|1800|35\d{3})\d{11}"
 )
-ADDRESS = r"[^\s@<>()\[\],;:\"\\.]++(\.[^\s@<>()\[\],;:\"\\.]++)*+"
+ADDRESS = r"[^\s@<>()\[\],;:\"\\.]++(\.[^\s@<>()\[\],;:\"\\.]++|(?!))*+"
 COLOR = r"\s*(0|[1-9][0-9]?|1[0-9][0-9]|2[0-4][0-9]|25[0-5])\s*"
 IP_MAX = 64
 
@@ -101,7 +101,7 @@ def _credit_card(text: str) -> bool:
 
 CHECKS: dict[str, Check] = {
     "bsonobjectid": _matches("[0-9a-f]{24}"),
-    "byte": _matches("([a-z0-9+/]{4})*+([a-z0-9+/]{2}==|[a-z0-9+/]{3}=)?(?<=.)"),
+    "byte": _matches("([a-z0-9+/]{4}|(?!))*+([a-z0-9+/]{2}==|[a-z0-9+/]{3}=)?(?<=.)"),
     "cidr": _cidr,
     "creditcard": _credit_card,
     "date": _date,

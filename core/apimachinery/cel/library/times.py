@@ -17,7 +17,7 @@ FIRST_SECOND, LAST_SECOND = -62_135_596_800, 253_402_300_799
 NOT_CONVERTIBLE = "type conversion error from 'string' to '{}'"
 
 _PART = re.compile(rf"(?=\.?[0-9])([0-9]{{0,19}})(?:\.([0-9]{{0,30}}))?({'|'.join(UNITS)})")
-_DURATION = re.compile(rf"[-+]?(?:0|(?:{_PART.pattern})++)")
+_DURATION = re.compile(rf"[-+]?(?:0|(?:{_PART.pattern}|(?!))++)")
 _TIMESTAMP = re.compile(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:[.,](\d+))?(Z|[-+]\d\d:\d\d)", re.ASCII)
 _OFFSET = re.compile(r"([-+]?)(\d\d?):(\d\d)", re.ASCII)
 _ZONE = re.compile(r"[A-Z][\w+-]{0,30}(?:/[\w+-]{1,30}){0,2}", re.ASCII)
