@@ -58,6 +58,7 @@ class KernelTables(ABC):
         task.pod.tasks.pop(task.id, None)
         if not task.pod.tasks:
             self.pods.pop(task.pod.id, None)
+        task.forget_spec()  # its mounts refer back to it, so only the rare garbage collections would free it
 
     def schedule(self, task: Task, process: Process, wake: int | None) -> None:
         """Set when a process runs next."""

@@ -5,12 +5,14 @@ import weakref
 
 import pytest
 
+from bench.manifests import deployment
 from core.apiserver.http.directory import Directory
 from core.engine import memory
 from core.engine.creation import clusters
 from core.engine.lifecycle import servers
 from core.engine.loop import control
 from core.engine.roles import CONTROL_PLANE
+from core.kube.requests import ADMIN, Request
 from core.models import Cluster, RoleState
 from core.processes import tasks
 from tests.engine.test_pacing import Workers
@@ -146,3 +148,18 @@ def test_clusters_share_the_memory_for_older_changes(monkeypatch):
     assert kept() == "ef"
     write("ghi")
     assert kept() == "ghi"
+
+
+def test_a_deleted_pods_container_is_freed_without_a_garbage_collection():
+    world = World(workers=1)
+    world.create("deployments.apps", deployment(1))
+    world.run(10)
+    (task,) = (task for task in world.host.tasks.kernel.tasks.values() if task.pod.name.startswith("default/bench"))
+    overlay, task = weakref.ref(task.overlay), None
+    gc.disable()
+    try:
+        world.host.server.execute([Request("delete", "deployments.apps", "default", "bench", user=ADMIN)])
+        world.run(60)
+        assert overlay() is None
+    finally:
+        gc.enable()
