@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable
 
 EVERY = 60.0  # wall seconds; a look costs some milliseconds
+TRIM_EVERY = 10.0
 
 _dropped = threading.Event()
 _trimmers: list[Callable[[], None]] = []
@@ -23,7 +24,7 @@ def dropped() -> None:
 
 
 def before_giving_back(trim: Callable[[], None]) -> None:
-    """Have the thread call `trim` once a minute, to shrink a cache."""
+    """Have the thread call `trim` every TRIM_EVERY seconds, to shrink a cache."""
     _trimmers.append(trim)
 
 
@@ -44,7 +45,8 @@ def keep_giving_back() -> None:
 
 def _run() -> None:
     while True:
-        time.sleep(EVERY)
-        for trim in _trimmers:
-            trim()
+        for _ in range(round(EVERY / TRIM_EVERY)):
+            time.sleep(TRIM_EVERY)
+            for trim in _trimmers:
+                trim()
         give_back()

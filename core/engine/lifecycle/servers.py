@@ -16,8 +16,8 @@ from core.engine.nodes.kubelets import Kubelets
 from core.journal import Announcement, on_announcement
 from core.models import Cluster
 
-WINDOWS_BYTES = 32 << 20  # of JSON in the older changes of all clusters; parsed, they take four times as much
-WINDOW_BYTES_MIN = 1 << 20  # of each cluster: about two rollouts of ten Pods
+WINDOWS_BYTES = 16 << 20  # of JSON in the older changes of all clusters; parsed, they take four times as much
+WINDOW_BYTES_MIN = 512 << 10  # of each cluster: about one rollout of ten Pods
 
 _servers: dict[int, ApiServer] = {}
 _lock = threading.Lock()
