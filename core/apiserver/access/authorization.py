@@ -8,11 +8,15 @@ Reference: plugin/pkg/auth/authorizer/rbac, pkg/registry/rbac/validation/rule.go
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
+import orjson
+
 from core.apiserver.access.attributes import Attributes, Decision, attributes_of
 from core.apiserver.access.nodeauthorizer import ALLOW, authorize_node
 from core.apiserver.store.watchcache import WatchCache
 from core.kube.errors import NotAuthorized
 from core.kube.objects import Obj
+from core.kube.packing import packed
+from core.kube.remembering import remembered
 from core.kube.requests import MASTERS, User, node_name_of, service_account
 
 __all__ = ["Attributes", "Authorizer", "Decision", "attributes_of", "authorize", "forbidden"]
@@ -210,15 +214,21 @@ def compiled(rules: Iterable[Obj] | None) -> tuple[Rule, ...]:
     """The rules of a role, with sets for lists: each request is held against hundreds."""
     return tuple(
         Rule(
-            frozenset(rule.get("verbs") or ()),
-            frozenset(rule.get("apiGroups") or ()),
-            frozenset(rule.get("resources") or ()),
-            frozenset(rule.get("resourceNames") or ()),
+            _set_of(packed(rule.get("verbs") or ())),
+            _set_of(packed(rule.get("apiGroups") or ())),
+            _set_of(packed(rule.get("resources") or ())),
+            _set_of(packed(rule.get("resourceNames") or ())),
             tuple(rule.get("nonResourceURLs") or ()),
             rule,
         )
         for rule in rules or ()
     )
+
+
+@remembered(1024, 1024)
+def _set_of(text: bytes) -> frozenset[str]:
+    """Return a JSON list as a set that all clusters share. Each has the same few hundred built-in rules."""
+    return frozenset(orjson.loads(text))
 
 
 def forbidden(user: User, attributes: Attributes, reason: str = "") -> NotAuthorized:
