@@ -7,13 +7,22 @@ new entries (`announce.py`).
 May import: `impairments`, `kube`, `language`, `models`. Start with: `happening.py`.
 """
 
-from core.journal.announce import Announcement, announce, announce_end, heard, on_announcement, on_commit
+from core.journal.announce import (
+    Announcement,
+    announce,
+    announce_creation,
+    announce_end,
+    heard,
+    on_announcement,
+    on_commit,
+)
 from core.journal.events import KINDS
 
 __all__ = [
     "KINDS",
     "Announcement",
     "announce",
+    "announce_creation",
     "announce_end",
     "heard",
     "on_announcement",

@@ -92,6 +92,11 @@ def announce(section: Section, *, topology: bool = False, also: frozenset[str] =
     _tell(Announcement(cluster.pk, cluster.revision, cluster.journal_seq, touched, topology, is_asleep))
 
 
+def announce_creation(cluster: Cluster) -> None:
+    """The cluster was created. Its first writes were announced before other processes could see it."""
+    _tell(Announcement(cluster.pk, cluster.revision, cluster.journal_seq, frozenset(), topology=True))
+
+
 def announce_end(cluster_id: int) -> None:
     """The cluster was deleted."""
     _tell(Announcement(cluster_id, 0, 0, frozenset(), topology=True))

@@ -31,7 +31,7 @@ from core.engine.lifecycle.shape import (
 from core.engine.nodes.provisioning import config_of
 from core.etcd.lock import locked
 from core.etcd.members import founders
-from core.journal import announce_end
+from core.journal import announce_creation, announce_end
 from core.kube.addons import ADDONS
 from core.kube.controlplane import API_ADDRESS
 from core.kube.errors import ApiError
@@ -40,6 +40,7 @@ from core.kube.requests import APISERVER, Request
 from core.kubeadm.objects import init_objects
 from core.language import noted
 from core.models import Cluster, Component, EtcdMember, maker
+from core.models.turns import turn
 
 __all__ = [
     "CONTROL_PLANE", "MEMBERS", "NAME_MAX", "NAME_PATTERN", "SEEDS", "TAKEN", "WORKERS",
@@ -73,7 +74,7 @@ def create(
             raise BadCluster(BAD_ADDON.format(addon=addon[:NAME_MAX], names=", ".join(ADDONS)))
     wall = time.time()
     begins = wall if start is None else start
-    with transaction.atomic():
+    with turn(), transaction.atomic():  # a worker that saw only some of the first objects would create the others too
         try:
             cluster = Cluster.objects.create(
                 name=name,
@@ -95,11 +96,12 @@ def create(
             Component.objects.bulk_create(worker_rows(cluster, workers))
         if clock is None:
             pacing.begin(cluster, wall)
+        if not cluster.is_kubeadm:
+            _create_objects(cluster, bootstrap_objects(without=cluster.missing_addons), clock or WallClock())
     if cluster.is_kubeadm:
         _init_with_kubeadm(cluster, members, workers, clock)
-    else:
-        _create_objects(cluster, bootstrap_objects(without=cluster.missing_addons), clock or WallClock())
     cluster.refresh_from_db()
+    announce_creation(cluster)
     if has_kubeconfig:
         kubeconfigs.keep_quietly(cluster)
     return cluster
