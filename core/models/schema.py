@@ -32,7 +32,7 @@ def is_migrated() -> bool:
 
 
 def update_schema() -> None:
-    """Do what `migrate` does, but faster if the database is up to date, or a new SQLite file."""
+    """Apply the pending migrations, or create the schema directly if the database is a new SQLite file."""
     if connection.vendor == "sqlite" and not connection.introspection.table_names():
         create_schema()
     elif not is_migrated():
@@ -42,7 +42,7 @@ def update_schema() -> None:
 def create_schema() -> None:
     """Create the tables of an empty database from the models, and record every migration as applied.
 
-    Replaying the migrations gives the same schema, but takes ten times as long. So a migration may convert rows, but
+    Replaying the migrations gives the same schema, but takes several seconds. So a migration may convert rows, but
     must not create any that a new database needs.
     """
     recorder = MigrationRecorder(connection)

@@ -75,7 +75,7 @@ def run_worker(role: str) -> None:
 
 
 def run_beat() -> None:
-    """Start Celery's beat over without Django, which it does not need. `prefork` shares the loaded code instead."""
+    """Replace this process with Celery's beat, which does not need Django."""
     os.execv(sys.executable, [sys.executable, "-m", "cluster_viz.beat"])
 
 

@@ -32,7 +32,7 @@ WINDOW_BYTES = (
 EVENTS = "events"
 READ_BY_PEOPLE = frozenset({EVENTS})
 """Of these even what was written here is kept as text: whoever wrote it does not read it."""
-PLACES = 8192  # keys whose place is remembered: whoever looks back asks for all of them
+PLACES = 8192  # parsed keys that are cached; a view of the past parses the key of every object
 PORTION = 64  # changes read at once: a process may have slept while a client wrote a thousand of a megabyte each
 
 
