@@ -60,7 +60,7 @@ class Spread:
 
 
 @dataclass(slots=True)
-class Wishes:
+class SoftConstraints:
     """Soft constraints in one cycle. `counts` is by label value, or by node for the hostname."""
 
     constraints: list[tuple[Constraint, float, dict[str, int]]] = field(default_factory=list)
@@ -108,14 +108,14 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
         constraints = _constraints(pod, "ScheduleAnyway") if own else self._defaults(pod)
         if not constraints:
             return SKIP
-        wishes = Wishes()
+        soft = SoftConstraints()
         if own:
-            wishes.ignored = {node.name for node in nodes if not all(each.key in node.labels for each in constraints)}
-        kept = [node for node in nodes if node.name not in wishes.ignored] if wishes.ignored else nodes
+            soft.ignored = {node.name for node in nodes if not all(each.key in node.labels for each in constraints)}
+        kept = [node for node in nodes if node.name not in soft.ignored] if soft.ignored else nodes
         for constraint in constraints:
             counts, key = self._matching(pod, constraint), constraint.key
             if key == HOSTNAME:
-                wishes.constraints.append((constraint, math.log(len(kept) + 2), counts))
+                soft.constraints.append((constraint, math.log(len(kept) + 2), counts))
                 continue
             values = {node.labels[key]: 0 for node in kept if key in node.labels}
             if not values:
@@ -126,15 +126,15 @@ class PodTopologySpread(PreFilter, Filter, PreScore, Score):
                 value = node.labels.get(key)
                 if value in values and (counts_all or constraint.counts_node(pod, node)):
                     values[value] += count
-            wishes.constraints.append((constraint, math.log(len(values) + 2), values))
-        state.data["PodTopologySpread/score"] = wishes
+            soft.constraints.append((constraint, math.log(len(values) + 2), values))
+        state.data["PodTopologySpread/score"] = soft
         return None
 
     def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
         """Matching pods, weighted: the more, the worse."""
-        wishes: Wishes = state.data["PodTopologySpread/score"]
+        soft: SoftConstraints = state.data["PodTopologySpread/score"]
         totals = [0.0] * len(nodes)
-        for constraint, weight, counts in wishes.constraints:
+        for constraint, weight, counts in soft.constraints:
             key, base, is_host = constraint.key, constraint.max_skew - 1, constraint.key == HOSTNAME
             for index, node in enumerate(nodes):
                 value = node.labels.get(key)
