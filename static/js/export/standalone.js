@@ -81,7 +81,7 @@ async function fontFaces(drawing) {
   const rules = Object.entries(FONTS).filter(([family]) => drawing.includes(family)).map(async ([family, file]) => {
     const bytes = new Uint8Array(await (await load(new URL(`../../vendor/${file}`, import.meta.url))).arrayBuffer());
     const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-    return `@font-face{font-family:"${family}";font-weight:100 900;src:url(data:font/woff2;base64,${data}) format("woff2")}`;
+    return `@font-face{font-family:"${family}";font-weight:400 720;src:url(data:font/woff2;base64,${data}) format("woff2")}`;
   });
   return (await Promise.all(rules)).join('');
 }
