@@ -1,16 +1,18 @@
-"""Static files as a browser likes them: compressed, and asked for again only to hear that nothing changed.
+"""Serves static files compressed, and answers 304 to a browser that has them.
 
-Their names carry no version, so a browser may keep them but has to ask (`no-cache`): after an upgrade it never mixes old
-modules with new ones. An answer to such a question is empty.
+File names carry no version, so a browser must revalidate them (`no-cache`). That way it never mixes old and new modules
+after an upgrade.
 """
 
 import gzip
+import re
 from functools import lru_cache
 from io import BytesIO
 from mimetypes import guess_type
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.contrib.staticfiles.finders import find
 from django.contrib.staticfiles.handlers import ASGIStaticFilesHandler
 from django.core.exceptions import SuspiciousFileOperation
@@ -19,7 +21,11 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseNotFound
 from django.utils.http import http_date
 from django.views.static import was_modified_since
 
+from cluster_viz.paths import STATIC
+
 TEXTS = ("text/", "image/svg+xml", "application/json", "application/javascript")
+OWN_SOURCES = ("js", "css")  # folders; vendored files keep their license comments
+COMMENT_LINES = re.compile(rb"^[ \t]*(?://.*|/\*(?:[^*]|\*(?!/))*\*/)$", re.MULTILINE)
 
 
 class StaticFiles(ASGIStaticFilesHandler):
@@ -45,11 +51,22 @@ class StaticFiles(ASGIStaticFilesHandler):
         if kind.startswith(TEXTS) and "gzip" in request.headers.get("Accept-Encoding", ""):
             content, headers["Content-Encoding"] = compressed(path, changed), "gzip"
         else:
-            content = path.read_bytes()
+            content = served_bytes(path)
         return HttpResponse(content, kind, headers=headers | {"Content-Length": str(len(content))})
+
+
+def served_bytes(path: Path) -> bytes:
+    """Return the file's content. Comments are a sixth of a page's download, so lines that hold only a comment are blank.
+
+    Line numbers in stack traces stay correct.
+    """
+    content = path.read_bytes()
+    if settings.DEBUG or not any(path.is_relative_to(STATIC / folder) for folder in OWN_SOURCES):
+        return content
+    return COMMENT_LINES.sub(lambda comment: b"\n" * comment[0].count(b"\n"), content)
 
 
 @lru_cache(maxsize=512)
 def compressed(path: Path, changed: float) -> bytes:
-    """The file as it was `changed`, so that each is compressed once."""
-    return gzip.compress(path.read_bytes(), mtime=0)
+    """Return the compressed content. The modification time `changed` is part of the cache key."""
+    return gzip.compress(served_bytes(path), mtime=0)

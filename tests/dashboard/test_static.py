@@ -1,6 +1,8 @@
 """Static files travel compressed, and only once."""
 
 import gzip
+import json
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -10,7 +12,8 @@ from django.core.handlers.asgi import ASGIHandler
 from django.http.response import HttpResponseBase
 from django.test import Client, RequestFactory
 
-from core.dashboard.static import StaticFiles
+from cluster_viz.paths import STATIC
+from core.dashboard.static import COMMENT_LINES, StaticFiles
 
 pytestmark = pytest.mark.django_db  # an answer that is closed looks after connections
 
@@ -36,8 +39,49 @@ def test_text_is_compressed_for_who_can_read_it() -> None:
     assert "javascript" in answer.headers["Content-Type"]
     packed = body(answer)
     assert len(packed) < len(text) / 2
-    assert gzip.decompress(packed) == text
-    assert body(asked(MODULE)) == text
+    assert gzip.decompress(packed) == body(asked(MODULE))
+
+
+@pytest.mark.parametrize("path", [MODULE, "css/tokens.css"])
+def test_comment_lines_are_blank_and_other_lines_keep_their_numbers(path, settings):
+    source = (STATIC / path).read_bytes()
+    pairs = list(zip(source.split(b"\n"), body(asked(path)).split(b"\n"), strict=True))
+    assert pairs[0][0].startswith((b"//", b"/*"))
+    assert pairs[0][1] == b""
+    assert all(served in (line, b"") for line, served in pairs)
+    settings.DEBUG = True
+    assert body(asked(path)) == source
+
+
+def test_vendored_file_keeps_its_license_comment():
+    assert body(asked("vendor/xterm.css")) == (STATIC / "vendor/xterm.css").read_bytes()
+
+
+@pytest.mark.parametrize(
+    ("source", "served"),
+    [
+        (b"/* a */ code(); /* b */\n", b"/* a */ code(); /* b */\n"),
+        (b"  /** a\n   * b */\ncode();\n", b"\n\ncode();\n"),
+        (b"get('http://a'); // b\n  // c\n", b"get('http://a'); // b\n\n"),
+    ],
+)
+def test_only_whole_comment_lines_match(source, served):
+    assert COMMENT_LINES.sub(lambda found: b"\n" * found[0].count(b"\n"), source) == served
+
+
+@pytest.mark.slow
+def test_no_template_literal_contains_what_looks_like_a_comment_line():
+    """In a template literal, the marker is a syntax error."""
+    marked = {
+        str(path): COMMENT_LINES.sub(b"/* ${) */", path.read_bytes()).decode() for path in (STATIC / "js").rglob("*.js")
+    }
+    marked["control"] = COMMENT_LINES.sub(b"/* ${) */", b"const text = `\n// a\n`;").decode()
+    parse = """for (const [name, text] of Object.entries(JSON.parse(fs.readFileSync(0)))) {
+      try { new vm.SourceTextModule(text); } catch { console.log(name); }
+    }"""
+    command = ["node", "--experimental-vm-modules", "--eval", parse]
+    done = subprocess.run(command, input=json.dumps(marked), capture_output=True, text=True, check=True)
+    assert done.stdout.split() == ["control"]
 
 
 def test_browser_that_has_a_file_is_told_so() -> None:
