@@ -4,6 +4,7 @@ import statistics
 import time
 from collections.abc import Iterator
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from bench import (
@@ -26,7 +27,7 @@ from bench.instance import Instance
 from bench.manifests import deployment
 from bench.pods import all_ready
 from bench.usage import cpu_percent, rss_mib
-from tests.machine import ClusterClient, Machine, eventually
+from tests.machine import ROOT, ClusterClient, Machine, eventually
 
 BIG_NODES, BIG_SIZE = 1000, 10_000
 SEEN = {
@@ -47,18 +48,24 @@ CONTAINERS = {"loggers_1000_cpu_percent", "load_generator_cpu_percent"}
 RESTART = {"restart_ready_s"}
 MANY = {"clusters_40_idle_cpu_percent", "clusters_40_rss_mib"}
 COPYING = {name for name in BUDGETS if name.startswith(("fork", "reset", "export", "import"))}
-CLASS = {name for name in BUDGETS if name.startswith("class")} | {"wake_s"}
+CLASS = {name for name in BUDGETS if name.startswith("class")}
 DRILLS = {name for name in BUDGETS if name.startswith("drill")}
 LAYOUTS = {"kubeadm_ready_s", "kubeadm_idle_ratio"}
 GRADEBOOK = {"gradebook_s"}
+WAKE = {"wake_s"}
+CUSTOM = {"custom_create_ratio"}
+PLAIN = set(BUDGETS).difference(
+    SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, WAKE, CUSTOM
+)
 MANY_CLUSTERS, MANY_NODES = 40, 5
 NAPS = 3  # times that a cluster is put to sleep and woken
 
 
-def measure(wanted: set[str]) -> Iterator[tuple[str, float]]:
-    """Each figure as it is known; the machines are started as far as somebody wants their figures."""
-    special: list[tuple[set[str], tuple[str, ...], Any]] = [
+def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]]:
+    """Yield the `wanted` figures (all, if it is empty) of the source tree in `folder`. Start only the instances they need."""
+    benchmarks: list[tuple[set[str], tuple[str, ...], Any]] = [
         # which figures, the options of their machine, who measures them
+        (PLAIN, (), _figures),
         (SEEN, (), lambda machine: browser.figures(machine, wanted)),
         (LOOKING, (), looking.figures),
         (BIG, ("--no-demo",), _big_figures),
@@ -67,26 +74,29 @@ def measure(wanted: set[str]) -> Iterator[tuple[str, float]]:
         (MANY, ("--no-demo",), _many_figures),
         (CONTAINERS, ("--no-demo",), containers.figures),
         (CLASS, ("--no-demo",), _class_figures),
+        (WAKE, ("--no-demo",), _wake_figures),
         (DRILLS, ("--no-demo",), drills.figures),
         (LAYOUTS, ("--no-demo",), layouts.figures),
-        ({"custom_create_ratio"}, ("--no-demo",), custom_resources.figures),
+        (CUSTOM, ("--no-demo",), custom_resources.figures),
         (GRADEBOOK, ("--no-demo",), gradebook.figures),
     ]
-    plain = set(BUDGETS).difference(*(names for names, _, _ in special))
-    for names, options, figures in [(plain, (), _figures), *special]:
+    for names, options, figures in benchmarks:
         if not wanted or wanted & names:
-            with Instance(*options) as machine:
+            with Instance(*options, folder=folder) as machine:
                 yield from ((name, value) for name, value in figures(machine) if not wanted or name in wanted)
 
 
 def _class_figures(machine: Machine) -> Iterator[tuple[str, float]]:
-    sleeper = pods.create_cluster(machine, "sleeper", 3)
-    yield "wake_s", max(wake_seconds(sleeper, number) for number in range(NAPS))
     with classroom.lesson(f"http://127.0.0.1:{machine.port}") as running:
         latencies = running.work()
         assert not latencies.pop("class_failed_requests")
         yield from latencies.items()
         yield "class_rss_mib", rss_mib(machine)
+
+
+def _wake_figures(machine: Machine) -> Iterator[tuple[str, float]]:
+    sleeper = pods.create_cluster(machine, "sleeper", 3)
+    yield "wake_s", max(wake_seconds(sleeper, number) for number in range(NAPS))
 
 
 def wake_seconds(cluster: ClusterClient, number: int) -> float:
@@ -117,7 +127,8 @@ def _figures(machine: Machine) -> Iterator[tuple[str, float]]:
     yield "members_7_create_ratio", statistics.median(seven) / statistics.median(three)
     machine.manage("cluster", "delete", "seven")
     yield from api.write_figures(bench)
-    yield "exec_round_trip_ms", streams.exec_round_trip_ms(bench)
+    if machine.cwd == ROOT:  # a release may not have `exec`
+        yield "exec_round_trip_ms", streams.exec_round_trip_ms(bench)
     yield from pods.figures(bench)
     yield "list_6600_ms", api.list_ms(bench, 6600)
 

@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 
-from bench import api, classroom, pods, sizing
+from bench import api, classroom, figures, pods, sizing
 from bench.instance import Instance
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
@@ -21,6 +21,20 @@ OURS, RELEASE = "this tree", "release"
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
 
+# The figures that 6d0b96d3 has, by the benchmark of `make bench` that measures them.
+BENCHMARKS = {
+    "demo": figures.PLAIN - {"exec_round_trip_ms"},
+    "restart": figures.RESTART,
+    "page": {"page_kib", "event_to_pixel_p99_ms"},
+    "frames": {"fps", "cpu_ms_per_frame", "fps_20_nodes", "cpu_ms_per_frame_20_nodes"},
+    "paint": {"first_paint_1000_nodes_s"},
+    "history": figures.LOOKING,
+    "big": figures.BIG,
+    "copying": figures.COPYING,
+    "many": figures.MANY,
+    "wake": figures.WAKE,
+}
+
 
 def main() -> None:
     groups: dict[str, Callable[[Mapping[str, Path]], Samples]] = {
@@ -28,6 +42,7 @@ def main() -> None:
         "api": partial(_alternate, _api_figures),
         "class": partial(_alternate, _class_figures),
         "idle": _idle_samples,
+        **{name: partial(alternate, measure=partial(figures.measure, wanted)) for name, wanted in BENCHMARKS.items()},
     }
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("release", help="a commit, or a folder with a source tree")
@@ -83,7 +98,8 @@ def _class_figures(machine: Machine) -> Figures:
         count, before = len(running.students), usage(machine)
         yield from running.work().items()
         yield "class_cpu_percent", (usage(machine) - before).cpu_percent
-        yield "class_mib_per_student", rss_mib(machine) / count
+        yield "class_rss_mib", (memory := rss_mib(machine))
+        yield "class_mib_per_student", memory / count
         if machine.cwd == ROOT:
             sizing.start_shells_and_traffic(running)
             yield "class_mib_per_student_with_shells", rss_mib(machine) / count
