@@ -15,6 +15,7 @@ const AT_EASE = 16; // hops in line that are told without hurry
 const LATE = 12; // hops in line from which the picture is behind: one write takes seven
 const HASTE = 300; // milliseconds within which all is told that came before what somebody broke
 export const FLOOD = 80; // dots a second, or hops in line, above which it flows
+export const CHANGES_MAX = 150; // changed objects a second, above which it flows too
 const CALM = 30; // dots heard within a second, below which single dots fly again
 const FADE = 0.35; // hops a dot is still seen after it arrived
 const UNSEEN = 50; // milliseconds of a hop in which no dot is drawn
@@ -38,7 +39,7 @@ export class Director {
     this.isFlowing = false;
     this.line = []; // tellings, in order
     this.dots = [];
-    this.recent = []; // [when, how many] dots were heard of
+    this.recent = []; // [when, dots, changed objects] of each batch in the last second
     this.setPace();
   }
 
@@ -53,7 +54,7 @@ export class Director {
     this.clock = clock ?? this.clock;
     this.setPace();
     if (journal.some(({ k }) => k === FAULT)) this.hurry(tellings.findLast((telling) => telling.journal?.some(({ k }) => k === FAULT)).moment);
-    this.recent = [...this.recent.filter(([at]) => now - at < 1000), [now, hops.length]];
+    this.recent = [...this.recent.filter(([at]) => now - at < 1000), [now, hops.length, batch.objects?.length ?? 0]];
     const dots = [...this.dots, ...hops];
     this.isFlowing = this.isFlood(dots.length);
     if (this.isFlowing || still) {
@@ -152,6 +153,7 @@ export class Director {
 
   /** Whether so many dots in line are too much to follow. */
   isFlood(dots) {
+    if (this.recent.reduce((sum, [, , changed]) => sum + changed, 0) > CHANGES_MAX) return true;
     if (this.isFlowing) return this.recent.reduce((sum, [, heard]) => sum + heard, 0) > CALM;
     const left = this.score.end - this.at;
     return left > FLOOD || dots / Math.max(1, (left * this.hop) / 1000) > FLOOD;

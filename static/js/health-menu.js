@@ -1,4 +1,5 @@
 // The health menu in the top bar: injected faults first, each with the button that ends it, then what the cluster's objects report.
+import { setText } from './dom.js';
 import { IMPAIRED, STATES } from './events.gen.js';
 import { tr, trc } from './language.js';
 import { virtualNow } from './model/clock.js';
@@ -73,10 +74,6 @@ export function healthLabel(faultCount, warningCount, hidden, progressingCount) 
 }
 
 const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
-
-function setText(node, text) {
-  if (node.textContent !== text) node.textContent = text;
-}
 
 function objectItem({ subject, name }) {
   const link = element('button', { type: 'button', className: 'link', textContent: name });

@@ -58,12 +58,17 @@ export class Play {
   tick() {
     if (!this.state || document.hidden || !this.link.isLive()) return;
     this.ticks += 1;
-    this.picture.topbar.tick(this.state, this.now(performance.now()));
+    if (!this.isFlood) this.picture.topbar.tick(this.state, this.now(performance.now()));
     if (this.ticks % SECOND === 0) this.redraw('nodes', 'top', ...(this.state.rests.size ? ['scheduler'] : []));
     if (isTicking(this.state, this.now(performance.now()).time)) this.redraw('etcd');
     if (this.ticks % 3 === 0 && !this.state.paused) this.redraw('apiserver', 'controllers');
     if (this.director.flows.passed.length) this.go(); // their numbers are those of the last second
     if (this.ticks % (2 * SECOND) === 0) this.told(); // panels say how long ago things were
+  }
+
+  /** Whether many Pods change faster than anyone can follow. The page is then drawn only a few times a second. */
+  get isFlood() {
+    return this.director.isFlowing && isCrowd(this.state);
   }
 
   now(wall) {
@@ -87,10 +92,11 @@ export class Play {
     if (!this.state) return;
     const wall = performance.now();
     this.director.isDrawn = this.picture.isDrawn;
-    this.follow(wall);
     const isDue = this.pace.isDue(wall) && !this.picture.postponed.length;
+    if (isDue || !this.isFlood) this.follow(wall);
+    if (isDue && this.isFlood) this.picture.topbar.tick(this.state, this.now(wall));
     if (!isDue) this.picture.drawSurroundings();
-    if (isDue && this.picture.draw(this.state, this.now(wall))) requestAnimationFrame(() => this.pace.took(wall, performance.now(), this.director.isFlowing && isCrowd(this.state)));
+    if (isDue && this.picture.draw(this.state, this.now(wall))) requestAnimationFrame(() => this.pace.took(wall, performance.now(), this.isFlood));
     this.guide?.narrate(this.state);
     const [flying, led] = [this.director.flying(wall), this.guide?.frame(wall, (byHand) => this.director.paceOf(byHand))];
     if (isDue) this.flows = this.director.flows.shown(wall); // their numbers stand still as long as the picture

@@ -39,6 +39,7 @@ const LANES = {
   'no quorum': ({ k, has }) => (k === ETCD_QUORUM ? ['', !has] : null),
 };
 
+const TURNS = Object.entries(LANES);
 const NOTHING = Object.freeze(Object.fromEntries(Object.keys(LANES).map((lane) => [lane, []])));
 
 export function begin({ at, started, first, now, clock, journal, counts, traffic = {} }, wall) {
@@ -67,7 +68,7 @@ function tell(timeline, journal) {
 /** The lanes after an entry: each a list of {what, from, to}, `to` open (undefined) while it lasts. */
 function follow(lanes, entry) {
   let next = lanes;
-  for (const [lane, turn] of Object.entries(LANES)) {
+  for (const [lane, turn] of TURNS) {
     const [what, begins] = turn(entry) ?? [];
     if (what === undefined) continue;
     const ends = (one) => one.to === undefined && (one.what === what || one.what.split(' ').includes(what));

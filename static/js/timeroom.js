@@ -7,7 +7,7 @@ import { drawSlowClock } from './slowclock.js';
 import { begin, extend, presentOf } from './timeline.js';
 import { clock } from './words.js';
 
-const SECOND = 10; // ticks
+const [SOON, SECOND] = [2, 10]; // ticks
 
 export class TimeRoom {
   /** `stage`: {past, play, inspector, isLive, say}; `url` is that of the timeline. */
@@ -17,6 +17,7 @@ export class TimeRoom {
     this.waiting = []; // batches that came before the timeline
     this.frame = null;
     this.ticks = 0;
+    this.isStale = false; // a batch has arrived since the last drawing
     this.words = document.getElementById('was-words');
     this.link = document.querySelector('#was [data-copy]');
     this.part = document.querySelector('#was [data-part]');
@@ -47,7 +48,8 @@ export class TimeRoom {
   hear(batch) {
     if (this.timeline) this.timeline = extend(this.timeline, batch, performance.now());
     else this.waiting.push([batch, performance.now()]);
-    if (!this.play.director.isFlowing || batch.status?.clock) this.draw(); // a flood is drawn with the next second
+    if (batch.status?.clock) this.draw();
+    else if (!this.play.director.isFlowing) this.isStale = true; // a flood is drawn with the next second
   }
 
   now() {
@@ -56,12 +58,13 @@ export class TimeRoom {
 
   tick() {
     this.ticks += 1;
-    if (this.ticks % SECOND === 0) this.draw();
+    if (this.ticks % (this.isStale ? SOON : SECOND) === 0) this.draw();
   }
 
   draw() {
     this.frame ??= requestAnimationFrame(() => {
       this.frame = null;
+      this.isStale = false;
       if (!this.timeline) return;
       const { at, isOn } = this.past;
       const word = isOn || !this.isLive() ? [tr('PAST STATE'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('SUSPENDED') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];

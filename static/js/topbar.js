@@ -1,5 +1,6 @@
 // The top bar: quorum, clock and its buttons, what is broken, and the counters that stand for dots that did not fly.
 import { EVENT, RAFT_COMMIT, RAFT_MESSAGE, RECONCILE, REQUEST, RUNTIME, WATCH } from './events.gen.js';
+import { setText } from './dom.js';
 import { HealthMenu } from './health-menu.js';
 import { decimal, tr, trn } from './language.js';
 import { quorum } from './model/etcd.js';
@@ -44,9 +45,9 @@ export class TopBar {
 
   /** What time alone changes. `now` is {time, hops}: the cluster's time, and the director's. */
   tick(state, now) {
-    this.clock.textContent = clock(now.time - state.started);
-    this.programme.firstElementChild.textContent = nextAct(state, now.time);
-    this.programme.hidden = !state.programme;
+    setText(this.clock, clock(now.time - state.started));
+    setText(this.programme.firstElementChild, nextAct(state, now.time));
+    this.programme.toggleAttribute('hidden', !state.programme);
     const left = untold(state, now.hops).map(([kind, count]) => MANY[kind]?.(count) ?? `+${count} ${kind}`);
     if (left.join() === this.left) return;
     this.left = left.join();

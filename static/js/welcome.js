@@ -42,10 +42,10 @@ function showHints() {
   /** A hint waits while its target is out of sight, and during a presentation. */
   function place() {
     const target = !listeners.signal.aborted && page.dataset.big !== 'true' && targetOf(hints[current]);
-    box.hidden = !target;
+    box.toggleAttribute('hidden', !target);
     if (!target) return;
     const { x, y, side, arrow } = hintPosition(target.getBoundingClientRect(), box.getBoundingClientRect(), { width: innerWidth, height: innerHeight });
-    box.dataset.side = side;
+    if (box.dataset.side !== side) box.dataset.side = side;
     box.style.translate = `${x}px ${y}px`;
     box.style.setProperty('--arrow', `${arrow}px`);
   }

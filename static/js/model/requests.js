@@ -9,7 +9,7 @@ export const begin = () => ({ requests: [], rate: [], stages: new Map() });
 export const told = {
   /** One that waited is one row: its answer takes the place of the entry that said so, and counts once. */
   [REQUEST](state, entry) {
-    const open = state.requests.findIndex((one) => one.s === entry.of);
+    const open = entry.of === undefined ? -1 : state.requests.findIndex((one) => one.s === entry.of);
     const requests = open < 0 ? [...state.requests, entry].slice(-ROWS) : state.requests.with(open, entry);
     return { requests, rate: entry.of === undefined ? counted(state.rate, entry.at, 1) : state.rate };
   },

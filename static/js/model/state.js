@@ -17,7 +17,8 @@ import * as work from './work.js';
 const SUBJECTS = [clock, components, election, etcd, objects, programme, requests, story, untold, work];
 const STATUS = Object.assign({}, ...SUBJECTS.map((subject) => subject.status));
 const SINCE_MAX = 200; // entries of a subject that are kept for a status that is told late
-const subjectOf = (entry) => SUBJECTS.find(({ told }) => told?.[entry.k]);
+const SUBJECT_BY_KIND = new Map(SUBJECTS.toReversed().flatMap((subject) => Object.keys(subject.told ?? {}).map((kind) => [kind, subject])));
+const subjectOf = (entry) => SUBJECT_BY_KIND.get(entry.k);
 
 /** The state a snapshot describes. `wall` is the browser's clock in milliseconds when it came. */
 export function fromSnapshot(snapshot, wall) {
@@ -30,8 +31,12 @@ export function fromSnapshot(snapshot, wall) {
  * The state after a telling: a whole batch, or a part of one (see score.js) with its `moment` in hops. `wall` is the browser's
  * clock when `now` was the cluster's.
  */
-export function reduce(before, { moment, at, now, wall, status = {}, status_at, journal = [], stages, objects: changed }) {
-  const state = { ...before };
+export function reduce(before, telling) {
+  return apply({ ...before }, telling);
+}
+
+/** Apply a telling to `state`, which must be a copy. */
+function apply(state, { moment, at, now, wall, status = {}, status_at, journal = [], stages, objects: changed }) {
   const put = (changes) => Object.assign(state, changes);
   if (now !== undefined) put({ now, wall });
   if (stages) put(requests.pass(state, stages, moment));
@@ -44,9 +49,11 @@ export function reduce(before, { moment, at, now, wall, status = {}, status_at, 
 
 /** The state after several tellings. Their objects change in one step, because each step copies the tables. No entry reads them. */
 export function reduceAll(before, tellings) {
-  const state = tellings.reduce((last, { objects: _, ...rest }) => reduce(last, rest), before);
+  if (!tellings.length) return before;
+  const state = { ...before };
+  for (const telling of tellings) apply(state, telling.objects ? { ...telling, objects: null } : telling);
   const changed = tellings.flatMap((telling) => telling.objects ?? []);
-  return changed.length ? reduce(state, { objects: changed }) : state;
+  return changed.length ? apply(state, { objects: changed }) : state;
 }
 
 /** What an entry changes. Where a newer status has said what came of it, only the story is left to tell. */

@@ -1,7 +1,7 @@
 // The director: the pace of what moves, pauses, haste and floods, on a clock of the test's own.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Director, FLOOD, HOP, LONGEST, SHORTEST } from '../../../static/js/director.js';
+import { CHANGES_MAX, Director, FLOOD, HOP, LONGEST, SHORTEST } from '../../../static/js/director.js';
 import { CLOCK } from '../../../static/js/events.gen.js';
 import { election, kill, numbered, read, request, section, watch } from './journal.mjs';
 
@@ -113,6 +113,16 @@ test('a flood flows: no dots, nothing late, and no count is lost', () => {
   assert.ok(dots <= 2 * FLOOD);
   assert.deepEqual([director.flying(now), director.behind], [[], 0]);
   assert.equal(director.flows.shown(now).length, 40);
+});
+
+test('many changed objects start a flood before their dots pile up', () => {
+  const director = new Director();
+  const changes = (count) => ({ objects: Array.from({ length: count }, () => POD(11)) });
+  director.hear(changes(CHANGES_MAX), 0);
+  director.hear(changes(CHANGES_MAX), 1000);
+  assert.ok(!director.isFlowing);
+  director.hear(changes(1), 1050);
+  assert.ok(director.isFlowing);
 });
 
 test('after the flood single dots fly again', () => {

@@ -19,8 +19,8 @@ test('a heavy one leaves two thirds of the time to what moves, and comes before 
   assert.ok(pace.isDue(9250));
 });
 
-test('in a flood even a light one is drawn four times a second', () => {
+test('in a flood even a light one waits for 400 ms', () => {
   const pace = new Pace();
   pace.took(100, 117, true);
-  assert.deepEqual([366, 367].map((now) => pace.isDue(now)), [false, true]);
+  assert.deepEqual([516, 517].map((now) => pace.isDue(now)), [false, true]);
 });
