@@ -98,7 +98,7 @@ DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.dashboard.hooks)
     "before_reset": "core.labs.views.lock_predictions",
     "checkpoint_title": "core.labs.checkpoint_titles.with_titles_of",
     "demo_scripts": "core.labs.scripts.script_registry.offered",
-    "lab_progress": "core.labs.progress.progress_of",
+    "lab_progress": "core.labs.progress.home_progress",
 }
 
 # The kubectl that works in the page's terminal (core.kubectl.cli.binary); without one the verbs built in there do.

@@ -6,7 +6,6 @@ A lab's number is its position in the catalog. Nothing stores it, and the number
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from core.labs.lab import Lab
 from core.language import marked, tr
 
 BASICS = (
@@ -52,26 +51,21 @@ HEADINGS = {
 }
 
 
-class NumberedLab(NamedTuple):
-    """A lab and its position in the catalog, from 1."""
-
-    number: int
-    lab: Lab
-
-
 class Part(NamedTuple):
-    """A group of labs. `name` is a key of HEADINGS; `title` and `about` are in the reader's language."""
+    """A group of labs. `name` is a key of HEADINGS; `title` and `about` are in the reader's language.
+
+    `labs` maps each lab's name to its position in the catalog, from 1.
+    """
 
     name: str
     title: str
     about: str
-    labs: list[NumberedLab]
+    labs: dict[str, int]
 
 
-def lab_parts(labs: Iterable[Lab]) -> list[Part]:
-    """Number the labs of the catalog and group them. A part without labs is left out."""
-    parts = {name: Part(name, tr(title), tr(about), []) for name, (title, about) in HEADINGS.items()}
+def lab_parts(labs: Iterable[str]) -> list[Part]:
+    """Number the lab names of the catalog and group them. A part without labs is left out."""
+    parts = {name: Part(name, tr(title), tr(about), {}) for name, (title, about) in HEADINGS.items()}
     for number, lab in enumerate(labs, 1):
-        name = next((name for name, names in PARTS.items() if lab.name in names), "added")
-        parts[name].labs.append(NumberedLab(number, lab))
+        parts[next((name for name, names in PARTS.items() if lab in names), "added")].labs[lab] = number
     return [part for part in parts.values() if part.labs]

@@ -4,7 +4,9 @@ Progress is read from the visitor's runs outside classes. Visitors without a log
 """
 
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from functools import cached_property
 
 from django.db.models import QuerySet
 from django.http import HttpRequest
@@ -13,18 +15,23 @@ from core.dashboard.access.visitor import visitor_of
 from core.labs.curriculum import Part, lab_parts
 from core.labs.lab import Lab
 from core.labs.records import is_finished
-from core.labs.registry import lab_catalog
+from core.labs.registry import UnknownLab, lab_catalog, lab_named, lab_names
 from core.models import LabRun
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class LabProgress:
     """One lab of the path. `run` is the newest one; `is_finished` is true if any run is."""
 
     number: int
-    lab: Lab
+    name: str
     run: LabRun | None
     is_finished: bool
+
+    @cached_property
+    def lab(self) -> Lab:
+        """The lab, which is read on first use. Raises UnknownLab."""
+        return lab_named(self.name)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,19 +62,31 @@ def own_runs(request: HttpRequest) -> QuerySet[LabRun]:
 
 def progress_of(request: HttpRequest) -> Progress:
     """Return the visitor's progress through the whole catalog."""
-    return progress(lab_catalog().labs.values(), list(own_runs(request)))
+    return progress(lab_catalog().labs, list(own_runs(request)))
 
 
-def progress(labs: Iterable[Lab], runs: Sequence[LabRun]) -> Progress:
+def home_progress(request: HttpRequest) -> Progress:
+    """Like `progress_of`, but of the built-in labs it reads only the next one and those that the visitor has started."""
+    with suppress(UnknownLab):  # someone has edited a built-in lab, and it is invalid
+        found = progress(lab_names(), list(own_runs(request)))
+        if found.next is None or found.next.lab:
+            return found
+    return progress_of(request)
+
+
+def progress(labs: Iterable[str], runs: Sequence[LabRun]) -> Progress:
     """The next lab is the first unfinished one from where the visitor last worked, so a skipped lab comes last."""
-    parts = [(part, [_of_lab(number, lab, runs) for number, lab in part.labs]) for part in lab_parts(labs)]
+    parts = [(part, [_of_lab(number, name, runs) for name, number in part.labs.items()]) for part in lab_parts(labs)]
     path = [one for _, found in parts for one in found]
-    places = {one.lab.name: place for place, one in enumerate(path)}
+    places = {one.name: place for place, one in enumerate(path)}
     latest = max((run for run in runs if run.lab in places), key=lambda run: run.moved, default=None)
     start = places[latest.lab] if latest else 0
     return Progress(parts, next((one for one in (*path[start:], *path[:start]) if not one.is_finished), None))
 
 
-def _of_lab(number: int, lab: Lab, runs: Sequence[LabRun]) -> LabProgress:
-    own = [run for run in runs if run.lab == lab.name]
-    return LabProgress(number, lab, own[-1] if own else None, any(is_finished(run, lab) for run in own))
+def _of_lab(number: int, name: str, runs: Sequence[LabRun]) -> LabProgress:
+    own = [run for run in runs if run.lab == name]
+    if not own:
+        return LabProgress(number, name, None, False)
+    lab = lab_named(name)
+    return LabProgress(number, name, own[-1], any(is_finished(run, lab) for run in own))

@@ -62,7 +62,18 @@ def uploads_folder() -> Path:
 def lab_catalog() -> LabCatalog:
     """Return all labs, as their files are now. The problems include those of added drills."""
     labs, problems = _catalog([*builtin_folders(), *_added_folders("")])
-    return LabCatalog({name: lab for name, lab in labs.items() if not (lab.drill or lab.experiment)}, problems)
+    return LabCatalog({name: lab for name, lab in labs.items() if _is_plain(lab)}, problems)
+
+
+def lab_names() -> list[str]:
+    """Return the names in `lab_catalog`, assuming that the built-in labs are valid. It does not read those."""
+    added = _catalog(_added_folders("")).labs
+    names = [*map(lab_name, builtin_folders()), *(name for name, lab in added.items() if _is_plain(lab))]
+    return list(dict.fromkeys(names))
+
+
+def _is_plain(lab: Lab) -> bool:
+    return not (lab.drill or lab.experiment)
 
 
 def drill_catalog() -> LabCatalog:

@@ -1,24 +1,23 @@
 """The order and the numbers of the labs."""
 
 import re
-from dataclasses import replace
 
 from core.labs.curriculum import BASICS, INTERNALS, OPERATIONS, lab_parts
-from core.labs.registry import lab_catalog, lab_named
+from core.labs.registry import lab_catalog
 from core.labs.text import html
 
 REFERENCE = re.compile(r"\blabs? (\d+(?:(?:,| and| or| to) \d+)*)", re.IGNORECASE)
 
 
 def test_labs_are_numbered_through_the_parts_and_added_ones_come_last():
-    parts = lab_parts([*lab_catalog().labs.values(), replace(lab_named("why-three"), name="mine")])
-    assert [tuple(entry.lab.name for entry in part.labs) for part in parts] == [
+    parts = lab_parts([*lab_catalog().labs, "mine"])
+    assert [tuple(part.labs) for part in parts] == [
         BASICS,
         INTERNALS,
         OPERATIONS,
         ("mine",),
     ]
-    assert [part.labs[0].number for part in parts] == [1, 7, 19, 19 + len(OPERATIONS)]
+    assert [min(part.labs.values()) for part in parts] == [1, 7, 19, 19 + len(OPERATIONS)]
 
 
 def test_an_introduction_requires_only_earlier_labs():

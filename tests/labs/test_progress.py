@@ -6,7 +6,9 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
+from core.labs import registry
 from core.labs.lab import Lab
+from core.labs.loader import lab_name
 from core.labs.progress import progress
 from core.labs.registry import lab_catalog
 from core.models import LabRun
@@ -33,7 +35,7 @@ def run_of(lab: Lab, *, is_finished: bool, moved: float) -> LabRun:
 def test_next_lab(runs: list[tuple[int, bool]], finished: int, following: int | None) -> None:
     labs = list(lab_catalog().labs.values())[:3]
     made = [run_of(labs[number - 1], is_finished=done, moved=at) for at, (number, done) in enumerate(runs)]
-    found = progress(labs, [*made, LabRun(lab="removed", moved=99)])
+    found = progress([lab.name for lab in labs], [*made, LabRun(lab="removed", moved=99)])
     assert (found.finished, found.next and found.next.number) == (finished, following)
 
 
@@ -62,3 +64,19 @@ def test_home_leads_through_the_path_and_each_user_has_their_own(client: Client,
     assert f"0 of {len(labs)} labs finished" in home
     assert "Join a class" in home
     assert "Teach a class" not in home + client.get("/labs/").text
+
+
+@pytest.mark.django_db(transaction=True)
+def test_home_page_reads_only_the_next_lab(client, monkeypatch):
+    read, folders = registry._read, set()
+    monkeypatch.setattr(registry, "_read", lambda folder, *more: folders.add(folder) or read(folder, *more))
+    client.get("/")
+    assert folders == {registry.builtin_folders()[0]}
+    assert registry.lab_names() == list(lab_catalog().labs)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_home_page_skips_an_invalid_built_in_lab(client, monkeypatch):
+    read, (first, second, *_) = registry._read, registry.builtin_folders()
+    monkeypatch.setattr(registry, "_read", lambda folder, *more: "invalid" if folder == first else read(folder, *more))
+    assert f'action="/labs/{lab_name(second)}/"' in client.get("/").text

@@ -20,6 +20,7 @@ from typing import Any, Protocol
 import yaml
 
 from cluster_viz.paths import COMMAND
+from core.apimachinery.plainyaml import LOADER
 from core.engine.creation import clusters
 from core.engine.history import checkpoints
 from core.engine.lifecycle.servers import server_of
@@ -73,7 +74,7 @@ def start_named(slug: str) -> Start:
             tr("unknown starting point {name!r}; choose from: {names}", name=slug, names=", ".join(STARTS))
         )
     text = (files("core.dashboard.gallery") / "starts" / f"{slug}.yaml").read_text()
-    card, *objects = yaml.safe_load_all(text)
+    card, *objects = yaml.load_all(text, LOADER)
     for entry in card["tries"]:
         entry["command"] = MANAGE.sub(COMMAND, entry.get("command", ""))
     tries = tuple(Try(**entry) for entry in card.pop("tries"))
