@@ -1,39 +1,10 @@
-"""Everything the inspector can open: a word in the address → the function that makes the panel about it."""
+"""The panels that the inspector can open, by the word in their URL."""
 
 from collections.abc import Callable, Mapping
 
-from core.dashboard.inspect.apiserver.panel import apiserver
-from core.dashboard.inspect.attempt.panel import attempt
-from core.dashboard.inspect.autoscaler.panel import autoscaler
-from core.dashboard.inspect.chaos.panel import chaos
-from core.dashboard.inspect.component.panel import component
-from core.dashboard.inspect.container.panel import container
-from core.dashboard.inspect.controller.panel import controller, controllers
-from core.dashboard.inspect.deletion.panel import delete
-from core.dashboard.inspect.editor.panel import apply, edit
-from core.dashboard.inspect.etcd.panel import etcd
-from core.dashboard.inspect.everything.panel import everything
-from core.dashboard.inspect.fault.panel import fault, predict
-from core.dashboard.inspect.files.panel import files, secret_file
-from core.dashboard.inspect.follow.panel import follow
-from core.dashboard.inspect.impairments import impair
-from core.dashboard.inspect.keys.panel import keys, values
-from core.dashboard.inspect.member.panel import member
-from core.dashboard.inspect.moments.panel import moments
-from core.dashboard.inspect.node.panel import node
-from core.dashboard.inspect.object.panel import thing
-from core.dashboard.inspect.packet.panel import packet
+from django.utils.module_loading import import_string
+
 from core.dashboard.inspect.panel import Panel
-from core.dashboard.inspect.pod.panel import pod
-from core.dashboard.inspect.raft.panel import raft
-from core.dashboard.inspect.scheduler.panel import scheduler
-from core.dashboard.inspect.service.panel import service, services
-from core.dashboard.inspect.sharing.panel import sharing
-from core.dashboard.inspect.terminal.panel import terminal
-from core.dashboard.inspect.versions.panel import versions
-from core.dashboard.inspect.volume.panel import attachment, claim, storageclass, volume, volumes
-from core.dashboard.inspect.workers.panel import workers
-from core.dashboard.inspect.workload.panel import workloads
 from core.language import marked
 from core.readmodel.cluster_view import ClusterView
 
@@ -54,46 +25,52 @@ ONLY_NOW: Mapping[str, str] = {
 }
 """Panels about what has no past, and why."""
 
+
+def _lazy(path: str) -> Callable[[ClusterView, str], Panel]:
+    """Return the panel function at the dotted `path`. It is imported on first use, so that an instance starts sooner."""
+    return lambda view, subject: import_string(path)(view, subject)
+
+
 PANELS: dict[str, Callable[[ClusterView, str], Panel]] = {
-    "everything": everything,
-    "etcd": etcd,
-    "follow": follow,
-    "keys": keys,
-    "values": values,
-    "member": member,
-    "raft": raft,
-    "apiserver": apiserver,
-    "controllers": controllers,
-    "controller": controller,
-    "scheduler": scheduler,
-    "attempt": attempt,
-    "node": node,
-    "component": component,
-    "pod": pod,
-    "container": container,
-    "files": files,
-    "secret-file": secret_file,
-    "service": service,
-    "packet": packet,
-    "autoscaler": autoscaler,
-    "object": thing,
-    "versions": versions,
-    "claim": claim,
-    "volume": volume,
-    "storageclass": storageclass,
-    "attachment": attachment,
-    "volumes": volumes,
-    "workloads": workloads,
-    "services": services,
-    "workers": workers,
-    "moments": moments,
-    "apply": apply,
-    "edit": edit,
-    "delete": delete,
-    "impair": impair,
-    "predict": predict,
-    "fault": fault,
-    "chaos": chaos,
-    "terminal": terminal,
-    "sharing": sharing,
+    "everything": _lazy("core.dashboard.inspect.everything.panel.everything"),
+    "etcd": _lazy("core.dashboard.inspect.etcd.panel.etcd"),
+    "follow": _lazy("core.dashboard.inspect.follow.panel.follow"),
+    "keys": _lazy("core.dashboard.inspect.keys.panel.keys"),
+    "values": _lazy("core.dashboard.inspect.keys.panel.values"),
+    "member": _lazy("core.dashboard.inspect.member.panel.member"),
+    "raft": _lazy("core.dashboard.inspect.raft.panel.raft"),
+    "apiserver": _lazy("core.dashboard.inspect.apiserver.panel.apiserver"),
+    "controllers": _lazy("core.dashboard.inspect.controller.panel.controllers"),
+    "controller": _lazy("core.dashboard.inspect.controller.panel.controller"),
+    "scheduler": _lazy("core.dashboard.inspect.scheduler.panel.scheduler"),
+    "attempt": _lazy("core.dashboard.inspect.attempt.panel.attempt"),
+    "node": _lazy("core.dashboard.inspect.node.panel.node"),
+    "component": _lazy("core.dashboard.inspect.component.panel.component"),
+    "pod": _lazy("core.dashboard.inspect.pod.panel.pod"),
+    "container": _lazy("core.dashboard.inspect.container.panel.container"),
+    "files": _lazy("core.dashboard.inspect.files.panel.files"),
+    "secret-file": _lazy("core.dashboard.inspect.files.panel.secret_file"),
+    "service": _lazy("core.dashboard.inspect.service.panel.service"),
+    "packet": _lazy("core.dashboard.inspect.packet.panel.packet"),
+    "autoscaler": _lazy("core.dashboard.inspect.autoscaler.panel.autoscaler"),
+    "object": _lazy("core.dashboard.inspect.object.panel.thing"),
+    "versions": _lazy("core.dashboard.inspect.versions.panel.versions"),
+    "claim": _lazy("core.dashboard.inspect.volume.panel.claim"),
+    "volume": _lazy("core.dashboard.inspect.volume.panel.volume"),
+    "storageclass": _lazy("core.dashboard.inspect.volume.panel.storageclass"),
+    "attachment": _lazy("core.dashboard.inspect.volume.panel.attachment"),
+    "volumes": _lazy("core.dashboard.inspect.volume.panel.volumes"),
+    "workloads": _lazy("core.dashboard.inspect.workload.panel.workloads"),
+    "services": _lazy("core.dashboard.inspect.service.panel.services"),
+    "workers": _lazy("core.dashboard.inspect.workers.panel.workers"),
+    "moments": _lazy("core.dashboard.inspect.moments.panel.moments"),
+    "apply": _lazy("core.dashboard.inspect.editor.panel.apply"),
+    "edit": _lazy("core.dashboard.inspect.editor.panel.edit"),
+    "delete": _lazy("core.dashboard.inspect.deletion.panel.delete"),
+    "impair": _lazy("core.dashboard.inspect.impairments.impair"),
+    "predict": _lazy("core.dashboard.inspect.fault.panel.predict"),
+    "fault": _lazy("core.dashboard.inspect.fault.panel.fault"),
+    "chaos": _lazy("core.dashboard.inspect.chaos.panel.chaos"),
+    "terminal": _lazy("core.dashboard.inspect.terminal.panel.terminal"),
+    "sharing": _lazy("core.dashboard.inspect.sharing.panel.sharing"),
 }
