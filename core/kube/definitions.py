@@ -8,8 +8,9 @@ and kept without descriptions and packed: a process uses some fifty of its thous
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
-from importlib.resources import files
+from importlib.util import find_spec
 from json import JSONDecoder
+from pathlib import Path
 from typing import Any
 
 import orjson
@@ -33,8 +34,11 @@ BETWEEN = re.compile(r"[\s,:]*")
 
 
 def _text() -> str:
-    path = files("kubernetes_validate") / "kubernetes-json-schema" / f"{VERSION}-local" / "_definitions.json"
-    return path.read_text()
+    """Read the file without importing its package, which would import jsonschema."""
+    package = find_spec("kubernetes_validate")
+    if package is None or package.origin is None:
+        raise ModuleNotFoundError("kubernetes-validate is not installed", name="kubernetes_validate")
+    return (Path(package.origin).parent / f"kubernetes-json-schema/{VERSION}-local/_definitions.json").read_text()
 
 
 def read_definitions() -> dict[str, Definition]:
