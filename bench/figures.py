@@ -62,7 +62,7 @@ NAPS = 3  # times that a cluster is put to sleep and woken
 
 
 def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]]:
-    """Yield the `wanted` figures (all, if it is empty) of the source tree in `folder`. Start only the instances they need."""
+    """Yield the `wanted` figures of the source tree in `folder`, or all figures if the set is empty."""
     benchmarks: list[tuple[set[str], tuple[str, ...], Any]] = [
         # which figures, the options of their machine, who measures them
         (PLAIN, (), _figures),

@@ -15,10 +15,8 @@ from celery.beat import PersistentScheduler, ScheduleEntry
 from redis.commands.core import Script
 
 from cluster_viz import paths, settings, titles
-from cluster_viz.broker import SWEEP_MARK, task_message, verified
+from cluster_viz.broker import SWEEP, SWEEP_EVERY, SWEEP_MARK, task_message, verified
 
-SWEEP = "core.processes.tasks.sweep"
-SWEEP_EVERY = 3.0  # wall seconds
 QUEUE = "control-plane"
 SENDER = "sweep:sender"  # the key that names the beat that sent the last sweep, for one period
 MARK_SECONDS = 8  # the longest that the mark of a lost sweep holds back the next one
@@ -70,6 +68,7 @@ app.conf.update(beat_scheduler=SweepScheduler, beat_schedule={"sweep": {"task": 
 
 def main() -> None:
     """Run until a signal stops the process."""
+    titles.disable_celery_titles()
     titles.set_title([*paths.PYTHON_ARGUMENTS, "up", "--role", "beat"])
     app.Beat(schedule=str(settings.DATA_DIR / "beat"), loglevel="WARNING", quiet=True, pidfile=None).run()
 

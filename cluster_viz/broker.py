@@ -1,10 +1,12 @@
-"""What Celery's workers and beat share about the broker. Imports no Django, because beat loads none."""
+"""What Celery's workers and beat share about the broker. Imports neither Django nor Celery."""
 
 import base64
 import json
 import os
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
+SWEEP = "core.processes.tasks.sweep"
+SWEEP_EVERY = 3.0  # wall seconds
 SWEEP_MARK = "wake:sweep"
 """The Redis key that says that a sweep is waiting in the queue. Beat sets it, and the sweep deletes it."""
 

@@ -1,9 +1,7 @@
 """What `ps` shows of our processes: the command that runs one role, also for a fork of a process that ran another."""
 
 import sys
-from typing import Any
 
-from celery import platforms
 from setproctitle import setproctitle
 
 
@@ -12,8 +10,8 @@ def set_title(command: list[str]) -> None:
     setproctitle(" ".join([sys.executable, *command]))
 
 
-def keep_title(*args: Any, **more: Any) -> None:
-    """In place of Celery's own titles, which say neither whose worker it is nor of which role."""
+def disable_celery_titles() -> None:
+    """Keep Celery from setting its own titles, which name neither the instance nor the role."""
+    from celery import platforms  # the web process does not need Celery
 
-
-platforms.set_process_title = keep_title
+    platforms.set_process_title = lambda *args, **options: None  # type: ignore[assignment]

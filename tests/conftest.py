@@ -35,7 +35,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 def pytest_collection_finish() -> None:
     """Look for garbage as rarely as the workers do: what was imported is looked at no more."""
-    from core.processes.worker import GC_THRESHOLDS
+    from core.engine.memory import GC_THRESHOLDS
 
     gc.collect()
     gc.freeze()

@@ -1,7 +1,7 @@
 """Returns unused memory to the operating system.
 
 Reference counting frees API objects at once. The caches of a cluster contain cycles, and the garbage collector runs so
-rarely (`worker.spare_memory`) that it would take hours to find them. Code that drops a cache therefore calls `dropped`,
+rarely (`configure`) that it would take hours to find them. Code that drops a cache therefore calls `dropped`,
 and a thread collects once a minute.
 """
 
@@ -13,9 +13,29 @@ from collections.abc import Callable
 
 EVERY = 60.0  # wall seconds; a look costs some milliseconds
 TRIM_EVERY = 10.0
+GC_THRESHOLDS = 20_000, 20, 20
+M_TRIM_THRESHOLD, M_MMAP_THRESHOLD, M_ARENA_MAX = -1, -3, -8  # <malloc.h>
+# uvloop allocates 256 KiB for each read from TLS. With lower thresholds, every request would map and unmap memory.
+TRIM_BYTES, MMAP_BYTES, ARENAS = 2 << 20, 1 << 20, 2
 
 _dropped = threading.Event()
 _trimmers: list[Callable[[], None]] = []
+
+
+def configure() -> None:
+    """Set up a long-running process: freeze what it has imported, collect garbage rarely, and return free memory.
+
+    A full collection of 100,000 API objects takes 0.1 s, often while a cluster's lock is held. By default, glibc keeps an
+    arena with freed memory for each thread, which adds a tenth to the web process.
+    """
+    if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):  # only glibc has it
+        mallopt(M_ARENA_MAX, ARENAS)
+        mallopt(M_TRIM_THRESHOLD, TRIM_BYTES)
+        mallopt(M_MMAP_THRESHOLD, MMAP_BYTES)
+    gc.collect()
+    gc.freeze()
+    gc.set_threshold(*GC_THRESHOLDS)
+    keep_giving_back()
 
 
 def dropped() -> None:

@@ -12,8 +12,7 @@ from collections.abc import Iterable
 import redis
 from django.conf import settings
 
-from cluster_viz.beat import SWEEP
-from cluster_viz.broker import task_message
+from cluster_viz.broker import SWEEP, task_message
 
 HEARTBEAT_EVERY = 2.0  # wall seconds, like the other times here
 ALIVE_SECONDS = 7  # without a heartbeat, after which a worker's clusters move

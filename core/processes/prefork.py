@@ -26,6 +26,7 @@ from core.processes.lifetime import die_with_parent
 from core.processes.supervisor import COMMANDS, STOP_SIGNALS, WORKER_NAME, Child, children_of
 
 WORKER_MODULES = (
+    "cluster_viz.beat",
     "core.processes.tasks",
     "core.processes.worker",
     "celery.app.amqp",
@@ -37,11 +38,15 @@ WORKER_MODULES = (
     "celery.worker.consumer",
     "celery.worker.strategy",
     "celery.worker.worker",
-    "cluster_viz.channel_layer",
-    "django.db.models.sql.compiler",
     "kombu.transport.redis",
 )
-WEB_MODULES = ("cluster_viz.asgi", "cluster_viz.urls", "core.processes.web")
+WEB_MODULES = (
+    "cluster_viz.asgi",
+    "cluster_viz.channel_layer",
+    "cluster_viz.urls",
+    "core.processes.web",
+    "django.db.models.sql.compiler",
+)
 COMMON_RESOURCES = (  # that more than one role writes in almost every cluster
     "pods",
     "nodes",
@@ -66,9 +71,9 @@ def run_in_background(work: Callable[[], None]) -> Callable[[], None]:
     return join
 
 
-def import_everything() -> None:
-    """Import the modules and compile the schemas that the roles need, so that no child repeats the work."""
-    for module in WORKER_MODULES + WEB_MODULES:
+def import_for_web() -> None:
+    """Import the modules and compile the schemas that a web process needs. The workers need most of them too."""
+    for module in WEB_MODULES:
         import_module(module)
     from core.apimachinery import compiled, structs
     from core.kube.resources import resource
@@ -76,6 +81,12 @@ def import_everything() -> None:
     for row in map(resource, COMMON_RESOURCES):
         compiled.validator(row)
         structs.completeness_validator(row)
+
+
+def import_for_workers() -> None:
+    """Import Celery and the tasks. The web process starts meanwhile."""
+    for module in WORKER_MODULES:
+        import_module(module)
 
 
 def fork_role(role: str, work: Callable[[], None]) -> list[str]:

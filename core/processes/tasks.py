@@ -17,7 +17,7 @@ from celery.signals import worker_init
 from django.db import close_old_connections, connection, transaction
 from django.db.models import F, QuerySet
 
-from cluster_viz.beat import SWEEP, SWEEP_EVERY
+from cluster_viz.broker import SWEEP, SWEEP_EVERY
 from cluster_viz.celery import app
 from core.engine import memory
 from core.engine.clock import WallClock
@@ -34,14 +34,13 @@ from core.processes.listing import host_name
 from core.processes.role_backoff import RoleBackoffs
 from core.processes.streams.frames import Frame, Kind
 from core.processes.streams.worker import Relay
-from core.processes.timers import Timers
+from core.processes.timers import LOOKAHEAD, Timers
 from core.processes.wakeups import line
 from core.processes.watchdog import Watchdog
 
 logger = logging.getLogger(__name__)
 
 HOSTS_MAX = 256  # clusters whose caches one worker keeps: the largest class, and what else there is
-LOOKAHEAD = 30.0  # wall seconds: this worker's timers handle shorter delays, and the sweep handles longer ones
 
 NOTE_EVERY = 1.0  # wall seconds
 REFUSED_EVERY = 2.0  # wall seconds between attempts while the database takes no writes

@@ -9,6 +9,8 @@ import threading
 from collections.abc import Callable
 from time import monotonic
 
+LOOKAHEAD = 30.0  # wall seconds: a worker's timers handle shorter delays, and the sweep handles longer ones
+
 Subject = tuple[int, str]
 
 

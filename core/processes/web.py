@@ -12,13 +12,29 @@ from typing import Any
 
 import uvloop
 from django.conf import settings
+from django.utils.module_loading import import_string
 
-from core.apiserver.http.certificates import ServerCertificate
+from core.apiserver.http.certificates import ServerCertificate, server_certificate
 from core.apiserver.http.serve import CannotListen, door, is_ours, listen, tls_context
+from core.engine import memory
 from core.processes.daphne_server import Dashboard, put_reactor_on
 
 GRACE = 1.0  # seconds from the first signal until connections are cut; a watch would never end by itself
 LOGS = ("uvicorn.error", "daphne.server", "daphne.http_protocol", "daphne.ws_protocol", "asyncio")
+
+
+def prepare_certificate() -> ServerCertificate:
+    """Return the API server's certificate, after creating or renewing it if necessary."""
+    public = settings.PUBLIC.origin
+    return server_certificate(settings.DATA_DIR, settings.HOST, public.host if public else "")
+
+
+def run_web() -> None:
+    """Serve the dashboard with daphne, and the Kubernetes API over TLS with uvicorn."""
+    certificate = prepare_certificate()
+    application = import_string(settings.ASGI_APPLICATION)  # by name, because it belongs to a higher layer
+    memory.configure()
+    run(application, settings.HOST, settings.WEB_PORT, settings.API_PORT, certificate)
 
 
 def run(application: Any, host: str, port: int, api_port: int, certificate: ServerCertificate) -> None:

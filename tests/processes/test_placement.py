@@ -7,7 +7,7 @@ import pytest
 import redis
 from django.test import override_settings
 
-from cluster_viz.beat import SWEEP
+from cluster_viz.broker import SWEEP
 from core.processes import placement
 from core.processes.placement import Placement
 from core.processes.wakeups import Wakeups

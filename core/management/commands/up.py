@@ -133,7 +133,6 @@ class Command(BaseCommand):
 
     def fork_roles(self, redis: list[str], *, demo: bool) -> list[str]:
         """Fork Redis and the roles, which starts them faster. Return the options that hand them to the supervisor."""
-        from cluster_viz import beat
         from core.processes import prefork
 
         options = []
@@ -142,12 +141,14 @@ class Command(BaseCommand):
                 prefork.fork_child("redis", lambda: os.execve(redis[0], redis, os.environ | REDIS_ENVIRONMENT))
             )
         is_prepared = prefork.run_in_background(prepare_database)
-        prefork.import_everything()
+        prefork.import_for_web()
         is_prepared()
         self.prepare_handover(demo=demo)
-        for role in ("web", "control-plane", "nodes"):
+        options += prefork.fork_role("web", partial(run_role, "web"))
+        prefork.import_for_workers()
+        for role in ("control-plane", "nodes"):
             options += prefork.fork_role(role, partial(run_role, role))
-        options.append(prefork.fork_child("beat", beat.main))
+        options.append(prefork.fork_child("beat", run_forked_beat))
         if demo:
             options.append(prefork.fork_child("demo", demonstrate))
         return options
@@ -184,23 +185,35 @@ class Command(BaseCommand):
 
 
 def run_role(role: str) -> None:
-    """Run one role in this process."""
-    from core.processes.worker import ROLES as RUN
-
+    """Run one role in this process. Only the web role imports the servers, and only the others import Celery."""
     if role == "web":
         from core.labs.exams.ending import start_timer
-        from core.processes import load_monitor
+        from core.processes import load_monitor, web
 
         start_timer()
         load_monitor.start()
-    RUN[role]()
+        web.run_web()
+        return
+    from core.processes import worker
+
+    if role == "beat":
+        worker.run_beat()
+    else:
+        worker.run_worker(role)
+
+
+def run_forked_beat() -> None:
+    """Run Celery's beat in a fork, which shares its memory with the workers."""
+    from cluster_viz import beat
+
+    beat.main()
 
 
 def prepare_certificate() -> None:
     """Create the API server's certificate first: web processes that start together would mix up their keys."""
-    from core.processes import worker
+    from core.processes import web
 
-    worker.prepare_certificate()
+    web.prepare_certificate()
 
 
 def demonstrate() -> None:

@@ -3,14 +3,14 @@
 import socket
 from typing import NamedTuple
 
-from cluster_viz.beat import SWEEP_EVERY
+from cluster_viz.broker import SWEEP_EVERY
 from core.dashboard.inspect.panel import Why, well, wrong
 from core.dashboard.inspect.workers.facts import Crew, Driver
 from core.dashboard.templatetags.formatting import span
 from core.journal.tail import POLL
 from core.language import marked, tr
 from core.processes.supervisor import RESTART_PAUSE
-from core.processes.tasks import LOOKAHEAD
+from core.processes.timers import LOOKAHEAD
 from core.processes.worker_status import Broker
 
 SOON, LATE = RESTART_PAUSE

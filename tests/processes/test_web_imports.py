@@ -1,0 +1,25 @@
+"""The web process starts without the modules that it rarely or never needs."""
+
+import subprocess
+import sys
+
+import pytest
+
+from tests.machine import ROOT
+
+SCRIPT = """
+import sys, django
+django.setup()
+import core.management.commands.up
+from core.processes import prefork
+prefork.import_for_web()
+print(*sys.modules)
+"""
+
+
+@pytest.mark.slow
+def test_web_process_imports_neither_celery_nor_the_panels():
+    done = subprocess.run([sys.executable, "-c", SCRIPT], cwd=ROOT, capture_output=True, text=True, check=True)
+    modules = set(done.stdout.split())
+    assert "core.dashboard.inspect.registry" in modules
+    assert not modules & {"celery", "jsonschema", "core.dashboard.inspect.scheduler.panel"}
