@@ -122,10 +122,10 @@ class Watch:
         """How this watcher sees a change; None when it does not."""
         if self.namespace and event.key.namespace != self.namespace:
             return None
-        new = self._read(event.object)
+        new = self._read(event.now.peek())  # a parsed version would stay in the window, at three times the size
         if self.matches is None:
             return self._event(event.type, new)
-        old = self._read(event.old) if event.old is not None else None
+        old = self._read(event.then.peek()) if event.then is not None else None
         before = old is not None and self.matches(old)
         if event.type != "DELETED" and self.matches(new):
             return self._event("MODIFIED" if before else "ADDED", new)

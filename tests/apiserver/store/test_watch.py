@@ -2,8 +2,11 @@
 
 import pytest
 
+from core.apiserver.store.watch import Watch
+from core.apiserver.store.watchcache import WatchCache
 from core.kube.errors import ApiError
 from core.kube.requests import ADMIN, Request
+from core.kube.resources import resource
 from tests.apiserver.conftest import ALICE
 from tests.apiserver.objects import config_map
 
@@ -127,3 +130,13 @@ def test_watching_must_be_allowed(world):
         'configmaps is forbidden: User "alice" cannot watch resource "configmaps" in API group "" in the namespace'
         ' "default"'
     )
+
+
+def test_watch_leaves_the_versions_of_other_processes_unparsed(world):
+    cache = WatchCache(world.cluster.pk)
+    request = Request("watch", "configmaps", "default", options={"resourceVersion": str(cache.revision)}, user=ADMIN)
+    watch = Watch(resource("configmaps"), request, cache)
+    world.create("configmaps", config_map("a"))
+    cache.catch_up()
+    assert seen(watch) == [("ADDED", "a")]
+    assert cache.window[-1].now._object is None
