@@ -224,6 +224,7 @@ def test_whole_class_that_is_looked_at_leaves_most_of_the_process_to_the_api() -
     assert pacing.interval(0.005, 1) == pacing.INTERVAL_MIN
     assert pacing.interval(0.05, 1) == 0.05 / pacing.SHARE_OF_FEW
     assert pacing.interval(0.05, 100) == 0.05 / pacing.SHARE_OF_MANY
+    assert [pacing.interval(0.3, broadcasts) for broadcasts in (1, 20, 40, 60, 200)] == [1, 0.5, 0.5, 0.75, 1]
     assert pacing.interval(0.5, 100) == pacing.INTERVAL_MAX
 
 
