@@ -33,6 +33,7 @@ from core.models import (
     VolumeContent,
     maker,
 )
+from core.models.bulk import large_cache
 from core.models.turns import turn
 
 PARTS: tuple[type[Model], ...] = (
@@ -108,7 +109,7 @@ def put(checkpoint: Checkpoint, name: str, *, wall: float | None = None) -> Clus
 
     Nobody is told of it, and it has no kubeconfig: that is for whoever makes it (`core.engine.creation.clusters`).
     """
-    with turn(), transaction.atomic():
+    with turn(), large_cache(), transaction.atomic():
         _insert(Cluster, checkpoint.cluster, {"name": name, "asleep": None} | NO_LIMIT)
         cluster = Cluster.objects.get(name=name)
         cluster.clock_base, cluster.clock_anchor = checkpoint.time, time.time() if wall is None else wall
@@ -127,7 +128,7 @@ def put_back(checkpoint: Checkpoint, cluster: Cluster, *, wall: float | None = N
     the fence. Nobody is told of it here (`core.engine.history.forks`).
     """
     (then,) = checkpoint.cluster
-    with locked(cluster.pk) as row:
+    with large_cache(), locked(cluster.pk) as row:
         revision = max(row.revision, then["revision"]) + 1
         numbers = {
             "revision": revision,
