@@ -1,11 +1,12 @@
 """Starts a `fork_server` process on demand, and passes it requests.
 
-The first request starts the process, which takes a few seconds; later requests reuse it. Each request has its own socket,
-and closing that socket cancels the request. Only the calling thread blocks.
+The first request starts the process, unless it was forked in advance. Later requests reuse it. Each request has its own
+socket, and closing that socket cancels the request. Only the calling thread blocks.
 """
 
 import atexit
 import os
+import signal
 import socket
 import subprocess
 import sys
@@ -13,11 +14,13 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from multiprocessing.connection import Connection
-from typing import Any
+from typing import Any, NoReturn
 
 from django.conf import settings
+from django.db import connections
 
-from core.processes.fork_server import WORKING
+from cluster_viz.titles import set_title
+from core.processes.fork_server import DATABASE_URL, WORKING
 
 POLL_INTERVAL = 0.25  # wall seconds between checks that the caller is still waiting
 
@@ -35,8 +38,12 @@ class ForkClient:
 
     def __init__(self, module: str) -> None:
         self.module = module
-        self.server: ServerProcess | None = None
+        self.server: ServerProcess | ForkedServer | None = None
         self._lock = threading.Lock()
+
+    def fork(self, serve: Callable[[socket.socket], None]) -> None:
+        """Fork this process as the server, which then needs no imports. Call it before any thread has started."""
+        self.server = ForkedServer(self.module, serve)
 
     def start(self) -> None:
         """Start the server, or keep it alive, so that the next request does not wait for it."""
@@ -99,8 +106,7 @@ class ServerProcess:
             self.process = subprocess.Popen(
                 [sys.executable, "-m", module, str(theirs.fileno())],
                 cwd=settings.BASE_DIR,
-                env=os.environ
-                | {"DATABASE_URL": "sqlite://:memory:", "DJANGO_SETTINGS_MODULE": "cluster_viz.settings"},
+                env=os.environ | {"DATABASE_URL": DATABASE_URL, "DJANGO_SETTINGS_MODULE": "cluster_viz.settings"},
                 pass_fds=[theirs.fileno()],
                 stdin=subprocess.DEVNULL,
                 start_new_session=True,
@@ -111,3 +117,33 @@ class ServerProcess:
         self.control.close()
         self.process.kill()
         self.process.wait()
+
+
+class ForkedServer:
+    """Like `ServerProcess`, but a fork of this process. Until its first message, it sleeps and shares all its memory."""
+
+    def __init__(self, module: str, serve: Callable[[socket.socket], None]) -> None:
+        connections.close_all()
+        self.control, theirs = socket.socketpair()
+        with theirs:
+            self.pid = os.fork()
+            if self.pid == 0:
+                self._run(module, serve, theirs)
+
+    def _run(self, module: str, serve: Callable[[socket.socket], None], control: socket.socket) -> NoReturn:
+        try:
+            self.control.close()
+            os.setsid()
+            set_title(["-m", module])
+            if control.recv(1, socket.MSG_PEEK):
+                serve(control)
+        except BaseException:
+            sys.excepthook(*sys.exc_info())
+        finally:
+            os._exit(0)
+
+    def end(self) -> None:
+        """Kill the process and wait for it."""
+        self.control.close()
+        os.kill(self.pid, signal.SIGKILL)
+        os.waitpid(self.pid, 0)

@@ -17,6 +17,7 @@ from collections.abc import Callable, Iterable
 from multiprocessing.connection import Connection
 from typing import Any
 
+from cluster_viz import environment
 from core.processes.limits import limit_self
 
 IDLE = 900.0  # seconds without a message after which the process exits
@@ -26,15 +27,19 @@ CPU_MAX = 30  # seconds of one child
 WORKING = ...  # sent in place of a result
 WORKING_EVERY = 2.0  # wall seconds
 WORK_MIN = 0.01  # seconds of CPU time in that interval; a child that hangs uses less
+DATABASE_URL = "sqlite://:memory:"
 APPS = ["django.contrib.auth", "django.contrib.contenttypes", "core"]  # it serves no pages, and starts in half the time
 
 Handler = Callable[..., Iterable[Any]]
 """Takes the items of a request, and yields its results."""
 
 
-def serve(prepare: Callable[[], None], handler: Handler) -> None:
-    """Serve requests until the control socket is closed or has been idle for IDLE seconds."""
-    control = socket.socket(fileno=int(sys.argv[1]))
+def serve(prepare: Callable[[], None], handler: Handler, control: socket.socket | None = None) -> None:
+    """Serve requests until the control socket is closed or has been idle for IDLE seconds.
+
+    A server that was forked gets its socket as `control`, and any other on the command line.
+    """
+    control = control or socket.socket(fileno=int(sys.argv[1]))
     control.settimeout(IDLE)
     os.nice(NICE)
     set_up_django()
@@ -60,10 +65,15 @@ def set_up_django() -> None:
     import django
     from django.apps import apps
     from django.conf import settings
-    from django.db import connection
+    from django.db import DEFAULT_DB_ALIAS, connection, connections
 
-    settings.INSTALLED_APPS = APPS
-    django.setup()
+    if apps.ready:  # a fork of a web process, whose settings name the real database
+        settings.DATABASES[DEFAULT_DB_ALIAS] = environment.database_url(DATABASE_URL)
+        connections.settings = connections.configure_settings(settings.DATABASES)
+        connections[DEFAULT_DB_ALIAS] = connections.create_connection(DEFAULT_DB_ALIAS)
+    else:
+        settings.INSTALLED_APPS = APPS
+        django.setup()
     with connection.schema_editor() as editor:
         for model in apps.get_app_config("core").get_models():
             editor.create_model(model)

@@ -3,6 +3,7 @@
 Only the calling thread blocks, and the real database is read once and never written.
 """
 
+import sys
 import threading
 from collections.abc import Callable, Iterator
 
@@ -68,3 +69,9 @@ def estimates(
 def start_server() -> None:
     """Start the server if it is not running, so that the next request does not wait for it."""
     forks.start()
+
+
+def fork_server() -> None:
+    """On Linux, fork the server from this process. Call it before any thread has started."""
+    if sys.platform == "linux":  # on macOS, system libraries crash in a fork that does not exec
+        forks.fork(prediction_server.main)

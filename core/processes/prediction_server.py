@@ -1,14 +1,15 @@
 """The `fork_server` that computes predictions. A child runs a copy of the cluster through minutes of virtual time."""
 
+import socket
 from collections.abc import Iterator
 from typing import Any
 
 from core.processes.fork_server import serve
 
 
-def main() -> None:
+def main(control: socket.socket | None = None) -> None:
     """Serve the requests of `prediction_client`."""
-    serve(prepare, predict)
+    serve(prepare, predict, control)
 
 
 def prepare() -> None:

@@ -43,3 +43,10 @@ def test_a_cluster_is_deleted_while_somebody_writes_into_it():
             eventually(lambda: writer.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchone())
         deleting.result()
         assert requests.get(address, timeout=60).status_code == 404
+
+
+def test_prediction_runs_in_memory_although_its_server_is_a_fork_of_the_web_process():
+    with scaled_out({"web": "web"}) as machine:
+        machine.create_cluster("one", workers=1)
+        assert machine.control("POST", "/one/predictions", verb="kill", target="etcd-0")
+        assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["one"]

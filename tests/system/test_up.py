@@ -1,6 +1,7 @@
 """Starting: what it says when it cannot, and that it takes everything with it when it ends."""
 
 import os
+import signal
 import socket
 import sqlite3
 import subprocess
@@ -113,6 +114,19 @@ def test_ctrl_c_that_arrives_before_the_supervisor_runs_ends_it():
         Supervisor([]).run()
     """
     assert "stopping" in subprocess.check_output([sys.executable, "-c", script], cwd=ROOT, text=True, timeout=30)
+
+
+def test_forked_prediction_server_uses_its_own_database_and_is_replaced():
+    with Machine("--no-demo") as machine:
+        machine.create_cluster("one", workers=1, profile="instant")
+        web = machine.children()["web"]
+        (server,) = Path(f"/proc/{web}/task/{web}/children").read_text().split()
+        assert "prediction_server" in Path(f"/proc/{server}/cmdline").read_text()
+        forked = machine.control("POST", "/one/predictions", verb="kill", target="etcd-0")
+        assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["one"]
+        os.kill(int(server), signal.SIGKILL)
+        eventually(lambda: not Path(f"/proc/{server}/cmdline").read_text())
+        assert machine.control("POST", "/one/predictions", verb="kill", target="etcd-0").keys() == forked.keys()
 
 
 def test_children_end_when_the_parent_is_killed():

@@ -188,8 +188,9 @@ def run_role(role: str) -> None:
     """Run one role in this process. Only the web role imports the servers, and only the others import Celery."""
     if role == "web":
         from core.labs.exams.ending import start_timer
-        from core.processes import load_monitor, web
+        from core.processes import load_monitor, prediction_client, web
 
+        prediction_client.fork_server()
         start_timer()
         load_monitor.start()
         web.run_web()
