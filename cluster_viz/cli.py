@@ -6,7 +6,7 @@ import sys
 
 WINDOWS = "cluster-viz does not run on Windows itself; install and run it inside WSL 2 (wsl --install)."
 PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS")
-START_GC_THRESHOLD = 200_000  # importing leaves no garbage to collect; the roles of `up` then set their own threshold
+START_GC_THRESHOLD = 200_000  # importing leaves no garbage to collect
 INTERRUPTED = 130  # the exit code that a shell reports after Ctrl-C
 
 
@@ -27,7 +27,9 @@ def _execute(arguments: list[str]) -> None:
         os.environ[paths.SCRIPT_PATH] = os.path.abspath(arguments[0])
     elif os.path.basename(arguments[0]) == "__main__.py":
         arguments[0] = paths.COMMAND  # for usage messages
-    if instances.OWN.intersection(arguments[1:2]) or arguments[1:2] == ["up"]:
+    if arguments[1:2] == ["up"]:
+        gc.disable()  # until a role starts
+    elif instances.OWN.intersection(arguments[1:2]):
         gc.set_threshold(START_GC_THRESHOLD)
     instances.join(arguments)
     for name in PATH_VARIABLES:  # in a checkout, `up` changes the working directory

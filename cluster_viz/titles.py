@@ -14,4 +14,4 @@ def disable_celery_titles() -> None:
     """Keep Celery from setting its own titles, which name neither the instance nor the role."""
     from celery import platforms  # the web process does not need Celery
 
-    platforms.set_process_title = lambda *args, **options: None  # type: ignore[assignment]
+    platforms.set_process_title = lambda *args, **options: None

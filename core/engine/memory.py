@@ -35,6 +35,7 @@ def configure() -> None:
     gc.collect()
     gc.freeze()
     gc.set_threshold(*GC_THRESHOLDS)
+    gc.enable()
     keep_giving_back()
 
 

@@ -84,9 +84,13 @@ def import_for_web() -> None:
 
 
 def import_for_workers() -> None:
-    """Import Celery and the tasks. The web process starts meanwhile."""
+    """Import and configure Celery and the tasks. The web process starts meanwhile."""
     for module in WORKER_MODULES:
         import_module(module)
+    from cluster_viz.celery import app
+
+    app.finalize()
+    app.loader.init_worker()
 
 
 def fork_role(role: str, work: Callable[[], None]) -> list[str]:
@@ -135,6 +139,7 @@ def _fork(work: Callable[[], None]) -> int:
         return pid
     code = 1
     try:
+        gc.enable()
         die_with_parent()
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         work()

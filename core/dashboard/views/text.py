@@ -12,7 +12,6 @@ from core.dashboard.access.visitor import visitor_of
 from core.dashboard.feed.scribe import mark_watched
 from core.dashboard.found import cluster_named
 from core.dashboard.inspect.twin import log
-from core.dashboard.inspect.twin.tables import tables
 from core.dashboard.security import HtmxHttpRequest
 from core.dashboard.views.inspector import moment_asked
 from core.engine.history.past import Forgotten
@@ -42,6 +41,8 @@ def twin(request: HttpRequest, cluster: Cluster) -> HttpResponse:
 
 def told(request: HttpRequest, cluster: Cluster, moment: ClusterView) -> dict[str, Any]:
     """What the tables show. Whose processes drive the cluster is for those who may change it."""
+    from core.dashboard.inspect.twin.tables import tables  # it imports most panels, which would delay the start
+
     visitor, age = visitor_of(request), log.age(moment)
     found = tables(moment) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
     more = {"age": age, "was": moment.is_past, "log": log.lines(moment, age), "may": visitor.offered(cluster.name)}

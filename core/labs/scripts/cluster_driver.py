@@ -8,7 +8,6 @@ from core.kube.errors import ApiError
 from core.kubectl.cli.grammar import parse_command
 from core.kubectl.cli.invocation import Failed, told
 from core.kubectl.cli.line import Refused, read
-from core.kubectl.cli.verbs.table import perform
 from core.kubectl.client import Client
 from core.language import noted
 from core.models import Cluster
@@ -44,6 +43,8 @@ class ClusterDriver:
 
     def kubectl(self, typed: str, text: str) -> str:
         """Run the built-in kubectl and return its output up to the first wait. Raises Declined."""
+        from core.kubectl.cli.verbs.table import perform  # importing all verbs would delay the start
+
         printed = ""
         try:
             command = parse_command(read(typed).words[1:], text)

@@ -20,6 +20,7 @@ from cluster_viz import instances, paths, public
 from cluster_viz.environment import count, port, unusable
 from core.classroom.retention import forget_the_old
 from core.classroom.scores import record_missing
+from core.dashboard.preloading import preload
 from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import keep_all
 from core.engine.lifecycle.suspension import resume_clocks
@@ -142,6 +143,7 @@ class Command(BaseCommand):
             )
         is_prepared = prefork.run_in_background(prepare_database)
         prefork.import_for_web()
+        preload()
         is_prepared()
         self.prepare_handover(demo=demo)
         options += prefork.fork_role("web", partial(run_role, "web"))
