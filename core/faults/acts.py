@@ -19,6 +19,7 @@ class Act:
     verb: str
     target: str
     peer: str
+    by: str = ""
 
     @property
     def cluster(self) -> Cluster:

@@ -91,7 +91,7 @@ def act(
             )
         before = rows_about(section.cluster, target)
         try:
-            with stacked_etcd.following_nodes(wanted := Act(section, verb, target, peer)):
+            with stacked_etcd.following_nodes(wanted := Act(section, verb, target, peer, by)):
                 message = handler(wanted)
         except BadArgument as error:
             raise NothingToDo(str(error)) from None
@@ -214,15 +214,18 @@ def terminate_machine(act: Act) -> str:
 
 
 def kill_pod(act: Act) -> str:
-    """The node's driver kills its processes, and journals it then; the kubelet notices, and restarts them as its policy
-    says."""
+    """Ask the node's driver to kill the Pod's processes.
+
+    The driver journals the fault, so the row's `peer` holds the author.
+    """
     _, namespace, name = act.target.split("/", 2)
     pod = ClusterObject.objects.get(cluster=act.cluster, resource="pods", namespace=namespace, name=name)
     if not orjson.loads(pod.value)["spec"].get("nodeName"):
         raise act.refuse(wordings.NO_PROCESSES)
     if Fault.objects.filter(cluster=act.cluster, kind=KILL_POD, target=act.target, healed=None).exists():
         raise act.refuse(wordings.ALREADY_KILLED)
-    Fault.objects.create(cluster=act.cluster, kind=KILL_POD, target=act.target, since=act.section.now)
+    author = act.by[:ARGUMENT_MAX]
+    Fault.objects.create(cluster=act.cluster, kind=KILL_POD, target=act.target, peer=author, since=act.section.now)
     return wordings.KILLS.format(pod=f"{namespace}/{name}")
 
 

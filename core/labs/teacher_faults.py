@@ -5,6 +5,7 @@ The journal names who injected a fault, but not which later events it caused. Th
 - A component, member or link has the state that the student last gave it.
 - Raft and quorum events belong to the teacher if the teacher injected the last etcd fault.
 - What components write after a teacher's node fault or repair belongs to the teacher, until the student acts again.
+- What components write in the minute after a teacher has killed a Pod belongs to the teacher in the same way.
 - An invariant ignores what etcd or the components do during a teacher's outage, and while they recover from it.
 
 docs/decisions has the alternatives.
@@ -16,14 +17,16 @@ from math import inf
 from typing import Any
 
 from core.dashboard.access.visitor import TEACHER
+from core.faults.burdens import RESOURCES
 from core.faults.verbs import TURNS
 from core.journal.events import ComponentTurned, Intervened
 from core.journal.reading import Entry
 from core.models import State
 
-CUT, WHOLE = "cut", "whole"
+CUT, WHOLE, EXHAUSTED = "cut", "whole", "exhausted"
 MEMBER, ETCD_EVENTS = "etcd-", ("raft.", "etcd.")
-NODE_PARTS = ("node/", "kubelet/", "containerd/")
+POD = "pod/"
+NODE_PARTS = ("node/", "kubelet/", "containerd/", POD)
 ETCD_RECOVERY, NODE_RECOVERY = 5.0, 60.0  # virtual seconds: an election; a node's pods becoming ready
 
 
@@ -31,7 +34,7 @@ ETCD_RECOVERY, NODE_RECOVERY = 5.0, 60.0  # virtual seconds: an election; a node
 class Override:
     """A period in which a target is in another state than the student left it in. It ends when either undoes it.
 
-    key          the target, or both ends of a link, as `etcd-0 etcd-1`
+    key          the target, or both ends of a link, as `etcd-0 etcd-1`, or a node's resource, as `memory:node/worker-1`
     own          the state that the student left it in
     seq, time    where it starts; `end_seq` and `end_time` are where it ends
     next_seq     the student's first fault after the end
@@ -105,6 +108,9 @@ class TeacherFaults:
             self._entries |= {seq, entry.seq}
             if fault.target.startswith(MEMBER) and fault.verb in ("add", "promote"):
                 self.roles.setdefault(fault.target, None if fault.verb == "add" else "learner")
+            if fault.target.startswith(POD) and fault.verb == "kill":  # nobody has to undo it
+                recovered = entry.time + NODE_RECOVERY
+                self.overrides.append(Override(fault.target, State.RUNNING, seq, entry.time, seq, recovered))
         else:
             for override in self.overrides:
                 override.acted = min(override.acted, entry.time)
@@ -117,8 +123,13 @@ class TeacherFaults:
 
     def _changes(self, fault: Intervened) -> dict[str, str]:
         """Return the states that a fault sets, by key."""
-        if fault.verb in TURNS and not fault.target.startswith("pod/"):
+        if fault.verb in TURNS and not fault.target.startswith(POD):
             return {fault.target: TURNS[fault.verb].result}
+        if fault.verb == "terminate":
+            return {fault.target: State.STOPPED}
+        if fault.verb in ("exhaust", "relieve"):
+            state = EXHAUSTED if fault.verb == "exhaust" else State.RUNNING
+            return {f"{name}:{fault.target}": state for name in RESOURCES if fault.peer in (name, "")}
         if fault.verb == "heal" and not fault.peer:
             return {key: WHOLE for key in (*self._own, *self.active) if " " in key and fault.target in key.split()}
         if fault.verb in ("partition", "heal"):

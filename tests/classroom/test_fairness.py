@@ -16,6 +16,7 @@ from core.labs.expressions import Expression
 from core.labs.grading import grade
 from core.labs.registry import lab_named
 from core.labs.report import spreadsheet
+from core.labs.step_state import announced_faults
 from core.labs.steps import Diagnose
 from core.labs.views import column
 from core.models import Cluster, Component, LabRun
@@ -142,6 +143,32 @@ def test_teachers_node_fault_ticks_no_goal_about_state():
     assert goals(desk) == ([True, True], False)
     play(desk, "open Plug it in", "push restart node/worker-2", "run 20s")
     assert goals(desk)[0][:2] == [False, False]
+
+
+def with_goals(desk, *conditions):
+    """Replace the goals of the current step."""
+    wants = tuple(Must("It holds.", Expression(condition)) for condition in conditions)
+    steps = (replace(step, wants=wants) if step.id == "Pull the plug" else step for step in desk.at.lab.steps)
+    desk.at.lab = replace(desk.at.lab, steps=tuple(steps))
+
+
+@pytest.mark.parametrize(
+    ("fault", "message"),
+    [
+        ("kill pod/default/{pod}", "are being killed"),
+        ("exhaust node/{node} memory", "memory"),
+        ("terminate node/{node}", "deleted at the cloud provider"),
+    ],
+)
+def test_teachers_fault_is_announced_and_its_effects_meet_no_goal(fault, message):
+    desk = begun(10, "run 30s", "open Pull the plug")
+    with_goals(desk, "journal.exists(j, j.kind == 'fault')", "history.exists(h, h.resource == 'pods')")
+    pod = desk.on.all("pods", "default")[0]["metadata"]["name"]
+    play(desk, f"push {fault.format(pod=pod, node='worker-1')}", "run 150s")
+    assert goals(desk)[0] == [False, False]
+    (announced,) = announced_faults(desk.at)
+    assert message in announced
+    assert goals(play(desk, fault.format(pod=pod, node="worker-2"), "run 150s"))[0] == [True, True]
 
 
 def test_teachers_partition_ticks_nothing():

@@ -6,6 +6,7 @@ As with `kill -9` on a real node, the API server learns of it only from the kube
 from collections.abc import Callable, Mapping
 
 from core.client import Informers
+from core.faults.wordings import KILLS
 from core.journal.events import Intervened
 from core.journal.happening import Happening
 from core.kube.objects import Key
@@ -34,5 +35,5 @@ def carry_out(
         pod = informers("pods").get(*key)
         disk = disks.get(pod["spec"].get("nodeName", "")) if pod else None
         if pod is not None and disk is not None and kill_pod(tasks, disk, str(key), runtime_uid(pod), now):
-            record(Intervened(KILL_POD, fault.target))
+            record(Intervened(KILL_POD, fault.target, by=fault.peer, message=KILLS.format(pod=str(key))))
         Fault.objects.filter(pk=fault.pk).update(healed=now)
