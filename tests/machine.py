@@ -124,8 +124,10 @@ class Machine:
         return done.stdout + ("" if check else done.stderr)
 
     def children(self) -> dict[str, int]:
-        """The processes of the machine by role → pid."""
+        """Return the pid of each role. The web process can answer before the others are forked, so wait for them."""
         assert self.process is not None
+        command = ["ps", "-ww", "-o", "args=", str(self.process.pid)]
+        eventually(lambda: "processes.supervisor" in subprocess.run(command, capture_output=True, text=True).stdout)
         listing = subprocess.run(
             ["ps", "-ww", "-o", "pid=,args=", "--ppid", str(self.process.pid)],  # -ww: however long the paths are
             capture_output=True,
