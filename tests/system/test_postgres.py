@@ -29,8 +29,22 @@ def test_any_text_can_be_stored():
     assert result.returncode == 0, result.stdout
 
 
-def test_a_cluster_is_deleted_while_somebody_writes_into_it():
-    with scaled_out({"web": "web"}) as machine, ThreadPoolExecutor(1) as thread:
+@pytest.fixture(scope="module")
+def web_only():
+    with scaled_out({"web": "web"}) as machine:
+        yield machine
+
+
+def test_prediction_runs_in_memory_although_its_server_is_a_fork_of_the_web_process(web_only):
+    web_only.create_cluster("one", workers=1)
+    assert web_only.control("POST", "/one/predictions", verb="kill", target="etcd-0")
+    assert [cluster["name"] for cluster in web_only.control("GET")["clusters"]] == ["one"]
+    web_only.delete_clusters()
+
+
+def test_a_cluster_is_deleted_while_somebody_writes_into_it(web_only):
+    machine = web_only
+    with ThreadPoolExecutor(1) as thread:
         address = f"http://127.0.0.1:{machine.port}/api/clusters/busy"
         machine.manage("cluster", "create", "busy")
         with psycopg.connect(machine.environment["DATABASE_URL"]) as writer:
@@ -43,10 +57,3 @@ def test_a_cluster_is_deleted_while_somebody_writes_into_it():
             eventually(lambda: writer.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchone())
         deleting.result()
         assert requests.get(address, timeout=60).status_code == 404
-
-
-def test_prediction_runs_in_memory_although_its_server_is_a_fork_of_the_web_process():
-    with scaled_out({"web": "web"}) as machine:
-        machine.create_cluster("one", workers=1)
-        assert machine.control("POST", "/one/predictions", verb="kill", target="etcd-0")
-        assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["one"]
