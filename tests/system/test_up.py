@@ -116,6 +116,13 @@ def test_ctrl_c_that_arrives_before_the_supervisor_runs_ends_it():
     assert "stopping" in subprocess.check_output([sys.executable, "-c", script], cwd=ROOT, text=True, timeout=30)
 
 
+def test_first_page_lists_the_demo():
+    with Machine() as machine:
+        assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["demo"]
+        assert machine.cluster("demo").kubeconfig.exists()
+        eventually(lambda: "created the cluster `demo`" in machine.log() and "kubectl:" in machine.log())
+
+
 def test_forked_prediction_server_uses_its_own_database_and_is_replaced():
     with Machine("--no-demo") as machine:
         machine.create_cluster("one", workers=1, profile="instant")

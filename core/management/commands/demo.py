@@ -2,6 +2,7 @@
 
 import socket
 import time
+from collections.abc import Callable
 from typing import Any
 
 from django.conf import settings
@@ -21,12 +22,7 @@ class Command(ClusterCommand):
     help = "Create the cluster `demo` if there is no cluster, and print how to get started."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        line()
-        if not Cluster.objects.exists():
-            make_demo()
-            self.stdout.write(
-                "created the cluster `demo`: 3 etcd members, 3 workers, a Deployment, its Service and two clients"
-            )
+        create_if_missing(self.stdout.write)
         first = Cluster.objects.order_by("pk").values_list("name", flat=True).first()
         wait_for_the_dashboard()
         if first:
@@ -34,6 +30,14 @@ class Command(ClusterCommand):
             self.stdout.write(f"kubectl: {export_line(first)}")
             self.stdout.write(f"break:   {full_command()} fault {first} kill etcd-0")
         self.stdout.flush()
+
+
+def create_if_missing(report: Callable[[str], object]) -> None:
+    """Create the cluster `demo` if there is no cluster."""
+    line()
+    if not Cluster.objects.exists():
+        make_demo()
+        report("created the cluster `demo`: 3 etcd members, 3 workers, a Deployment, its Service and two clients")
 
 
 def wait_for_the_dashboard() -> None:

@@ -24,6 +24,8 @@ from core.dashboard.preloading import preload
 from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import keep_all
 from core.engine.lifecycle.suspension import resume_clocks
+from core.management.commands.demo import create_if_missing
+from core.models import Cluster
 from core.models.schema import newer_migrations, update_schema
 from core.models.space import compact_at_start
 from core.processes import sizing
@@ -146,12 +148,14 @@ class Command(BaseCommand):
         preload()
         is_prepared()
         self.prepare_handover(demo=demo)
+        if is_empty := demo and not Cluster.objects.exists():
+            options.append(fork_demo_creation())
         options += prefork.fork_role("web", partial(run_role, "web"))
         prefork.import_for_workers()
         for role in ("control-plane", "nodes"):
             options += prefork.fork_role(role, partial(run_role, role))
         options.append(prefork.fork_child("beat", run_forked_beat))
-        if demo:
+        if demo and not is_empty:
             options.append(prefork.fork_child("demo", demonstrate))
         return options
 
@@ -217,6 +221,24 @@ def prepare_certificate() -> None:
     from core.processes import web
 
     web.prepare_certificate()
+
+
+def fork_demo_creation() -> str:
+    """Fork `demo`, and wait until it has created its cluster, so that the first page lists it."""
+    from core.processes import prefork
+
+    waiting, created = os.pipe()
+
+    def run() -> None:
+        create_if_missing(print)
+        os.close(created)
+        demonstrate()
+
+    option = prefork.fork_child("demo", run)
+    os.close(created)
+    os.read(waiting, 1)  # also returns if the child fails
+    os.close(waiting)
+    return option
 
 
 def demonstrate() -> None:
