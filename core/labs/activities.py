@@ -121,7 +121,9 @@ class LabActivity(Activity):
         """Create the lab's cluster, and open the first step."""
         lab = lab_named(name)
         cluster = gallery.begin(lab.beginning, cluster_name, seed)
-        LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab)
+        with turn():
+            run = LabRun.objects.create(cluster=cluster, lab=lab.name)
+        LabSession(run, lab)
         assign_cluster(student, cluster)
 
     def url(self, student: Student) -> str | None:

@@ -31,6 +31,7 @@ from core.labs.teacher_faults import TeacherFaults
 from core.language import marked, phrase, tr
 from core.models import Classroom, Cluster, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
+from core.models.turns import turn
 from core.readmodel.cluster_view import ClusterView
 
 __all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
@@ -318,7 +319,7 @@ class LabSession:
         """Store only the changed fields, because a parallel request may have stored an answer in the meantime."""
         known = self.run.steps.get(step.id, {})
         new = {name: value for name, value in asdict(record).items() if name not in known or known[name] != value}
-        with transaction.atomic():
+        with turn(), transaction.atomic():
             row = LabRun.objects.select_for_update().get(pk=self.run.pk)
             stored = row.steps.setdefault(step.id, {})
             if not _is_too_late(step, stored, new):

@@ -10,9 +10,11 @@ import secrets
 from collections.abc import Sequence
 
 import yaml
+from django.db import transaction
 
 from core.kube.requests import ADMIN, MASTERS
 from core.models import ApiToken, Cluster
+from core.models.turns import turn
 
 TOKEN_BYTES = 32
 LIFETIME = 12 * 3600  # wall seconds
@@ -31,14 +33,15 @@ def new_token() -> str:
 def issue_token(cluster: Cluster, username: str, groups: Sequence[str], now: float, lifetime: float = LIFETIME) -> str:
     """A new token, valid from `now` (wall seconds since the Unix epoch) for `lifetime` seconds."""
     token = new_token()
-    ApiToken.objects.filter(expires__lt=now).delete()
-    ApiToken.objects.create(
-        cluster=cluster,
-        digest=hashlib.sha256(token.encode()).hexdigest(),
-        username=username,
-        groups=list(groups),
-        expires=now + lifetime,
-    )
+    with turn(), transaction.atomic():
+        ApiToken.objects.filter(expires__lt=now).delete()
+        ApiToken.objects.create(
+            cluster=cluster,
+            digest=hashlib.sha256(token.encode()).hexdigest(),
+            username=username,
+            groups=list(groups),
+            expires=now + lifetime,
+        )
     return token
 
 
