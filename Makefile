@@ -88,7 +88,7 @@ bench-lecture: setup ## benchmark a class of STUDENTS (200) on PostgreSQL with f
 bench-peer: setup ## compare the API's speed with a real API server: PEER=its kubeconfig, or one that is installed and started for you
 	@$(PY) -m bench.peer $(if $(PEER),"$(PEER)") $(OPTIONS)
 
-bench-release: setup ## compare with RELEASE (a commit or a folder) in ROUNDS (3): all figures, or FIGURES="pods api class idle"
+bench-release: setup ## compare with RELEASE (a commit or a folder) in ROUNDS (3): all figures, or groups such as FIGURES="class frames"
 	@$(PY) -m bench.release "$(or $(RELEASE),6d0b96d3)" $(FIGURES)
 
 bench-growth: setup ## compare costs at the usual size and at ten times that: all, or FIGURES="nodes pods students revisions"

@@ -7,6 +7,7 @@ from typing import Any
 import requests
 
 from bench.manifests import deployment
+from bench.pods import running_demo
 from tests.machine import Machine, eventually
 
 PODS, NODES = 1000, 20
@@ -15,8 +16,7 @@ TIMES = 3  # the best counts: other work on the machine only adds
 
 def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     """The demo first, while the machine has nothing else to do."""
-    demo = machine.cluster("demo")
-    eventually(lambda: len(demo.ready_pods()) == 4, 60, 0.2)
+    running_demo(machine)
     yield from _of(machine, "demo", "demo")
     machine.manage("cluster", "create", "many", "--workers", str(NODES), "--profile", "instant")
     many = machine.cluster("many")
