@@ -86,7 +86,7 @@ def _start(student: Student) -> None:
     student.joined, student.seen = student.joined or now, now
     with turn():
         student.save(update_fields=["joined", "seen"])
-    scores.record(student)
+        scores.record(student)
     if Classroom.objects.filter(pk=assignment.pk, frozen=True).exists():
         for cluster in student.clusters():
             pause(cluster)

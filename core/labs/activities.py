@@ -5,6 +5,7 @@ identifies a run. The class asks for the score whenever one of the student's `La
 """
 
 from abc import ABC, abstractmethod
+from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cache
 from typing import ClassVar
@@ -120,11 +121,10 @@ class LabActivity(Activity):
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Create the lab's cluster, and open the first step."""
         lab = lab_named(name)
-        cluster = gallery.begin(lab.beginning, cluster_name, seed)
-        with turn():
-            run = LabRun.objects.create(cluster=cluster, lab=lab.name)
-        LabSession(run, lab)
-        assign_cluster(student, cluster)
+        with turn() if starts_at_once(lab) else nullcontext():  # one wait for the write lock instead of seven
+            cluster = gallery.begin(lab.beginning, cluster_name, seed)
+            LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab)
+            assign_cluster(student, cluster)
 
     def url(self, student: Student) -> str | None:
         """Return the lab page of the student's cluster."""
@@ -147,6 +147,12 @@ class LabActivity(Activity):
 def activities() -> dict[str, Activity]:
     """Return every kind, by the name that is stored."""
     return {activity.kind: activity for activity in (import_string(path)() for path in KINDS)}
+
+
+def starts_at_once(lab: Lab) -> bool:
+    """Return whether starting the lab neither runs a simulation nor can wait for a worker, as a webhook call does."""
+    has_webhooks = any(obj["kind"].endswith("WebhookConfiguration") for obj in lab.beginning.objects)
+    return lab.beginning.layout == Cluster.Layout.MANAGED and not lab.steps[0].setup and not has_webhooks
 
 
 def assign_cluster(student: Student, cluster: Cluster) -> None:

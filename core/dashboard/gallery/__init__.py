@@ -126,7 +126,8 @@ def begin(start: Beginning, name: str, seed: int = 1) -> Cluster:
         name, members=start.members, workers=start.workers, profile=start.profile, seed=seed, layout=start.layout
     )
     try:
-        furnish(cluster, start.objects)
+        if start.objects:
+            furnish(cluster, start.objects)
     except ApiError as error:
         clusters.delete(cluster)
         raise clusters.BadCluster(

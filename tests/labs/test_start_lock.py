@@ -1,0 +1,15 @@
+"""A join holds the write lock only for a lab that starts without waiting for anything."""
+
+from dataclasses import replace
+
+from core.labs.activities import starts_at_once
+from core.labs.registry import lab_named
+
+
+def test_only_a_managed_lab_without_webhooks_or_a_first_set_up_starts_at_once():
+    lab = lab_named("why-three")
+    webhook = {"kind": "ValidatingWebhookConfiguration"}
+    assert starts_at_once(lab)
+    assert not starts_at_once(replace(lab, beginning=replace(lab.beginning, layout="kubeadm")))
+    assert not starts_at_once(replace(lab, beginning=replace(lab.beginning, objects=(webhook,))))
+    assert not starts_at_once(replace(lab, steps=(replace(lab.steps[0], setup=object()),)))
