@@ -9,6 +9,7 @@ from core.dashboard.feed.batches import Position
 from core.dashboard.feed.reading import read_batch
 from core.dashboard.feed.snapshot import snapshot
 from core.faults import act
+from core.faults.wordings import KILLS
 from core.journal.events import Dropped, Intervened, RequestAnswered, RoleChanged, WatchDelivered
 from core.journal.happening import Happening
 from core.journal.reading import newest
@@ -162,7 +163,8 @@ def test_processes_are_told_to_be_killed_when_they_are() -> None:
     world.run(1)
     before = len(told(world, Intervened))
     for name in ("web", "lost"):
-        act(world.cluster, "kill", f"pod/default/{name}", now=world.clock.now)
+        act(world.cluster, "kill", f"pod/default/{name}", by="admin", now=world.clock.now)
     assert len(told(world, Intervened)) == before
     world.run(1)
-    assert told(world, Intervened)[before:] == [Intervened("kill", "pod/default/web")]
+    message = KILLS.format(pod="default/web")
+    assert told(world, Intervened)[before:] == [Intervened("kill", "pod/default/web", by="admin", message=message)]
