@@ -56,9 +56,9 @@ class StaticFiles(ASGIStaticFilesHandler):
 
 
 def served_bytes(path: Path) -> bytes:
-    """Return the file's content. Comments are a sixth of a page's download, so lines that hold only a comment are blank.
+    """Return the file's content. In this project's scripts and styles, a blank line replaces each comment line.
 
-    Line numbers in stack traces stay correct.
+    That saves a sixth of their compressed size, and line numbers in stack traces stay correct.
     """
     content = path.read_bytes()
     if settings.DEBUG or not any(path.is_relative_to(STATIC / folder) for folder in OWN_SOURCES):

@@ -121,7 +121,7 @@ class LabActivity(Activity):
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Create the lab's cluster, and open the first step."""
         lab = lab_named(name)
-        with turn() if starts_at_once(lab) else nullcontext():  # one wait for the write lock instead of seven
+        with turn() if starts_at_once(lab) else nullcontext():  # waits for the write lock only once
             cluster = gallery.begin(lab.beginning, cluster_name, seed)
             LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab)
             assign_cluster(student, cluster)

@@ -1,4 +1,4 @@
-"""Starts the roles for the first time by forking one process that has already imported everything.
+"""Starts the roles for the first time by forking one process that has already imported their code.
 
 Importing Django, Celery and this program takes a process 1.5 s, and 6 s when four processes start at once on two cores.
 So `manage.py up` imports once, while a child prepares the database, and then forks each role. The roles share the

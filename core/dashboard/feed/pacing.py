@@ -10,7 +10,7 @@ INTERVAL_MIN, INTERVAL_MAX = 0.05, 1.0  # wall seconds from the start of a round
 FEW = 10  # broadcasts
 SHARE_OF_FEW, SHARE_OF_MANY = 0.25, 0.06  # of one core; many dashboards mean many API clients too
 OVERLOAD_SHARE = 0.12
-CLASS_INTERVAL, CLASS = 0.5, 40  # wall seconds that a class of this size waits at most; a larger one waits longer
+CLASS_SIZE, CLASS_INTERVAL = 40, 0.5  # broadcasts, and their longest interval; it grows in proportion for more
 WRITE_INTERVAL_MIN, WRITE_SHARE = 0.25, 0.04
 
 
@@ -25,7 +25,7 @@ def interval(cost: float, broadcasts: int, *, has_sent: bool = True) -> float:
     There is no minimum after a round that sent nothing, so that a poll does not delay the next write.
     """
     share = max(SHARE_OF_MANY, SHARE_OF_FEW / slowdown(broadcasts))
-    longest = CLASS_INTERVAL * max(1, broadcasts / CLASS) if broadcasts > FEW else INTERVAL_MAX
+    longest = CLASS_INTERVAL * max(1, broadcasts / CLASS_SIZE) if broadcasts > FEW else INTERVAL_MAX
     return min(INTERVAL_MAX, longest, max(INTERVAL_MIN if has_sent else 0.0, cost / share))
 
 
