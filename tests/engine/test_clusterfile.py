@@ -4,6 +4,9 @@ import gzip
 import io
 import json
 import random
+import zlib
+from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 
 import pytest
@@ -263,12 +266,21 @@ def test_what_is_no_cluster_is_not_taken_for_one(file):
         read(io.BytesIO(file))
 
 
-def test_bytes_that_changed_on_the_way_are_noticed(world):
-    whole = pack(world.cluster)
-    draw = random.Random(7)
-    for _ in range(60):
+def corrupted(whole):
+    """Yield copies with one bit flipped, except the one in 3,000 that still decompresses to the same content."""
+    content, draw = gzip.decompress(whole), random.Random(7)
+    while True:
         file = bytearray(whole)
         file[draw.randrange(10, len(file))] ^= 1 << draw.randrange(8)
+        with suppress(OSError, EOFError, zlib.error):
+            if gzip.decompress(file) == content:
+                continue
+        yield file
+
+
+def test_bytes_that_changed_on_the_way_are_noticed(world):
+    whole = pack(world.cluster)
+    for file in islice(corrupted(whole), 60):
         with pytest.raises(BadFile):
             read(io.BytesIO(file))
     for length in (1, 9, len(whole) // 2, len(whole) - 1):
