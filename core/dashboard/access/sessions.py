@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from core.kube.remembering import remembered
 from core.models.prepared import prepared
+from core.models.turns import turn
 
 SESSIONS_MAX, DATA_MAX = 1024, 1024  # whose signature is remembered, and the characters of each
 
@@ -24,6 +25,11 @@ class SessionStore(db.SessionStore):
             if expiry > timezone.now():
                 return dict(orjson.loads(_verified(data)))
         return super().load()
+
+    def save(self, must_create: bool = False) -> None:
+        """Queue for the write lock. Outside the queue, SQLite polls with growing sleeps while the workers write."""
+        with turn():
+            super().save(must_create)
 
 
 @remembered(SESSIONS_MAX, DATA_MAX)

@@ -9,6 +9,7 @@ from django.db import IntegrityError, connection
 from django.db.models import F
 
 from core.models import Cluster, RoleState
+from core.models.turns import turn
 
 
 class Fenced(Exception):
@@ -39,12 +40,12 @@ class Fence:
         states = RoleState.objects.filter(cluster_id=self.cluster_id, role__in=self.roles)
         owners = dict(states.values_list("role", "owner"))
         missing = [role for role in self.roles if role not in owners]
-        if missing:
-            rows = [RoleState(cluster_id=self.cluster_id, role=role) for role in missing]
-            try:
-                RoleState.objects.bulk_create(rows, ignore_conflicts=True)
-            except IntegrityError:  # conflicts are ignored, so the foreign key failed
-                raise Cluster.DoesNotExist(f"cluster {self.cluster_id} was deleted") from None
         if missing or any(one != owner for one in owners.values()):
-            states.exclude(owner=owner).update(owner=owner, epoch=F("epoch") + 1, claimed_at=wall)
+            rows = [RoleState(cluster_id=self.cluster_id, role=role) for role in missing]
+            with turn():
+                try:
+                    RoleState.objects.bulk_create(rows, ignore_conflicts=True)
+                except IntegrityError:  # conflicts are ignored, so the foreign key failed
+                    raise Cluster.DoesNotExist(f"cluster {self.cluster_id} was deleted") from None
+                states.exclude(owner=owner).update(owner=owner, epoch=F("epoch") + 1, claimed_at=wall)
         return dict(states.filter(owner=owner).values_list("role", "epoch"))

@@ -1,0 +1,43 @@
+"""The writes of a join queue for the write lock. A write outside the queue polls, and makes those in the queue poll."""
+
+from contextlib import contextmanager
+
+import pytest
+from django.db import connection
+
+from core.classroom import roster
+from core.engine.loop.fence import Fence
+from core.engine.roles import ROLES
+from core.labs.registry import lab_named
+from core.models import Cluster, turns
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+class RecordingLine:
+    """Takes the place of the file lock, and records the writes that start outside a turn."""
+
+    def __init__(self):
+        self.depth, self.unqueued = 0, []
+
+    @contextmanager
+    def turn(self):
+        self.depth += 1
+        try:
+            yield
+        finally:
+            self.depth -= 1
+
+    def __call__(self, execute, sql, *arguments):
+        if not self.depth and sql.startswith(("INSERT", "UPDATE", "DELETE")):
+            self.unqueued.append(sql)
+        return execute(sql, *arguments)
+
+
+def test_a_join_and_the_first_claim_of_its_cluster_write_only_in_their_turn(client, monkeypatch):
+    room, line = roster.open_class(lab_named("why-three")), RecordingLine()
+    monkeypatch.setattr(turns, "_line", lambda: line)
+    with connection.execute_wrapper(line):
+        assert client.post("/join/", {"code": room.code, "name": "Student 1"}).status_code == 302
+        assert Fence(Cluster.objects.get().pk, ROLES, "worker", 0.0).epochs
+    assert line.unqueued == []
