@@ -1,17 +1,16 @@
 """The WebSocket routes. Only the dashboard's own pages may open them."""
 
+import asyncio
 from collections.abc import MutableMapping
 from typing import Any
 
 from channels.routing import URLRouter  # type: ignore[import-untyped]
 from django.urls import path
+from django.utils.module_loading import import_string
 
 from core.dashboard.feed.consumers import ClusterConsumer
 from core.dashboard.languages import Application, interpreted
 from core.dashboard.origins import same_origin_only
-from core.dashboard.terminal.consumer import TerminalConsumer
-from core.dashboard.terminal.container_shell import ContainerShellConsumer
-from core.dashboard.terminal.workstation import WorkstationConsumer
 
 TERMINAL_MESSAGE_MAX = 4 * 1024 * 1024  # bytes; a message can carry a manifest or a file
 
@@ -28,15 +27,26 @@ def with_message_limit(size: int, consumer: Application) -> Any:
     return application
 
 
-terminal = with_message_limit(TERMINAL_MESSAGE_MAX, TerminalConsumer.as_asgi())
-workstation = with_message_limit(TERMINAL_MESSAGE_MAX, WorkstationConsumer.as_asgi())
+def lazy_consumer(dotted_path: str) -> Any:
+    """Import the consumer class on first use, in a thread. The terminals would delay the start of every instance."""
+
+    async def application(scope: MutableMapping[str, Any], receive: Any, send: Any) -> None:
+        consumer = await asyncio.to_thread(import_string, dotted_path)
+        await consumer.as_asgi()(scope, receive, send)
+
+    return application
+
+
+terminal = with_message_limit(TERMINAL_MESSAGE_MAX, lazy_consumer("core.dashboard.terminal.consumer.TerminalConsumer"))
+workstation = with_message_limit(
+    TERMINAL_MESSAGE_MAX, lazy_consumer("core.dashboard.terminal.workstation.WorkstationConsumer")
+)
+shell = lazy_consumer("core.dashboard.terminal.container_shell.ContainerShellConsumer")
 SOCKETS = [
     path("ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="feed"),
     path("ws/clusters/<slug:name>/terminal/", terminal, name="terminal"),
     path("ws/clusters/<slug:name>/workstation/", workstation, name="workstation"),
-    path(
-        "ws/clusters/<slug:name>/shell/<namespace>/<pod>/<container>/", ContainerShellConsumer.as_asgi(), name="shell"
-    ),
+    path("ws/clusters/<slug:name>/shell/<namespace>/<pod>/<container>/", shell, name="shell"),
     path("shared/<slug:door>/ws/clusters/<slug:name>/", ClusterConsumer.as_asgi(), name="shared-feed"),
     path(
         "embed/<slug:door>/<slug:key>/<slug:lang>/ws/clusters/<slug:name>/",

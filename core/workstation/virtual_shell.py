@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextlib import asynccontextmanager, suppress
 from functools import partial
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, TypeVar, cast
 
 from core.apiserver.availability import outage_error
 from core.apiserver.http.directory import Entry
@@ -34,6 +34,7 @@ from core.workstation.image import spec_of
 from core.workstation.kernel import WorkstationKernel
 from core.workstation.limits import CLIENTS_BURST, CLIENTS_MAX
 from core.workstation.process import Attachment, ClientProcess, Host, Program
+from core.workstation.shell_result import ShellResult
 from core.workstation.ssh.client import ssh
 from core.workstation.ssh.kubectl import node_kubectl
 from core.workstation.ssh.scp import scp
@@ -46,13 +47,6 @@ STEP_MIN, STEP_MAX = 0.001, 1.0  # virtual seconds that pass at once while a com
 OUTPUT_MAX = 1 << 20  # characters
 CLIENTS = ("kubectl", "k", "ssh", "scp")
 NO_EDITOR = "error: a script cannot use an editor; use sed -i"
-
-
-class ShellResult(NamedTuple):
-    """`output` has standard output and standard error."""
-
-    output: str
-    status: int
 
 
 class VirtualShell:

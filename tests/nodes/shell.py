@@ -3,7 +3,8 @@
 import shlex
 from contextlib import closing
 
-from core.workstation.virtual_shell import ShellResult, VirtualShell
+from core.workstation.shell_result import ShellResult
+from core.workstation.virtual_shell import VirtualShell
 from tests.world import World
 
 

@@ -6,9 +6,7 @@ from django.http import HttpRequest, JsonResponse
 from django.urls import reverse
 
 from core.dashboard.found import cluster_named
-from core.dashboard.inspect.explaining import linked
 from core.readmodel.cluster_view import ClusterView
-from core.readmodel.explanations import explain
 from core.why.subjects import named
 
 
@@ -20,6 +18,9 @@ def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
 
 def told(moment: ClusterView, address: str, stage: str) -> dict[str, Any]:
     """Raises UnknownSubject and NothingThere. `stage`: where links begin."""
+    from core.dashboard.inspect.explaining import linked  # on first use, like the panels
+    from core.readmodel.explanations import explain
+
     chain = explain(moment, address)
     if chain is None:
         return {"question": None, "clauses": [], "next": []}

@@ -7,10 +7,6 @@ from django.views.decorators.http import require_GET
 from core.dashboard.access.rights import Permission
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.found import UnknownCluster, cluster_named
-from core.dashboard.inspect.drill_panels import COMPONENTS, drill_panel
-from core.dashboard.inspect.explaining import explained
-from core.dashboard.inspect.fog import fog_over
-from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.panel_access import as_seen, why_not
 from core.dashboard.inspect.panel_terms import PANEL_TERMS
 from core.dashboard.inspect.registry import ONLY_NOW, PANELS
@@ -20,7 +16,7 @@ from core.engine.history.past import Forgotten
 from core.language import retold, tr
 from core.models import Cluster
 from core.readmodel.cluster_view import HIDDEN, ClusterView, NothingThere
-from core.readmodel.secrecy import CLOSED, EXPLANATIONS, INTERNALS
+from core.readmodel.secrecy import EXPLANATIONS
 
 TEMPLATES = "dashboard/inspect"
 
@@ -37,6 +33,8 @@ def inspect(request: HtmxHttpRequest, name: str, kind: str, subject: str = "") -
 
 def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) -> HttpResponse:
     """The panel about one thing, also when there is none: an address typed by hand goes into the panel like all others."""
+    from core.dashboard.inspect.selection import select_panel  # on first use, like the panels
+
     if kind not in PANELS:
         message = tr("unknown panel {name!r}; choose from: {names}", name=kind, names=", ".join(PANELS))
         return gone(request, message, kind, status=404)
@@ -47,7 +45,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
         moment = moment_asked(request, cluster)
         if moment.is_past and kind in ONLY_NOW:
             return gone(request, tr(ONLY_NOW[kind]), subject or kind)
-        if isinstance(found := _panel(moment, kind, subject), str):
+        if isinstance(found := select_panel(moment, kind, subject), str):
             return gone(request, found, subject or kind, kick=tr(HIDDEN))
     except (Forgotten, NothingThere) as error:
         return gone(request, str(error), subject or kind)
@@ -63,19 +61,6 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     response = render(request, templates, context)
     response.headers["Cache-Control"] = "no-store"
     return response
-
-
-def _panel(moment: ClusterView, kind: str, subject: str) -> tuple[str, Panel] | str:
-    """Return the name of the template and the panel, or why an exercise hides it. Raises NothingThere."""
-    if EXPLANATIONS in moment.hidden:
-        if found := drill_panel(moment, kind, subject):
-            return found
-        if kind not in COMPONENTS:
-            return CLOSED
-        return tr("this component is {hidden}", hidden=retold(moment.hidden[INTERNALS]))
-    if why := fog_over(moment, kind, subject):
-        return tr("this component is {hidden}", hidden=retold(why))
-    return kind, explained(moment, f"{kind}/{subject}", PANELS[kind](moment, subject))
 
 
 def moment_asked(request: HttpRequest, cluster: Cluster) -> ClusterView:

@@ -1,7 +1,8 @@
 """A cluster that runs inline in virtual time, and the scripts that act on it. Use it in a child of `server.py`."""
 
+from collections.abc import Callable
+from contextlib import ExitStack, closing
 from dataclasses import replace
-from functools import cached_property
 from itertools import count
 from typing import Any, Self
 
@@ -28,7 +29,7 @@ from core.labs.scripts.actions import ActionContext, ActionFailed, ActionPending
 from core.labs.scripts.cluster_driver import ClusterDriver, Declined
 from core.models import Cluster, JournalEntry, Prediction
 from core.readmodel.cluster_view import ClusterView
-from core.workstation.virtual_shell import ShellResult, VirtualShell
+from core.workstation.shell_result import ShellResult
 
 POLL = 2.0  # virtual seconds between two tries of an action that waits
 SHOWN_MAX = 1500  # characters of output in a message
@@ -51,6 +52,8 @@ class VirtualCluster(ClusterDriver):
         self.host = Host(cluster.pk, ROLES, self.clock, "drill")
         self.driver = Driver(self.host)
         self.transcript: list[str] = []
+        self._resources = ExitStack()
+        self._run_line: Callable[[str, str], ShellResult] | None = None
         self.run(0)
 
     @classmethod
@@ -69,8 +72,7 @@ class VirtualCluster(ClusterDriver):
         return self
 
     def __exit__(self, *_: object) -> None:
-        if "_shell" in vars(self):
-            self._shell.close()
+        self._resources.close()
 
     def state(self) -> Checkpoint:
         """Return the current state, without its history."""
@@ -115,13 +117,14 @@ class VirtualCluster(ClusterDriver):
 
     def shell(self, line: str, stdin: str = "") -> ShellResult:
         """Run a line of bash on the workstation."""
-        result = self._shell.run(line, stdin)
+        from core.workstation.virtual_shell import VirtualShell  # with the built-in kubectl, it would delay the start
+
+        if self._run_line is None:
+            shell = self._resources.enter_context(closing(VirtualShell(self.driver, self.clock)))
+            self._run_line = shell.run
+        result = self._run_line(line, stdin)
         self.run(0)
         return result
-
-    @cached_property
-    def _shell(self) -> VirtualShell:
-        return VirtualShell(self.driver, self.clock)
 
     def play(self, script: Script) -> None:
         """Run a script. Raises ScriptFailed."""
