@@ -7,7 +7,9 @@ is answered with 410, and the client starts over. Reference: apiserver `pkg/stor
 
 import base64
 import binascii
+from bisect import bisect_left
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Any, Protocol
 
 import orjson
@@ -178,18 +180,19 @@ def _page(
     matches: Predicate | None,
 ) -> Obj:
     prefix = f"{request.namespace}/" if request.namespace and row.namespaced else ""
-    keyed = sorted(((order(row, obj), obj) for obj in objects), key=lambda pair: pair[0])
+    key = partial(order, row)
+    found = sorted(objects, key=key)
     if start:
-        keyed = [pair for pair in keyed if pair[0] >= prefix + start]
+        found = found[bisect_left(found, prefix + start, key=key) :]
     if matches is not None:
-        keyed = [pair for pair in keyed if matches(pair[1])]
-    page = keyed[:limit] if limit else keyed
-    result = collection(row, [obj for _, obj in page], revision)
-    if len(page) < len(keyed):
-        last = page[-1][0].removeprefix(prefix)
+        found = list(filter(matches, found))
+    page = found[:limit] if limit else found
+    result = collection(row, page, revision)
+    if len(page) < len(found):
+        last = key(page[-1]).removeprefix(prefix)
         result["metadata"]["continue"] = _token(revision, f"/{last}\0")
         if matches is None:
-            result["metadata"]["remainingItemCount"] = len(keyed) - len(page)
+            result["metadata"]["remainingItemCount"] = len(found) - len(page)
     return result
 
 

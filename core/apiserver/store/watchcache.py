@@ -121,7 +121,10 @@ class WatchCache:
         """Every object of `resource`, of one namespace if given, ordered by key as etcd would."""
         with self.lock:
             table = self.objects.get(resource, {})
-            keys = sorted(key for key in table if not namespace or key.namespace == namespace)
+            if namespace:  # names compare several times as fast as keys
+                keys = sorted([key for key in table if key.namespace == namespace], key=attrgetter("name"))
+            else:
+                keys = sorted(table)
             return [table[key].object for key in keys]
 
     def newest(self, resource: str, most: int) -> list[Obj]:
