@@ -138,10 +138,10 @@ export class Picture {
     this.viewport.style.setProperty('--drawn-width', this.overflows ? `${this.viewport.offsetWidth}px` : '100%');
     this.viewport.style.setProperty('--drawn-height', this.overflows ? `${Math.floor(height * this.scale)}px` : '100%');
     this.viewport.toggleAttribute('data-overflows', this.overflows);
-    this.overlay.resize(width, height, this.scale, seen);
     for (const layer of this.layers) layer.style.transform = '';
     this.stage.svg.style.setProperty('--near', String(width / seen.w)); // the ring around what has the focus stays thin
     delete this.room.dataset.moving;
+    this.overlay.resize(width, height, this.scale, seen); // last, because it makes the browser compute the styles
   }
 
   /** The page's colours are others: a canvas has to be told. */
