@@ -16,7 +16,8 @@ ROOT = Path(__file__).resolve().parent.parent.parent
 PROGRAM = [
     path for folder in ("core", "cluster_viz", "docs", "bench") for path in sorted((ROOT / folder).rglob("*.py"))
 ]
-PANELS = ROOT / "core/dashboard/inspect/registry.py"
+LAZY = (ROOT / "core/dashboard/inspect/registry.py", ROOT / "core/dashboard/routing.py")
+LAZY_IMPORT = re.compile(r'(?:_lazy|lazy_consumer)\("(.+?)"\)')
 
 FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale/*/formats.py")}
 BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", *FORMATS}
@@ -137,7 +138,8 @@ def imported(path):
 def test_every_module_is_imported_by_the_program():
     known = {name for path in PROGRAM for name in imported(path)}
     known |= {target.partition(":")[0] for target in (*PROGRAMS.values(), *HANDLERS.values())}
-    known |= {path.rpartition(".")[0] for path in (*KINDS, *re.findall(r'_lazy\("(.+)"\)', PANELS.read_text()))}
+    lazy = (path for file in LAZY for path in LAZY_IMPORT.findall(file.read_text()))
+    known |= {path.rpartition(".")[0] for path in (*KINDS, *lazy)}
     modules = [path.relative_to(ROOT) for path in PROGRAM if path.stem != "__init__" and path.parent.name != "commands"]
     orphans = {str(path) for path in modules if ".".join(path.with_suffix("").parts) not in known}
     assert {path for path in orphans if not path.startswith(("bench/", "core/migrations/"))} == ENTRIES
