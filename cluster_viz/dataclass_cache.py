@@ -31,7 +31,7 @@ class CachingExec:
         exec(self.used[source], *namespaces)
 
     def save(self) -> None:
-        """Replace the file if other code was used than it holds. As with modules, a read-only folder is no error."""
+        """Write the file if its entries have changed. As with modules, a read-only folder is not an error."""
         if sys.dont_write_bytecode or self.used.keys() == self.stored.keys():
             return
         draft = self.path.with_suffix(f".{os.getpid()}")

@@ -121,7 +121,7 @@ class WatchCache:
         """Every object of `resource`, of one namespace if given, ordered by key as etcd would."""
         with self.lock:
             table = self.objects.get(resource, {})
-            if namespace:  # names compare several times as fast as keys
+            if namespace:  # strings compare faster than tuples
                 keys = sorted([key for key in table if key.namespace == namespace], key=attrgetter("name"))
             else:
                 keys = sorted(table)
