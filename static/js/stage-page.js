@@ -58,9 +58,9 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     page.dataset.link = 'live';
     page.dataset.drawn = 'true';
     past.started = json.started;
+    room.load();
     document.dispatchEvent(new Event('feed:snapshot'));
     if (!past.isOn) play.begin(json);
-    afterNextFrame().then(() => room.load()); // the diagram comes first, and a long history keeps the server busy
   },
   batch(batch) {
     room.hear(batch);
@@ -75,12 +75,6 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     room.draw();
     play.redraw('nodes', 'apiserver', 'controllers', 'top');
   },
-});
-
-/** Resolves when the next frame is drawn. A hidden page draws none, so it waits for a second at most. */
-const afterNextFrame = () => new Promise((resolve) => {
-  requestAnimationFrame(() => setTimeout(resolve));
-  setTimeout(resolve, 1000);
 });
 
 /** A moment of the past stands still, however fast the cluster's clock ran then. */
