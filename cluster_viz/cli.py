@@ -29,7 +29,8 @@ def _execute(arguments: list[str]) -> None:
         arguments[0] = paths.COMMAND  # for usage messages
     if arguments[1:2] == ["up"]:
         gc.disable()  # until a role starts
-        dataclass_cache.start()  # until the command is imported
+        if paths.IS_CHECKOUT:  # an installation never writes to its own folder
+            dataclass_cache.start()  # until the command is imported
     elif instances.OWN.intersection(arguments[1:2]):
         gc.set_threshold(START_GC_THRESHOLD)
     instances.join(arguments)
