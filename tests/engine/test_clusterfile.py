@@ -266,6 +266,13 @@ def test_what_is_no_cluster_is_not_taken_for_one(file):
         read(io.BytesIO(file))
 
 
+def test_a_small_file_with_a_wrong_checksum_is_called_damaged():
+    file = bytearray(gzip.compress(b"{}\n"))
+    file[-8] ^= 1
+    with pytest.raises(BadFile, match="damaged"):
+        read(io.BytesIO(file))
+
+
 def corrupted(whole):
     """Yield copies with one bit flipped, except the one in 3,000 that still decompresses to the same content."""
     content, draw = gzip.decompress(whole), random.Random(7)

@@ -18,6 +18,7 @@ from core.language import noted
 PLAIN_MAX = 256 * 1024 * 1024  # bytes unpacked; as many as etcd takes of objects
 CHUNK = 256 * 1024
 ZIP_SIGNATURE = b"PK\3\4"
+GZIP_SIGNATURE = b"\x1f\x8b"
 
 NO_FILE = noted("this is not a cluster-viz cluster file")
 DAMAGED = noted("the file is damaged: it cannot be decompressed")
@@ -48,23 +49,24 @@ def _unpack(first: bytes, file: Source) -> Iterator[bytes]:
     rest = iter(partial(file.read, CHUNK), b"")
     if (plain := first.removeprefix(codecs.BOM_UTF8)).startswith(b"{"):
         return chain([plain], rest)
+    if not first.startswith(GZIP_SIGNATURE):
+        raise BadFile(NO_FILE)
     return _gunzip(chain([first], rest))
 
 
 def _gunzip(chunks: Iterator[bytes]) -> Iterator[bytes]:
     unpacking = zlib.decompressobj(wbits=GZIP)
-    is_first = True
     for packed in chunks:
         while packed and not unpacking.eof:
             try:
                 yield unpacking.decompress(packed, CHUNK)
             except zlib.error:
-                raise BadFile(NO_FILE if is_first else DAMAGED) from None
-            packed, is_first = unpacking.unconsumed_tail, False
+                raise BadFile(DAMAGED) from None
+            packed = unpacking.unconsumed_tail
         if packed or unpacking.unused_data:
             raise BadFile(MORE)
     if not unpacking.eof:
-        raise BadFile(NO_FILE if is_first else CUT_OFF)
+        raise BadFile(CUT_OFF)
 
 
 def _unzip(first: bytes, file: Source) -> Iterator[bytes]:
