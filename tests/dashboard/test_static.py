@@ -2,6 +2,7 @@
 
 import gzip
 import json
+import os
 import subprocess
 from pathlib import Path
 
@@ -13,6 +14,7 @@ from django.http.response import HttpResponseBase
 from django.test import Client, RequestFactory
 
 from cluster_viz.paths import STATIC
+from core.dashboard import static
 from core.dashboard.static import COMMENT_LINES, StaticFiles
 
 pytestmark = pytest.mark.django_db  # an answer that is closed looks after connections
@@ -51,6 +53,28 @@ def test_comment_lines_are_blank_and_other_lines_keep_their_numbers(path, settin
     assert all(served in (line, b"") for line, served in pairs)
     settings.DEBUG = True
     assert body(asked(path)) == source
+
+
+def test_the_dashboard_styles_arrive_as_one_file():
+    served = body(asked("css/dashboard.css"))
+    assert b"@import" not in served
+    assert 0 < served.index(body(asked("css/panes.css"))) < served.index(body(asked("css/projector.css")))
+
+
+@pytest.mark.parametrize("line_end", [b"\n", b"\r\n"])
+def test_a_changed_imported_sheet_is_sent_again(line_end, tmp_path, monkeypatch):
+    (tmp_path / "css").mkdir()
+    page, part = tmp_path / "css/page.css", tmp_path / "css/part.css"
+    page.write_bytes(b'@import "part.css";' + line_end)
+    part.write_bytes(b"a {}")
+    monkeypatch.setattr(static, "STATIC", tmp_path)
+    monkeypatch.setattr(static, "find", lambda name: tmp_path / name)
+    first = asked("css/page.css", **{"Accept-Encoding": "gzip"})
+    assert gzip.decompress(body(first)) == b"a {}\n"
+    part.write_bytes(b"b {}")
+    os.utime(part, (0, page.stat().st_mtime + 5))
+    again = asked("css/page.css", **{"Accept-Encoding": "gzip", "If-Modified-Since": first.headers["Last-Modified"]})
+    assert gzip.decompress(body(again)) == b"b {}\n"
 
 
 def test_vendored_file_keeps_its_license_comment():
