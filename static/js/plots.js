@@ -41,7 +41,7 @@ export class Plots {
     // On a projector, a plot takes height that the diagram's text needs, so it appears only on request.
     const rows = plotted(series, axis.range, most, wanted).filter(([service]) => !isBig || service === wanted);
     this.root.hidden = !rows.length;
-    this.page.style.setProperty('--plots', `${rows.length * ROW}px`);
+    this.root.parentElement.style.setProperty('--plots', `${rows.length * ROW}px`); // on the body, it would restyle the whole diagram
     const [from, to] = axis.range;
     const xOf = (time) => axis.left + clamp((Math.min(time, now) - from) / (to - from), 0, 1) * axis.wide;
     this.scene.region('plots', (pen) => {
