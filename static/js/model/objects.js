@@ -11,8 +11,9 @@ export function begin({ at, objects }) {
 
 function rows(columns) {
   const names = Object.keys(columns).filter((name) => name !== 'key');
+  const blank = Object.fromEntries(names.map((name) => [name, null])); // a copy is faster to fill than an empty object
   const row = (i) => {
-    const values = {};
+    const values = { ...blank };
     for (const name of names) values[name] = columns[name][i];
     return values;
   };
