@@ -58,9 +58,9 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     page.dataset.link = 'live';
     page.dataset.drawn = 'true';
     past.started = json.started;
-    room.load();
     document.dispatchEvent(new Event('feed:snapshot'));
     if (!past.isOn) play.begin(json);
+    room.start(json);
   },
   batch(batch) {
     room.hear(batch);

@@ -47,6 +47,11 @@ export function begin({ at, started, first, now, clock, journal, counts, traffic
   return { ...tell(bare, journal), counts: added(bare.counts, counts) };
 }
 
+/** The timeline that a snapshot gives: only the clock. */
+export function withoutHistory({ at, started, now, status }, wall) {
+  return begin({ at, started, first: started, now, clock: status.clock, journal: [], counts: [] }, wall);
+}
+
 /** After a batch of the live feed; `wall` is the browser's clock when it came. */
 export function extend(timeline, { at, now = timeline.now, journal = [], counts = [], traffic = [], status }, wall) {
   const news = journal.filter(({ s }) => s > timeline.at[1]);

@@ -4,17 +4,24 @@ import { linkTo, named } from './past.js';
 import { Plots } from './plots.js';
 import { TimeBar } from './timebar.js';
 import { drawSlowClock } from './slowclock.js';
-import { begin, extend, presentOf } from './timeline.js';
+import { begin, extend, presentOf, withoutHistory } from './timeline.js';
 import { clock } from './words.js';
 
-const [SOON, SECOND] = [2, 10]; // ticks
+const [SOON, SECOND, RETRY] = [2, 10, 20]; // ticks
+
+/** Resolves when the next frame is drawn. A hidden page draws none, so it waits for a second at most. */
+const afterNextFrame = () => new Promise((resolve) => {
+  requestAnimationFrame(() => setTimeout(resolve));
+  setTimeout(resolve, 1000);
+});
 
 export class TimeRoom {
   /** `stage`: {past, play, inspector, isLive, say}; `url` is that of the timeline. */
   constructor(page, stage, url) {
     Object.assign(this, { page, url }, stage);
     this.timeline = null;
-    this.waiting = []; // batches that came before the timeline
+    this.waiting = null; // while the history is requested: the batches that arrived since
+    this.hasFailed = false;
     this.frame = null;
     this.ticks = 0;
     this.isStale = false; // a batch has arrived since the last drawing
@@ -37,17 +44,28 @@ export class TimeRoom {
     document.addEventListener('htmx:before:request', (event) => this.refuse(event));
   }
 
+  /** Show the present at once, and request the history after the diagram's frame: a long one keeps the server busy. */
+  async start(snapshot) {
+    this.timeline ??= withoutHistory(snapshot, performance.now());
+    this.draw();
+    await afterNextFrame();
+    await this.load();
+  }
+
   async load() {
+    const waiting = [];
+    Object.assign(this, { waiting, hasFailed: false });
     const json = await this.past.ask(this.url);
+    if (this.waiting !== waiting) return; // a newer request replaces this one
+    Object.assign(this, { waiting: null, hasFailed: !json });
     if (!json) return;
-    this.timeline = this.waiting.reduce((timeline, [batch, wall]) => extend(timeline, batch, wall), begin(json, performance.now()));
-    this.waiting = [];
+    this.timeline = waiting.reduce((timeline, [batch, wall]) => extend(timeline, batch, wall), begin(json, performance.now()));
     this.draw();
   }
 
   hear(batch) {
-    if (this.timeline) this.timeline = extend(this.timeline, batch, performance.now());
-    else this.waiting.push([batch, performance.now()]);
+    this.timeline = extend(this.timeline, batch, performance.now());
+    this.waiting?.push([batch, performance.now()]);
     if (batch.status?.clock) this.draw();
     else if (!this.play.director.isFlowing) this.isStale = true; // a flood is drawn with the next second
   }
@@ -59,6 +77,7 @@ export class TimeRoom {
   tick() {
     this.ticks += 1;
     if (this.ticks % (this.isStale ? SOON : SECOND) === 0) this.draw();
+    if (this.hasFailed && this.isLive() && this.ticks % RETRY === 0) this.load();
   }
 
   draw() {

@@ -78,6 +78,19 @@ def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: 
         expect(page.locator("#faults")).to_contain_text("Healthy")
 
 
+def test_time_bar_works_without_its_history_and_requests_it_again(machine, browser):
+    with stage(machine, browser) as (page, _):
+        marks = page.locator("#timeline .marks button")
+        expect(marks.first).to_be_visible()
+        page.route("**/timeline.json", lambda route: route.fulfill(status=503))
+        with page.expect_response("**/timeline.json"):
+            page.reload()
+        expect(page.locator("#timeline")).to_contain_text("LIVE")
+        expect(marks).to_have_count(0)
+        page.unroute("**/timeline.json")
+        expect(marks.first).to_be_visible()
+
+
 def test_cluster_is_deleted_only_after_a_question(machine: Machine, page: Page) -> None:
     machine.create_cluster("lab", workers=0, profile="instant")
     page.goto(f"http://127.0.0.1:{machine.port}/")
