@@ -17,7 +17,7 @@ from core.faults import act
 from core.journal import on_announcement
 from core.kube.errors import Expired
 from core.kube.requests import ADMIN, Request
-from core.models import ApiToken, Cluster
+from core.models import ApiToken, Cluster, SavedCheckpoint
 from tests.builders import make_pod
 from tests.world import World
 
@@ -147,3 +147,18 @@ def test_what_is_forgotten_is_refused(world):
 
 def objects(cluster):
     return set(cluster.objects_now.values_list("key", "revision", "value"))
+
+
+def test_workers_hear_of_a_fork_after_its_first_checkpoint_is_saved(world):
+    saved = []
+
+    def note(said):
+        if said.topology and said.cluster_id != world.cluster.pk:
+            saved.append(SavedCheckpoint.objects.filter(cluster_id=said.cluster_id).count())
+
+    stop = on_announcement(note)
+    try:
+        fork(world.cluster, "copy")
+    finally:
+        stop()
+    assert saved == [1]

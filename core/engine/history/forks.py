@@ -20,7 +20,7 @@ from core.engine.lifecycle.checkpoint import Checkpoint, put, put_back, take
 from core.engine.lifecycle.shape import TAKEN, BadCluster, check_name
 from core.engine.lifecycle.upgrade import upgrade_checkpoint
 from core.engine.lifecycle.upgrade_nodes import upgrade_nodes
-from core.etcd import Group
+from core.etcd import Group, Section
 from core.journal import announce
 from core.journal.events import Continued
 from core.language import noted
@@ -94,8 +94,11 @@ def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) ->
     with turn():
         cluster.save(update_fields=["forked_from", "forked_at"])
     kubeconfigs.keep_quietly(cluster)
-    announce_continuation(cluster, how)
-    checkpoints.keep(cluster, SavedCheckpoint.Why.BEGUN)
+    section = _record_continuation(cluster, how)
+    try:
+        checkpoints.keep(cluster, SavedCheckpoint.Why.BEGUN)
+    finally:
+        _announce(section)  # last, because the workers then compete for the write lock
 
 
 def go_back(cluster: Cluster, to: int | None = None, *, by: str = "") -> SavedCheckpoint:
@@ -120,8 +123,16 @@ def reset(cluster: Cluster, checkpoint: Checkpoint, *, by: str = "") -> None:
 
 def announce_continuation(cluster: Cluster, how: Continued) -> None:
     """Journal that the cluster continues from a checkpoint, and tell every process to drop its caches of it."""
+    _announce(_record_continuation(cluster, how))
+
+
+def _record_continuation(cluster: Cluster, how: Continued) -> Section:
     with Group(cluster.pk, WallClock().now).transaction() as section:
         section.record(how)
         pacing.begin(section.cluster, WallClock().wall())
-    transaction.on_commit(partial(announce, section, topology=True))
     cluster.refresh_from_db()
+    return section
+
+
+def _announce(section: Section) -> None:
+    transaction.on_commit(partial(announce, section, topology=True))
