@@ -27,10 +27,9 @@ const BRIEF = { ContainerCreating: 'Creating', PodInitializing: 'Initializing', 
 export const briefly = (word) => BRIEF[word] ?? word;
 export const SIGNS = { ok: '●', make: '◐', wait: '○', bad: '✕', gone: '–', done: '✓' };
 
-/** A node as the plan has it: a room with what there is a place for, or a tile that lies over what the canvas shows (far.js). */
+/** A node's box, with the parts that the plan has space for. */
 export function drawNode(pen, state, plan, node, now) {
-  if (plan.isFar) drawTile(pen, state, node, beliefOf(state, node.name, now));
-  else drawRoom(pen, state, plan, { ...node, ...node.room }, factsOf(state, node.name, now));
+  drawRoom(pen, state, plan, { ...node, ...node.room }, factsOf(state, node.name, now));
 }
 
 /** What the cluster believes of a node (its object and lease), and how its machine is, which one knows out of band. */
@@ -374,11 +373,13 @@ const SHAPES = [
   { w: 0, h: 0, isSpeck: true, draw: drawSpeck },
 ];
 
-/** What is clicked and focused of a tile. */
-function drawTile(pen, state, { name, room: { x, y, w, h }, keys }, belief) {
+/** The button that lies over a node's tile on the canvas (far.js). It is one element, because there can be thousands. */
+export function drawTile(pen, state, { name, room: { x, y, w, h }, keys }, now) {
+  const belief = beliefOf(state, name, now);
   const ill = keys.filter((key) => !WELL.has(toneOf(state.tables.pods.get(key), belief))).length;
   const says = [tr('node {node}', { node: name }), condition(belief).at(-1), podCount(keys), ill && tr('{count} unhealthy', { count: ill })].filter(Boolean).join(', ');
-  pen.button('open', `node/${name}`, says, `tile ${belief.tone}`, (inside) => inside.rect('area', x, y, w, h, Math.min(CORNER.chip, h / 4), 'area'));
+  const button = { role: 'button', tabindex: '-1', 'data-inspect': `node/${name}`, 'aria-label': says, 'data-says': says };
+  pen.rect(name, x, y, w, h, Math.min(CORNER.chip, h / 4), 'hit tile area', button);
 }
 
 const WELL = new Set(['ok', 'done']);

@@ -9,7 +9,7 @@ import { drawApiserver, drawControllers, drawScheduler } from './control.js';
 import { drawPointedPod, hasSquares, podAt } from './crowd.js';
 import { drawEtcd } from './etcd.js';
 import { drawNodeCard } from './node-cards.js';
-import { drawNode } from './nodes.js';
+import { drawNode, drawTile } from './nodes.js';
 import { drawServices, drawWorkloads } from './shelf.js';
 import { drawStrips } from './strips.js';
 import { drawVolumes } from './volumes.js';
@@ -95,6 +95,9 @@ function drawNodes(pen, state, plan, now) {
   const draw = plan.mode === 'named' ? drawNodeCard : drawNode;
   if (!nodeNames(state).length) pen.text('none', plan.area.x + plan.area.w / 2, plan.area.y + plan.area.h / 2, tr('no worker nodes: all Pods stay Pending'), 'mute middle');
   pen.group('all', { transform: plan.detail === 1 ? null : `scale(${1 / plan.detail})` }, (all) => {
-    for (const spot of plan.nodes) all.group(spot.name, { class: 'born', role: 'group', 'aria-label': tr('node {node}', { node: spot.name }) }, (inside) => draw(inside, state, plan, spot, now.time));
+    for (const spot of plan.nodes) {
+      if (plan.isFar) drawTile(all, state, spot, now.time);
+      else all.group(spot.name, { class: 'born', role: 'group', 'aria-label': tr('node {node}', { node: spot.name }) }, (inside) => draw(inside, state, plan, spot, now.time));
+    }
   });
 }

@@ -1,6 +1,7 @@
 // Looking closer: where one is then, and that a link leads there again.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { REGIONS } from '../../../static/js/draw/stage.js';
 import { fromSnapshot } from '../../../static/js/model/state.js';
 import { WHOLE, layout } from '../../../static/js/layout.js';
 import { MOVES, closer, fromTexts, layersToText, moved, next, switched, zoomToText } from '../../../static/js/view.js';
@@ -60,4 +61,16 @@ test('who looks closer finds more in the same place', () => {
   assert.deepEqual([same.x, same.y, same.w], [node.x, node.y, node.w]);
   assert.equal(same.pods.length, 10);
   assert.ok(close.nodes.length < 60 && close.detail > 1);
+});
+
+test('a node that is a tile is one labeled button', () => {
+  const pods = Object.fromEntries(Array.from({ length: 4000 }, (_, i) => [`default/p-${i}`, pod(`worker-${(i % 400) + 1}`)]));
+  const state = fromSnapshot(snapshot({ nodes: 400, pods }), 0);
+  const [, draw] = REGIONS.internals.find(([name]) => name === 'nodes');
+  const buttons = [];
+  const rect = (key, x, y, w, h, rx, className, attributes) => buttons.push(attributes);
+  draw({ group: (key, attributes, paint) => paint({ rect }) }, state, layout(state, 954, 628), { time: 0 });
+  assert.equal(buttons.length, 400);
+  assert.deepEqual([buttons[0].role, buttons[0]['data-inspect']], ['button', 'node/worker-1']);
+  assert.match(buttons[0]['aria-label'], /^node worker-1, .*10 Pods/);
 });
