@@ -78,6 +78,21 @@ def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: 
         expect(page.locator("#faults")).to_contain_text("Healthy")
 
 
+@pytest.mark.parametrize(
+    "tile", ['<rect class="hit tile area" {}/>', '<g class="hit tile"><rect class="area" {}/></g>'], ids=["node", "Pod"]
+)
+def test_tile_of_a_large_cluster_can_be_clicked_while_the_pointer_is_over_it(open_page, tile):
+    markup = tile.format('id="tile" data-opens="node/worker-1" x="100" y="100" width="40" height="40"')
+    open_page.locator("#picture").evaluate("(svg, markup) => svg.insertAdjacentHTML('beforeend', markup)", markup)
+    area = open_page.locator("#tile")
+    area.hover()
+    expect(area).to_have_css("stroke-width", "1.5px")
+    open_page.mouse.down()
+    open_page.mouse.up()
+    area.evaluate("(element) => element.closest('.hit').remove()")
+    expect(open_page.locator("#inspector h2")).to_contain_text("worker-1")
+
+
 def test_time_bar_works_without_its_history_and_requests_it_again(machine, browser):
     with stage(machine, browser) as (page, _):
         marks = page.locator("#timeline .marks button")
