@@ -57,22 +57,28 @@ class ForkClient:
         A slow child is waited for. Its limit on CPU time does not depend on the machine's load.
         """
         try:
-            with self.connect() as connection:
-                connection.send(request)
-                deadline = time.monotonic() + timeout
-                while True:
-                    while not connection.poll(POLL_INTERVAL):
-                        if not is_wanted():
-                            raise NoResult
-                        if time.monotonic() > deadline:
-                            raise NoProgress
-                    if (result := connection.recv()) is None:
-                        return
-                    deadline = time.monotonic() + timeout
-                    if result is not WORKING:
-                        yield result
+            try:
+                yield from self._exchange(request, timeout, is_wanted)
+            except ConnectionError:  # nobody read the request, because the server was exiting; a crash gives EOFError
+                yield from self._exchange(request, timeout, is_wanted)
         except (OSError, EOFError):
             raise NoResult from None
+
+    def _exchange(self, request: tuple[Any, ...], timeout: float, is_wanted: Callable[[], bool]) -> Iterator[Any]:
+        with self.connect() as connection:
+            connection.send(request)
+            deadline = time.monotonic() + timeout
+            while True:
+                while not connection.poll(POLL_INTERVAL):
+                    if not is_wanted():
+                        raise NoResult
+                    if time.monotonic() > deadline:
+                        raise NoProgress
+                if (result := connection.recv()) is None:
+                    return
+                deadline = time.monotonic() + timeout
+                if result is not WORKING:
+                    yield result
 
     def connect(self) -> Connection:
         """Return a connection to a child of the server that handles one request."""
