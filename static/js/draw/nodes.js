@@ -27,11 +27,6 @@ const BRIEF = { ContainerCreating: 'Creating', PodInitializing: 'Initializing', 
 export const briefly = (word) => BRIEF[word] ?? word;
 export const SIGNS = { ok: '●', make: '◐', wait: '○', bad: '✕', gone: '–', done: '✓' };
 
-/** A node's box, with the parts that the plan has space for. */
-export function drawNode(pen, state, plan, node, now) {
-  drawRoom(pen, state, plan, { ...node, ...node.room }, factsOf(state, node.name, now));
-}
-
 /** What the cluster believes of a node (its object and lease), and how its machine is, which one knows out of band. */
 export function beliefOf(state, name, now) {
   const node = state.tables.nodes?.get(name);
@@ -86,7 +81,10 @@ export const roomOf = (facts) => (facts.tone === 'bad' || facts.machine !== STAT
 
 const SPOKEN = 170; // pixels from which a node has room for words beside its name
 
-function drawRoom(pen, state, plan, spot, facts) {
+/** A node's box, with the parts that the plan has space for. */
+export function drawNode(pen, state, plan, node, now) {
+  const spot = { ...node, ...node.room };
+  const facts = factsOf(state, node.name, now);
   const { x, y, w, h, side } = spot;
   const isSpoken = w >= SPOKEN;
   pen.rect('room', x, y, w, h, isSpoken ? CORNER.room : CORNER.card, roomOf(facts), { 'data-opens': `node/${spot.name}` });
