@@ -8,11 +8,12 @@ from weakref import WeakKeyDictionary
 
 from core.apimachinery.cel import types
 from core.apimachinery.cel.errors import EvaluationError
-from core.apimachinery.cel.library.times import SECOND, UNITS, parse_duration, parse_timestamp
+from core.apimachinery.cel.library.times import parse_duration, parse_timestamp
 from core.apimachinery.cel.parser import CONSTANTS, RESERVED
 from core.apimachinery.cel.types import Type
 from core.apimachinery.cel.values import Duration, UnorderedList, checked_int
 from core.apimachinery.structural.nodes import INT_OR_STRING, LIST_KEYS, LIST_TYPE, Node
+from core.kube.go.duration import SECOND, UNITS
 
 REQUEST_MAX = 3 * 1024 * 1024
 CONTENT_MAX = REQUEST_MAX - 2  # without quotes or brackets

@@ -9,13 +9,13 @@ from collections.abc import Callable
 from datetime import date
 
 from core.apimachinery import formats
+from core.kube.go.duration import is_duration
 
 Check = Callable[[str], object]
 
 UUID = "[0-9a-f]{{8}}-?[0-9a-f]{{4}}-?{version}[0-9a-f]{{3}}-?{variant}[0-9a-f]{{3}}-?[0-9a-f]{{12}}"
 DATE = re.compile(r"([0-9]{4})-([0-9]{2})-([0-9]{2})")
 TIME = re.compile(r"([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](.[0-9]+)?(z|[+-][0-9]{2}:[0-9]{2})")
-GO_DURATION = re.compile(r"[-+]?(0|(([0-9]++\.?[0-9]*+|\.[0-9]++)(ns|us|µs|μs|ms|s|m|h)|(?!))++)")
 DURATION_PART = re.compile(r"[0-9]\s*+([A-Za-zµ]+)")
 UNITS = ("ns", "us", "µs", "ms", "s", "m", "h", "hr", "d", "w", "wk")
 UNIT_PREFIXES = ("nano", "micro", "milli", "sec", "min", "hour", "day", "week")
@@ -50,7 +50,7 @@ def _date_time(text: str) -> bool:
 
 def _duration(text: str) -> bool:
     units = (found[1].lower() for found in DURATION_PART.finditer(text))
-    return bool(GO_DURATION.fullmatch(text)) or any(unit in UNITS or unit.startswith(UNIT_PREFIXES) for unit in units)
+    return is_duration(text) or any(unit in UNITS or unit.startswith(UNIT_PREFIXES) for unit in units)
 
 
 def _hostname(text: str) -> bool:

@@ -7,7 +7,7 @@ from typing import Any
 
 from core.apimachinery.cel.errors import EvaluationError
 from core.apimachinery.cel.functions import declare, reads_first
-from core.apimachinery.cel.library.times import NOT_CONVERTIBLE, SECOND, format_timestamp
+from core.apimachinery.cel.library.times import NOT_CONVERTIBLE, format_timestamp
 from core.apimachinery.cel.types import Type
 from core.apimachinery.cel.values import (
     INT_MAX,
@@ -21,6 +21,7 @@ from core.apimachinery.cel.values import (
     checked_uint,
     type_name,
 )
+from core.kube.go.duration import SECOND
 
 BOOLS = dict.fromkeys(("1", "t", "T", "true", "TRUE", "True"), True)
 BOOLS |= dict.fromkeys(("0", "f", "F", "false", "FALSE", "False"), False)

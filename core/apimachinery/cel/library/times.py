@@ -7,17 +7,14 @@ from zoneinfo import ZoneInfo
 
 from core.apimachinery.cel.errors import EvaluationError
 from core.apimachinery.cel.functions import declare
-from core.apimachinery.cel.values import INT_MAX, Duration, Timestamp, checked_int
+from core.apimachinery.cel.values import Duration, Timestamp, checked_int
 from core.apimachinery.steps import spend
+from core.kube.go.duration import SECOND, UNITS, parse_nanoseconds
 
-SECOND = 10**9
-UNITS = {"ns": 1, "us": 10**3, "µs": 10**3, "μs": 10**3, "ms": 10**6, "s": SECOND, "m": 60 * SECOND, "h": 3600 * SECOND}
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 FIRST_SECOND, LAST_SECOND = -62_135_596_800, 253_402_300_799
 NOT_CONVERTIBLE = "type conversion error from 'string' to '{}'"
 
-_PART = re.compile(rf"(?=\.?[0-9])([0-9]{{0,19}})(?:\.([0-9]{{0,30}}))?({'|'.join(UNITS)})")
-_DURATION = re.compile(rf"[-+]?(?:0|(?:{_PART.pattern}|(?!))++)")
 _TIMESTAMP = re.compile(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:[.,](\d+))?(Z|[-+]\d\d:\d\d)", re.ASCII)
 _OFFSET = re.compile(r"([-+]?)(\d\d?):(\d\d)", re.ASCII)
 _ZONE = re.compile(r"[A-Z][\w+-]{0,30}(?:/[\w+-]{1,30}){0,2}", re.ASCII)
@@ -39,12 +36,10 @@ FIELDS: dict[str, Callable[[datetime], int]] = {
 def parse_duration(text: str) -> Duration:
     """Parse Go's format, such as `1h30m`. Raises EvaluationError."""
     spend(3 * len(text))
-    if _DURATION.fullmatch(text):
-        parts = _PART.findall(text)
-        total = sum(int(whole + fraction) * UNITS[unit] // 10 ** len(fraction) for whole, fraction, unit in parts)
-        if total <= INT_MAX:
-            return Duration(-total if text[0] == "-" else total)
-    raise EvaluationError(NOT_CONVERTIBLE.format(Duration.type_name))
+    try:
+        return Duration(parse_nanoseconds(text))
+    except ValueError:
+        raise EvaluationError(NOT_CONVERTIBLE.format(Duration.type_name)) from None
 
 
 def parse_timestamp(text: str) -> Timestamp:
