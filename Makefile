@@ -4,13 +4,17 @@ API_PORT ?= 6443
 DATA ?= .data
 VENV := .venv
 PY := $(VENV)/bin/python
+PYTEST := $(PY) -m pytest -q -n 3 --dist loadfile --no-loadscope-reorder
+WITH_TOOLS = PATH="$(CURDIR)/$(VENV)/test-tools/bin:$$PATH"
+JS_CHECKS := tests/lint/node_modules/.package-lock.json
+TEMPLATES = $$(find templates -name '*.html')
 # Only `make pictures` needs Pillow, so it stays out of the environment that the tests install.
 IMAGE_TOOLS := $(VENV)/image-tools
 export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels test test-fast scenarios soak compare lint format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-system test-tools test-fast scenarios soak compare lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -30,39 +34,55 @@ wheel: setup ## build the wheel into dist/
 check-wheels: setup ## check that every run-time dependency has a wheel for each supported platform (queries the package index)
 	@bin/check-wheels $(VENV)
 
-test: setup ## run every test, installing what they need (Helm; on Debian chromium, iptables, postgresql)
-	@tests/prepare
-	@$(PY) -m pytest -q -n 3 --dist loadfile --no-loadscope-reorder
+test: setup ## run the tests that need only Python, including those of a real instance
+	@$(PYTEST) -m "not system"
+
+test-system: test-tools $(JS_CHECKS) ## run the other tests: browsers, kubectl, Helm, Node.js, PostgreSQL, nginx and namespaces
+	@$(PYTEST) -m system
+	@$(PY) -m tests.system.recordings
+
+test-tools: setup ## install the programs of the system tests into .venv/test-tools, and name those that need root
+	@$(PY) -m tests.tools.install
 
 test-fast: setup ## run only the fast tests: no processes, browsers, long scenarios or fuzzing
-	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long"
+	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long and not system"
 
 scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expected output
 	@$(PY) -m pytest -q tests/scenarios tests/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
 
-soak: setup ## run the randomized tests with more seeds (SEEDS=20000), and play every lab in a browser
-	@tests/prepare
+soak: test-tools ## run the randomized tests with more seeds (SEEDS=20000), and play every lab in a browser
 	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py \
 	  $$(grep -rl '^from tests.soak import' tests --include='test_*.py')
 
 compare: setup ## compare API responses with those of a real, disposable cluster (PEER=its kubeconfig)
 	@$(PY) -m tests.compare "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
 
-lint: setup ## check code style, types, import contracts, templates and migrations
+lint: setup lint-js ## check code style, types, import contracts, templates and migrations
 	@$(VENV)/bin/ruff check .
 	@$(VENV)/bin/ruff format --check .
 	@$(VENV)/bin/mypy
 	@$(VENV)/bin/lint-imports
-	@$(VENV)/bin/djade --check --target-version 5.2 $$(git ls-files 'templates/*.html')
+	@$(VENV)/bin/djade --check --target-version 5.2 $(TEMPLATES)
 	@$(VENV)/bin/djlint --check templates
 	@! LC_ALL=C.UTF-8 grep -rnE '.{161}' templates || { echo "Wrap these template lines at 160 characters."; false; }
 	@$(PY) manage.py makemigrations --check --dry-run
 
-format: setup ## format Python code and templates
+lint-js: $(JS_CHECKS) ## check only JavaScript, with ESLint, Prettier and tsc
+	@$(WITH_TOOLS) node tests/lint/check.js
+
+$(JS_CHECKS): tests/lint/package-lock.json | node
+	@$(WITH_TOOLS) npm ci --prefix tests/lint --ignore-scripts --no-audit --no-fund --loglevel error
+	@touch $@
+
+node: setup ## install Node.js into .venv/test-tools
+	@$(PY) -m tests.tools.install Node.js
+
+format: $(JS_CHECKS) ## format Python code, JavaScript and templates
 	@$(VENV)/bin/ruff check --fix .
 	@$(VENV)/bin/ruff format .
-	@$(VENV)/bin/djade --target-version 5.2 $$(git ls-files 'templates/*.html') || true # exits with 1 if it changed a file
+	@$(VENV)/bin/djade --target-version 5.2 $(TEMPLATES) || true # exits with 1 if it changed a file
 	@$(VENV)/bin/djlint --reformat --quiet --warn templates
+	@$(WITH_TOOLS) node tests/lint/check.js --fix
 
 types: setup ## check types only
 	@$(VENV)/bin/mypy
@@ -81,8 +101,7 @@ bench-class: setup ## benchmark a class of STUDENTS (40) that start a rollout at
 bench-sizing: setup ## benchmark a class of STUDENTS (40) in ROUNDS (3): its latencies, and the CPU, memory and writes per student
 	@$(PY) -m bench.sizing
 
-bench-lecture: setup ## benchmark a class of STUDENTS (200) on PostgreSQL with four workers; takes about 15 minutes
-	@tests/prepare
+bench-lecture: test-tools ## benchmark a class of STUDENTS (200) on PostgreSQL with four workers; takes about 15 minutes
 	@STUDENTS=$(or $(STUDENTS),200) $(PY) -m bench.lecture
 
 bench-peer: setup ## compare the API's speed with a real API server: PEER=its kubeconfig, or one that is installed and started for you
@@ -100,8 +119,9 @@ bench-week: setup ## run a cluster for a virtual week, and print its rows, disk 
 profile: setup ## profile an API write, stage by stage
 	@$(PY) -m bench.profile
 
-assets: ## rebuild the vendored front-end files (needs npm)
-	@npm ci --ignore-scripts --no-audit --no-fund && node static/vendor/build.mjs
+assets: node ## rebuild the vendored front-end files
+	@$(WITH_TOOLS) npm ci --ignore-scripts --no-audit --no-fund
+	@$(WITH_TOOLS) node static/vendor/build.mjs
 
 messages: setup ## extract the UI strings into the translation catalogs, and compile them
 	@$(PY) -m docs.messages
@@ -113,7 +133,7 @@ pictures: setup ## regenerate the README's recording and the manual's screenshot
 	@test -d $(IMAGE_TOOLS)/PIL || $(PY) -m pip install --quiet --target $(IMAGE_TOOLS) pillow==13.0.0
 	@PYTHONPATH=$(IMAGE_TOOLS) $(PY) -m tests.manual_pictures $(PICTURES)
 
-check: lint test ## run lint and all tests, as CI does
+check: lint test test-system ## run lint and all tests, as CI does
 
 clean: ## delete the virtual environment and the data folder (DATA)
 	rm -rf $(VENV) "$$DATA"

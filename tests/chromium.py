@@ -1,13 +1,14 @@
 """Debian's Chromium, as tests and benchmarks start it."""
 
+import shutil
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from typing import Any
 
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 
-BROWSER = "/usr/bin/chromium"
-HEADLESS_SHELL = "/usr/bin/chromium-headless-shell"
+BROWSER = shutil.which("chromium") or "chromium"
+HEADLESS_SHELL = shutil.which("chromium-headless-shell") or "chromium-headless-shell"
 """The same engine without the browser's windows, which cost more to open than most tests do to run."""
 
 UNWANTED = (

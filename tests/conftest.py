@@ -11,7 +11,8 @@ from playwright.sync_api import expect
 from cluster_viz.public import EMBED_ORIGINS
 from tests.machine import Machine
 from tests.ports import free_port
-from tests.system import recordings
+
+pytest_plugins = ["tests.tools.suites"]
 
 # Every run tries the same examples. How long one takes only shows how busy the machine is.
 settings.register_profile("shared", deadline=None, derandomize=True, database=None)
@@ -40,13 +41,6 @@ def pytest_collection_finish() -> None:
     gc.collect()
     gc.freeze()
     gc.set_threshold(*GC_THRESHOLDS)
-
-
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Report the one comparison that a plain clone cannot run, so that a passing run does not seem to include it."""
-    if not recordings.are_there():
-        terminalreporter.write_sep("!", "NOT RUN: tests/system/replay.py", yellow=True)
-        terminalreporter.write_line("It needs recordings of a real API server: see docs/contributing.md.")
 
 
 @pytest.fixture

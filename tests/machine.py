@@ -13,6 +13,7 @@ from typing import Any
 import requests
 import yaml
 
+from core.processes import listing
 from tests.ports import free_port
 
 PROCESSES = {
@@ -21,7 +22,7 @@ PROCESSES = {
     "control-plane": "--role control-plane",
     "nodes": "--role nodes",
     "beat": "--role beat",
-    "redis": "redis-server",
+    "redis": "-server",  # Redis or Valkey
     "demo": "manage.py demo",
 }
 ONE_OF_EACH = {"CLUSTER_VIZ_WEB_PROCESSES": "1", "CLUSTER_VIZ_WORKER_PROCESSES": "1"}  # whatever the cores
@@ -126,19 +127,11 @@ class Machine:
     def children(self) -> dict[str, int]:
         """Return the pid of each role. The web process can answer before the others are forked, so wait for them."""
         assert self.process is not None
-        command = ["ps", "-ww", "-o", "args=", str(self.process.pid)]
-        eventually(lambda: "processes.supervisor" in subprocess.run(command, capture_output=True, text=True).stdout)
-        listing = subprocess.run(
-            ["ps", "-ww", "-o", "pid=,args=", "--ppid", str(self.process.pid)],  # -ww: however long the paths are
-            capture_output=True,
-            text=True,
-            check=False,
-        )
+        eventually(lambda: "processes.supervisor" in listing.command_of(self.process.pid))
         found = {}
-        for line in listing.stdout.splitlines():
-            pid, arguments = line.split(None, 1)
+        for pid, arguments in listing.children_of(self.process.pid).items():
             name = next((role for role, mark in PROCESSES.items() if mark in arguments), arguments)
-            found[name] = int(pid)
+            found[name] = pid
         return found
 
     def kill(self, role: str) -> int:

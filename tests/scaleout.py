@@ -1,6 +1,5 @@
 """The machine as it is run on several: PostgreSQL, a Redis server, and each role started on its own."""
 
-import glob
 import os
 import subprocess
 import sys
@@ -12,6 +11,7 @@ from pathlib import Path
 from core.processes.redis_server import find_program
 from tests.machine import ROOT, Machine, eventually
 from tests.ports import free_port
+from tests.tools.table import system_path
 
 ROLES = {"web": "web", "control-plane": "control-plane", "nodes": "nodes", "more-nodes": "nodes", "beat": "beat"}
 
@@ -51,31 +51,26 @@ class SeparateRoles(Machine):
 
 @contextmanager
 def postgres(folder: Path, address: str = "127.0.0.1") -> Iterator[str]:
-    """A real PostgreSQL server. It refuses to run as root, so root starts it as another user."""
-    programs = Path(sorted(glob.glob("/usr/lib/postgresql/*/bin"))[-1])
-    port, prefix = free_port(), []
-    if os.geteuid() == 0 and is_only_user():
-        prefix = ["unshare", "--map-user=1000", "--map-group=1000"]
-    elif os.geteuid() == 0:
-        prefix = ["runuser", "-u", "postgres", "--"]
-        subprocess.run(["chown", "postgres", str(folder)], check=True)
+    """A real PostgreSQL server. It refuses to run as root, so root starts it as another user of a user namespace."""
+    port = free_port()
+    prefix = ["unshare", "--map-user=1000", "--map-group=1000"] if os.geteuid() == 0 else []
     cluster = str(folder / "cluster")
-    run = lambda *command: subprocess.run([*prefix, *command], check=True, capture_output=True, cwd="/")  # noqa: E731
-    run(str(programs / "initdb"), "-D", cluster, "-U", "viz", "--auth=trust", "-E", "UTF8", "--no-sync")
+
+    def run(*command: str) -> None:
+        environment = os.environ | {"PATH": system_path()}
+        done = subprocess.run([*prefix, *command], env=environment, capture_output=True, text=True, cwd="/")
+        assert done.returncode == 0, done.stdout + done.stderr
+
+    run("initdb", "-D", cluster, "-U", "viz", "--auth=trust", "-E", "UTF8", "--no-sync")
     with Path(cluster, "pg_hba.conf").open("a") as rules:
         rules.write("host all all samenet trust\n")
-    options = f"-p {port} -c listen_addresses={address} -c unix_socket_directories={folder}"
-    run(str(programs / "pg_ctl"), "-D", cluster, "-w", "-l", str(folder / "log"), "-o", options, "start")
+    options = f"-p {port} -c listen_addresses={address} -c unix_socket_directories=''"
+    run("pg_ctl", "-D", cluster, "-w", "-l", str(folder / "log"), "-o", options, "start")
     try:
-        run(str(programs / "createdb"), "-h", address, "-p", str(port), "-U", "viz", "viz")
+        run("createdb", "-h", address, "-p", str(port), "-U", "viz", "viz")
         yield f"postgres://viz@{address}:{port}/viz"
     finally:
-        run(str(programs / "pg_ctl"), "-D", cluster, "-m", "immediate", "stop")
-
-
-def is_only_user() -> bool:
-    """Whether this process is in a user namespace that has no other user."""
-    return Path("/proc/self/uid_map").read_text().split()[2:] == ["1"]
+        run("pg_ctl", "-D", cluster, "-m", "immediate", "stop")
 
 
 @contextmanager
@@ -108,7 +103,7 @@ def redis_server(address: str = "127.0.0.1") -> Iterator[str]:
 def scaled_out(roles: dict[str, str]) -> Iterator[SeparateRoles]:
     """All of it, running."""
     with (
-        tempfile.TemporaryDirectory(dir="/tmp") as folder,  # where the user `postgres` can get to
+        tempfile.TemporaryDirectory() as folder,
         postgres(Path(folder)) as database,
         redis_server() as broker,
         SeparateRoles(roles, {"DATABASE_URL": database, "REDIS_URL": broker}) as machine,

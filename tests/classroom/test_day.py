@@ -16,7 +16,7 @@ from tests.chromium import chromium
 from tests.conftest import PATIENCE
 from tests.machine import Machine
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 DOCUMENT = (Path(__file__).resolve().parents[2] / "docs" / "classroom.md").read_text()
 STEPS = DOCUMENT.partition("\n1. ")[2].partition("\n## ")[0]

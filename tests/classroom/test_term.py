@@ -19,7 +19,7 @@ from core.labs.registry import lab_named
 from tests.chromium import chromium
 from tests.machine import Machine
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 ZONE, DAY = "Europe/Berlin", 86_400
 ROSTER = (

@@ -58,6 +58,7 @@ def pod(name: str, **spec: object) -> dict[str, object]:
 
 
 @pytest.mark.slow
+@pytest.mark.system
 def test_only_failures_raise_warnings_and_both_views_list_the_same() -> None:
     world = World(profile="realistic", newborn=True)
     assert_quiet(world, 15)

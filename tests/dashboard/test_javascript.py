@@ -18,19 +18,21 @@ FITTING = {
     "ring": "words cover nothing",
 }
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 
 def holds(*arguments: str | Path) -> None:
     node = shutil.which("node")
     assert node, "node is needed to test the front end"
-    done = subprocess.run([node, "--test", *arguments], capture_output=True, text=True, timeout=120, check=False)
+    done = subprocess.run(
+        [node, "--test", "--test-reporter=tap", *arguments], capture_output=True, text=True, timeout=120, check=False
+    )
     assert done.returncode == 0, done.stdout[-4000:]
     assert " pass 0\n" not in done.stdout
 
 
 def test_model_layout_and_flights_hold_under_node() -> None:
-    holds(TESTS)
+    holds(*sorted(TESTS.glob("*.test.mjs")))
 
 
 @pytest.mark.parametrize("code", OTHERS)

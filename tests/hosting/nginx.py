@@ -1,14 +1,15 @@
-"""Debian's nginx with the configuration of docs/deployment.md, on a loopback address."""
+"""nginx with the configuration of docs/deployment.md, on a loopback address."""
 
 import re
-import shutil
 import socket
 import subprocess
 from contextlib import contextmanager, suppress
 
 from core.apiserver.http.certificates import server_certificate
 from tests.machine import ROOT, eventually
+from tests.tools.table import TOOLS
 
+STREAM_MODULE = TOOLS["nginx"].prefix / "lib/nginx/modules/ngx_stream_module.so"
 ADDRESS = "127.0.0.2"  # the public address; the instance listens on 127.0.0.1
 
 
@@ -21,6 +22,7 @@ def configuration(folder, address, changes):
     )
     for old, new in {
         **changes,
+        "/usr/lib/nginx/modules/ngx_stream_module.so": f'"{STREAM_MODULE}"',
         "/etc/ssl/k8s.example.edu/fullchain.pem": str(files.certificate),
         "/etc/ssl/k8s.example.edu/privkey.pem": str(files.key),
         "\nhttp {": f"\nhttp {{ access_log off; {temporary}",
@@ -51,8 +53,9 @@ def nginx(folder, port, machine):
 def run_nginx(folder, address, port, changes):
     text, authority = configuration(folder, address, changes)
     (folder / "nginx.conf").write_text(text)
-    options = f"daemon off; master_process off; pid {folder}/nginx.pid;"
-    command = [shutil.which("nginx") or "/usr/sbin/nginx", "-c", folder / "nginx.conf", "-e", "stderr", "-g", options]
+    # As root, nginx looks up the group of its workers, although it starts none here. Other users get a warning.
+    options = f"daemon off; master_process off; user root root; pid {folder}/nginx.pid;"
+    command = ["nginx", "-c", folder / "nginx.conf", "-e", "stderr", "-g", options]
     with subprocess.Popen(command) as process:
         try:
             eventually(lambda: process.poll() is not None or is_listening(address, port))

@@ -25,7 +25,7 @@ from tests.machine import Machine, eventually
 from tests.ports import free_port
 from tests.scaleout import postgres
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(600)]
 
 MIB = 1 << 20
 GZIP = {"Content-Type": "application/gzip"}
@@ -170,7 +170,7 @@ def check_deleting_returns_space(machine, teacher):
 
 def check_postgresql(backup, again):
     """The backup goes into an empty PostgreSQL database, then over a full one, and comes out the same."""
-    with tempfile.TemporaryDirectory(dir="/tmp") as folder, postgres(Path(folder)) as url:  # where its user can read
+    with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         machine = Machine(environment={"DATABASE_URL": url})
         with machine.folder:
             machine.manage("restore", str(backup))

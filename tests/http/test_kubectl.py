@@ -16,7 +16,7 @@ import requests
 from tests.machine import ROOT, eventually
 from tests.ports import free_port
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 POD = """\
 apiVersion: v1

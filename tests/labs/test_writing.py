@@ -10,7 +10,7 @@ import requests
 
 from tests.machine import ROOT, Machine, eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 FIRST = (ROOT / "docs" / "labs.md").read_text().partition("## A first lab")[2].partition("\n## ")[0]
 FILES = re.findall(r"`(\S+)`:\n\n```\w+\n(.*?)```", FIRST, re.DOTALL)

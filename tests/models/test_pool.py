@@ -16,7 +16,7 @@ from cluster_viz.postgresql.base import DatabaseWrapper, writer_slots
 from tests.machine import eventually
 from tests.scaleout import postgres
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 
 def query(sql: str) -> object:
@@ -29,7 +29,7 @@ def test_threads_share_a_small_pool(settings, django_db_blocker):
     """One test, so that the server starts once."""
     settings.DATABASE_POOL = 2
     with ExitStack() as stack:
-        url = stack.enter_context(postgres(Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp")))))
+        url = stack.enter_context(postgres(Path(stack.enter_context(tempfile.TemporaryDirectory()))))
         stack.enter_context(django_db_blocker.unblock())
         database = ConnectionHandler({"default": database_url(url)}).settings["default"]
 

@@ -18,7 +18,7 @@ from tests.machine import eventually
 from tests.processes.test_wakeups import answers
 from tests.scaleout import postgres, redis_server
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.system]
 
 
 class Steps(threading.Event):
@@ -41,7 +41,7 @@ def test_a_worker_that_is_cut_off_from_postgresql_stops_its_heartbeats_until_it_
     settings, monkeypatch, django_db_blocker
 ):
     with ExitStack() as stack:
-        url = stack.enter_context(postgres(Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp")))))
+        url = stack.enter_context(postgres(Path(stack.enter_context(tempfile.TemporaryDirectory()))))
         settings.REDIS_URL = stack.enter_context(redis_server())
         line, key, steps = Wakeups(settings.REDIS_URL), ALIVE + own_queue("nodes"), Steps()
         eventually(lambda: answers(line))

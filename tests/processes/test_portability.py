@@ -66,6 +66,7 @@ def test_the_low_limit_on_open_files_of_macos_is_raised():
         resource.setrlimit(resource.RLIMIT_NOFILE, before)
 
 
+@pytest.mark.system
 def test_processes_are_listed_without_proc(tmp_path, monkeypatch):
     monkeypatch.setattr(listing, "PROC", tmp_path / "absent")
     with subprocess.Popen(["cat", "-u", "-"], stdin=subprocess.PIPE) as process:

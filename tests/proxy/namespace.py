@@ -1,6 +1,6 @@
 """A network namespace of its own with a real kernel's iptables in it, made by `unshare` and gone with its process.
 
-Needs root, and Debian's iptables and iproute2. The host's rules are never touched.
+A user namespace gives it root's rights there. The host's rules are never touched.
 """
 
 import json
@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+UNSHARE = ("unshare", "--map-root-user", "--net")
 NODE = "192.0.2.10"
 # What runs inside begins with this: a node with one interface, and the rules that were given.
 PRELUDE = """
@@ -65,7 +66,7 @@ def play(program: str, rules: str, **constants: Any) -> Any:
     restore, save = usable_tools()
     known = "".join(f"{name} = {value!r}\n" for name, value in {"NODE": NODE, **constants}.items())
     done = subprocess.run(
-        ["unshare", "-n", sys.executable, "-c", known + PRELUDE + program, restore, save],
+        [*UNSHARE, sys.executable, "-c", known + PRELUDE + program, restore, save],
         input=rules,
         capture_output=True,
         text=True,
@@ -91,9 +92,7 @@ def usable_tools() -> tuple[str, str]:
             continue
         rule = "-A POSTROUTING -m statistic --mode random --probability 0.5 -m comment --comment x -j MASQUERADE"
         probe = f"*nat\n{rule}\nCOMMIT\n"
-        done = subprocess.run(
-            ["unshare", "-n", restore], input=probe, capture_output=True, text=True, timeout=30, check=False
-        )
+        done = subprocess.run([*UNSHARE, restore], input=probe, capture_output=True, text=True, timeout=30, check=False)
         if done.returncode == 0:
             return restore, save
         failures.append(f"{flavour}: {done.stderr.strip()}")

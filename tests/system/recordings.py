@@ -1,10 +1,20 @@
-"""Where the recorded answers of a real server are, if they are there: beside the project, and no part of it."""
+"""Where the recorded responses of a real API server are. They are not part of this repository.
+
+`make test-system` ends by running this module, so that a passing run does not seem to include a replay that it left out.
+"""
+
+import os
+from pathlib import Path
 
 from tests.machine import ROOT
 
-SHARED = ROOT.parent / "shared"
-TOOL, FILES = SHARED / "tools" / "replay_answers.py", SHARED / "reference"
+FOLDER = Path(os.environ.get("RECORDINGS") or ROOT.parent / "shared")
+TOOL, FILES = FOLDER / "tools" / "replay_answers.py", FOLDER / "reference"
 
 
 def are_there() -> bool:
     return TOOL.is_file() and FILES.is_dir()
+
+
+if __name__ == "__main__" and not are_there():
+    print("Not run: tests/system/replay.py. It needs recordings of a real API server: see docs/contributing.md.")

@@ -222,7 +222,7 @@ def main() -> None:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp", ignore_cleanup_errors=True)))
         environment = {
             "DATABASE_URL": stack.enter_context(
-                postgres(Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))), BRIDGE)
+                postgres(Path(stack.enter_context(tempfile.TemporaryDirectory())), BRIDGE)
             ),
             "REDIS_URL": stack.enter_context(redis_server(BRIDGE)),
             "CLUSTER_VIZ_PUBLIC_URL": URL,

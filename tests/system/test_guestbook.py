@@ -5,7 +5,7 @@ import pytest
 from tests.machine import ClusterClient, Machine, eventually
 from tests.system import guestbook
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
 
 
 @pytest.fixture

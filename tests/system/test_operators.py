@@ -12,7 +12,7 @@ import pytest
 
 from tests.machine import ROOT, ClusterClient, Machine, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
 
 WEBSITE = "/apis/example.com/v1/namespaces/default/websites/blog"
 DEPLOYMENT = "/apis/apps/v1/namespaces/default/deployments/blog"
@@ -62,8 +62,8 @@ def test_a_kopf_operator_creates_scales_and_finalizes(cluster: ClusterClient, tm
 
 
 def test_helm_installs_a_chart_with_definitions_and_hooks(cluster: ClusterClient, tmp_path: Path) -> None:
-    program = shutil.which("helm", path=ROOT / ".venv/test-tools") or shutil.which("helm")
-    assert program, "this test needs Helm: run tests/prepare"
+    program = shutil.which("helm")
+    assert program, "this test needs Helm: run `make test-tools`"
 
     def helm(*arguments: str) -> None:
         subprocess.run([program, *arguments], env=environment(cluster, tmp_path), check=True, timeout=120)

@@ -14,7 +14,7 @@ import requests
 from tests.machine import ROOT, eventually
 from tests.scaleout import postgres, scaled_out
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
 
 # The command and the page wake a cluster first, and would wait for the writer there.
 DELETE = "from core.engine import clusters; clusters.delete(Cluster.objects.get())"

@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -15,7 +16,7 @@ from tests.machine import ONE_OF_EACH, ROOT, eventually
 from tests.ports import free_port, take
 from tests.scaleout import ROLES
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(400)]
 
 
 def blocks_of(*pages: str) -> list[tuple[str, str]]:
@@ -54,9 +55,10 @@ def newcomer() -> dict[str, str]:
 
 @pytest.fixture
 def clone(tmp_path: Path) -> Path:
-    """A fresh clone in a folder with a space in its name; it borrows this environment, which took minutes to install."""
+    """A copy without `.git`, with a space in its name. It borrows this environment, which took minutes to install."""
     folder = tmp_path / "cluster viz"
-    subprocess.run(["git", "clone", "--quiet", str(ROOT), str(folder)], check=True)
+    ignored = [line.strip("/") for line in (ROOT / ".gitignore").read_text().split()]
+    shutil.copytree(ROOT, folder, ignore=shutil.ignore_patterns(".git", *ignored))
     (folder / ".venv").symlink_to(sys.prefix)
     return folder
 

@@ -8,7 +8,7 @@ import pytest
 
 from tests.machine import ROOT
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(660)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(660)]
 
 
 def test_a_class_survives_the_loss_of_a_host(tmp_path):
@@ -20,7 +20,7 @@ def test_a_class_survives_the_loss_of_a_host(tmp_path):
     done = subprocess.run(
         [*unshare, sys.executable, "-m", "tests.system.several_hosts"],
         cwd=ROOT,
-        env=environment | {"PATH": f"{os.environ['PATH']}:/usr/sbin:/sbin", "TMPDIR": str(tmp_path)},
+        env=environment | {"TMPDIR": str(tmp_path)},
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         text=True,

@@ -54,6 +54,7 @@ def read_until(fd, expected):
     return seen
 
 
+@pytest.mark.system
 def test_kubectl_runs_commands_and_copies_files(cluster, tmp_path):
     said = cluster.kubectl("exec", "-i", "box", "--", "sh", "-c", "cat; exit 3", input="hello\n", check=False)
     assert said == "hello\ncommand terminated with exit code 3\n"
@@ -71,6 +72,7 @@ def test_kubectl_runs_commands_and_copies_files(cluster, tmp_path):
     assert re.search(r"^ +1 root .* nginx", debugging, re.MULTILINE)
 
 
+@pytest.mark.system
 def test_kubectl_run_gives_a_shell_and_removes_its_pod(cluster):
     ours, theirs = pty.openpty()
     terminal = dict.fromkeys(("stdin", "stdout", "stderr"), theirs)
@@ -89,6 +91,7 @@ def test_kubectl_run_gives_a_shell_and_removes_its_pod(cluster):
     os.close(theirs)
 
 
+@pytest.mark.system
 def test_kubectl_forwards_parallel_connections_to_a_service(cluster):
     cluster.kubectl("expose", "pod", "web", "--port=8080", "--target-port=80")
     with running(cluster, "port-forward", "--address=127.0.0.1", "service/web", ":8080") as kubectl:
@@ -125,6 +128,7 @@ def test_the_python_client_runs_commands_and_forwards_a_port(cluster):
         forward.websocket.shutdown()
 
 
+@pytest.mark.system
 def test_a_stream_works_while_paused_and_ends_with_its_host(cluster):
     machine = cluster.machine
 

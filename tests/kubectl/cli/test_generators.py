@@ -36,6 +36,7 @@ def test_manifests_are_those_that_kubectl_writes() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.system
 @pytest.mark.parametrize("command", [command for command in RECORDED if command.startswith("create ")])
 def test_what_was_recorded_is_what_kubectl_writes_today(command: str, tmp_path: Path) -> None:
     environment = {"PATH": os.environ["PATH"], "HOME": str(tmp_path)}  # no cluster is asked for these

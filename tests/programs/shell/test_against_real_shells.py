@@ -36,6 +36,7 @@ def differences(title, flavor):
     ("title", "flavor"),
     [(title, flavor) for title, (marks, _) in SECTIONS.items() for flavor in marks if flavor in SHELLS],
 )
+@pytest.mark.system
 def test_scripts_behave_as_with_the_real_shell(title, flavor):
     assert not "\n".join(differences(title, flavor))
 

@@ -174,6 +174,7 @@ class Author:
         return self.pick("f", "g", "d", "d/h", "d/e", "./f")
 
 
+@pytest.mark.system
 def test_random_scripts_behave_as_with_dash():
     for seed in cases(30, 3000):
         check_harmless(script := Author(seed).script())

@@ -36,6 +36,7 @@ def folder(tmp_path_factory):
 
 
 @pytest.mark.parametrize("command", COMMANDS)
+@pytest.mark.system
 def test_output_and_status(folder, command):
     argv = shlex.split(command)
     real_argv = argv if argv[0] in GNU_ONLY else ["busybox", *argv]

@@ -82,6 +82,7 @@ def box():
 
 
 @pytest.mark.parametrize("command", COMMANDS)
+@pytest.mark.system
 def test_output_and_status(box, command):
     argv = ["jq", *shlex.split(command)]
     real = subprocess.run(argv, input=INPUT.encode(), capture_output=True, timeout=30)

@@ -185,6 +185,7 @@ def run_simulated(flavor, commands):
 
 
 @pytest.mark.parametrize(("flavor", "line"), cases())
+@pytest.mark.system
 def test_a_tool_behaves_like_the_real_one(flavor, line, tmp_path):
     commands = [shlex.split(each) for each in line.removeprefix("sorted: ").split(" ; ")]
     (real, real_tree), (simulated, tree) = run_really(flavor, commands, tmp_path), run_simulated(flavor, commands)

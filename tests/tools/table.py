@@ -1,0 +1,65 @@
+"""Every program that `make test-system` and `make lint` need, and where it comes from."""
+
+import os
+from dataclasses import dataclass
+from pathlib import Path
+
+FOLDER = Path(__file__).resolve().parents[2] / ".venv" / "test-tools"
+LINKS = FOLDER / "bin"
+"""Links to the programs from conda-forge. Their dependencies' programs stay off the PATH."""
+
+
+@dataclass(frozen=True)
+class CondaTool:
+    """A conda-forge package. It gets its own folder below `FOLDER`, so it needs no root."""
+
+    package: str
+    version: str
+    programs: tuple[str, ...]
+
+    @property
+    def prefix(self) -> Path:
+        return FOLDER / self.package
+
+    @property
+    def spec(self) -> str:
+        return f"{self.package} {self.version}.*"
+
+
+@dataclass(frozen=True)
+class DebianTool:
+    """A Debian package that conda-forge does not have. Only root can install it."""
+
+    package: str
+    programs: tuple[str, ...]
+
+
+TOOLS: dict[str, CondaTool | DebianTool] = {
+    "kubectl": CondaTool("kubernetes-client", "1.32", ("kubectl",)),  # the version that the transcripts record
+    "Helm": CondaTool("kubernetes-helm", "4", ("helm",)),
+    "Node.js": CondaTool("nodejs", "22", ("node", "npm")),
+    "PostgreSQL": CondaTool("postgresql", "17", ("initdb", "pg_ctl", "createdb", "pg_dump", "psql")),
+    "nginx": CondaTool("nginx", "1", ("nginx",)),
+    "Redis": CondaTool("redis-server", "8", ("redis-server",)),  # `make test` uses the Valkey from PyPI
+    "jq": CondaTool("jq", "1.6", ("jq",)),  # the version that the simulated jq follows
+    "curl": CondaTool("curl", "8", ("curl",)),
+    "OpenSSL": CondaTool("openssl", "3", ("openssl",)),
+    "ps": CondaTool("procps-ng", "4", ("ps",)),
+    "Chromium": DebianTool("chromium-headless-shell", ("chromium-headless-shell",)),
+    "BusyBox": DebianTool("busybox", ("busybox",)),
+    "dash": DebianTool("dash", ("dash",)),
+    "iptables": DebianTool("iptables", ("iptables-restore",)),
+    "iproute2": DebianTool("iproute2", ("ip",)),
+    "namespaces": DebianTool("util-linux", ("unshare", "nsenter")),
+}
+
+BASE_PROGRAMS = (
+    *("make", "bash", "sh", "env", "awk", "sed", "cat", "cksum", "tail", "dirname", "basename"),
+    *("cp", "mkdir", "rm", "sleep", "diff"),
+)
+"""All that `make test` finds on its PATH besides Python: make, bash, and POSIX utilities that every system has."""
+
+
+def system_path() -> str:
+    """Return the PATH of the system tests. Debian keeps `ip` and `iptables` off an ordinary user's PATH."""
+    return os.pathsep.join([str(LINKS), os.environ["PATH"], "/usr/sbin", "/sbin"])
