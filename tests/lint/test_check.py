@@ -1,0 +1,41 @@
+"""Each JavaScript check fails on a new file that breaks it, and leaves an exempt file alone."""
+
+import shutil
+import subprocess
+
+import pytest
+
+from tests.machine import ROOT
+
+pytestmark = [pytest.mark.slow, pytest.mark.system]
+
+CHECKED = "// @ts-check\n"
+
+
+@pytest.mark.parametrize(
+    ("name", "source", "failing"),
+    [
+        pytest.param("static/js/new.js", CHECKED + "export const one = 1;\n", [], id="clean"),
+        pytest.param("static/js/new.js", CHECKED + "const one = 1;\n", ["eslint"], id="unused name"),
+        pytest.param("static/js/new.js", "export const one = 1;\n", ["eslint"], id="no @ts-check"),
+        pytest.param("static/js/new.js", CHECKED + "export const one=1\n", ["prettier"], id="format"),
+        pytest.param("static/js/new.js", CHECKED + "export const one = Math.abs('1');\n", ["tsc"], id="type"),
+        pytest.param("tests/new.test.mjs", "missing( )\n", ["eslint", "prettier"], id="test"),
+        pytest.param("static/js/zoom.js", "missing( )\n", [], id="exempt"),
+    ],
+)
+def test_checks_of_one_file(tmp_path, name, source, failing):
+    (tmp_path / "static" / "js").mkdir(parents=True)
+    (tmp_path / "tests").mkdir()
+    shutil.copy(ROOT / "tsconfig.json", tmp_path)
+    shutil.copy(ROOT / "static/js/model/feed-types.js", tmp_path / "static" / "js")
+    (tmp_path / name).write_text(source)
+    done = subprocess.run(["node", ROOT / "tests/lint/check.js"], cwd=tmp_path, capture_output=True, text=True)
+    failed = [line.removesuffix(" failed.") for line in done.stderr.splitlines() if line.endswith(" failed.")]
+    assert failed == failing, done.stdout + done.stderr
+    assert done.returncode == bool(failing)
+
+
+def test_every_exempt_file_exists():
+    patterns = [line for line in (ROOT / "tests/lint/exempt.txt").read_text().splitlines() if not line.startswith("#")]
+    assert [pattern for pattern in patterns if not any(ROOT.glob(pattern))] == []
