@@ -14,7 +14,7 @@ from core.kube.pods import containers_of, node_of
 from core.kube.quantities import count
 from core.kubelet.eviction.thresholds import allocatable
 from core.runtime.machine import capacity
-from core.runtime.service_links import links_of, service_variables
+from core.runtime.service_links import service_variables
 
 Find = Callable[[str, str], Obj | None]  # (resource, name) → the object in the pod's namespace
 
@@ -24,14 +24,6 @@ REFERENCE = re.compile(r"\$\$|\$\(([A-Za-z_.-][A-Za-z0-9_.-]*)\)")
 
 class ConfigError(Exception):
     """Something the environment names is not there; the message is the container's, while it waits."""
-
-
-def environment(
-    pod: Obj, container: Obj, find: Find, *, ip: str = "", host_ip: str = "", services: Iterable[Obj] = ()
-) -> dict[str, str]:
-    """All variables of `container` in order. `services`: those of all namespaces. Raises ConfigError."""
-    given = given_variables(hostname(pod), links_of(linked_services(pod, services)))
-    return {**given, **own_variables(pod, container, find, given, ip, host_ip)}
 
 
 def given_variables(host: str, links: str) -> Mapping[str, str]:

@@ -1,10 +1,10 @@
 """Everything about one container of a node, for whoever opens the box: image, layers, mount, `config.json`, system calls.
 
-Computed on demand from the runtime's records and the pod; reading it changes nothing.
+Computed on demand from the runtime's records, so it shows the container as it was created. Reading it changes nothing.
 """
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
 from posixpath import basename, normpath
 from typing import NamedTuple
 
@@ -12,15 +12,17 @@ from core.kernel.encoding import to_text
 from core.kernel.inodes import DIRECTORY
 from core.kube.objects import Obj, key_of
 from core.kube.pods import qos_class, runtime_uid
-from core.kubelet.environment import ConfigError, Find, environment
-from core.kubelet.node import internal_ip
+from core.kubelet.environment import Find
+from core.kubelet.eviction.outofmemory import adjustment_of
 from core.kubelet.pod.given import Files, files_in, files_of, is_service_account, sources_of
+from core.kubelet.pod.refusals import security_of
+from core.kubelet.redaction import redacted
 from core.kubelet.stats import node_stats
 from core.runtime import oci
-from core.runtime.cgroups import Limits, filesystem_path, limits_of
+from core.runtime.cgroups import Limits, applied_limits, filesystem_path, limits_of
 from core.runtime.cri import progress
 from core.runtime.disk import Disk
-from core.runtime.images import resolve
+from core.runtime.machine import counts_of
 from core.runtime.processor import cpu_stat
 from core.runtime.records import Container, StoredLayer
 from core.runtime.snapshots import Mount, mount_of
@@ -68,7 +70,7 @@ class Inspection:
 
 
 def inspect(
-    pod: Obj, name: str, disk: Disk, volumes: Volumes, now: float, find: Find, services: Iterable[Obj] = ()
+    pod: Obj, name: str, disk: Disk, volumes: Volumes, now: float, find: Find, *, hides_secrets: bool = False
 ) -> Inspection | None:
     """What the node knows of the container `name` of `pod`; None when it was never created there."""
     uid, spec = runtime_uid(pod), pod["spec"]
@@ -77,17 +79,14 @@ def inspect(
     stored = disk.images.get(attempts[-1].image) if attempts else None
     if container is None or stored is None:
         return None
-    made, limits, qos = attempts[-1], limits_of(container), qos_class(spec)
-    sandbox = disk.sandboxes.get(made.sandbox_id)
-    ip, host_ip = sandbox.ip if sandbox else "", internal_ip(disk.node)
-    try:
-        env = environment(pod, container, find, ip=ip, host_ip=host_ip, services=services)
-    except ConfigError:
-        env = {}
-    config = oci.config(pod, container, made, resolve(made.image), stored, env, limits, qos)
+    made, qos = attempts[-1], qos_class(spec)
+    shown = replace(made, config=redacted(made.config, container, find)) if hides_secrets else made
+    limits = replace(applied_limits(made.config), memory_request=limits_of(container).memory_request)
+    oom_score_adj = adjustment_of(made, pod, counts_of(disk.node)["memory"])
+    config = oci.config(shown, stored, spec, security_of(pod, container), qos, oom_score_adj)
     group, files = filesystem_path(qos, uid, made.id), limits.files()
     return Inspection(
-        made=made,
+        made=shown,
         layers=tuple(progress(stored, now)),
         mount=mount_of(made, stored),
         config=config,

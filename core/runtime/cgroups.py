@@ -13,6 +13,7 @@ from core.kube.objects import Obj
 from core.kube.packing import packed
 from core.kube.quantities import count
 from core.kube.remembering import remembered
+from core.runtime.records import Config
 
 PERIOD = 100_000  # microseconds
 PIDS_MAX = 4096  # podPidsLimit of this cluster's kubelets
@@ -52,6 +53,11 @@ class Limits:
             "memory.max": "max" if self.memory_limit is None else str(self.memory_limit),
             "pids.max": str(PIDS_MAX),
         }
+
+
+def applied_limits(config: Config) -> Limits:
+    """Return what a container's cgroup enforces. A memory request is not part of that."""
+    return Limits(config.cpu_request, config.cpu_limit, memory_limit=config.memory_limit)
 
 
 def limits_of(container: Obj) -> Limits:

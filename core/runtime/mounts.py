@@ -6,7 +6,7 @@ Every container gets these when it starts, so nothing here generates a file befo
 from collections import ChainMap
 from collections.abc import Sequence
 from functools import lru_cache, partial
-from typing import cast
+from typing import NamedTuple, cast
 
 from core.kernel.clock import SECOND
 from core.kernel.encoding import from_text, to_text
@@ -19,7 +19,7 @@ from core.runtime.devices import RUNTIME_LAYER
 from core.runtime.machine import counts_of
 from core.runtime.node_spec import node_spec
 from core.runtime.procfs import ProcFiles, generated
-from core.runtime.records import Container
+from core.runtime.records import Config, Container
 from core.runtime.trees import real_path, subtree
 from core.runtime.volume_mounts import (
     BLOCK,
@@ -45,6 +45,25 @@ NOT_A_DIRECTORY = (
     "dstFd=/proc/thread-self/fd/8, flags=0x5000: not a directory"
 )
 PLUGINS = {EMPTY_DIR: "empty-dir", "downwardAPI": "downward-api", SERVICE_ACCOUNT: "projected", DISK: "csi"}
+
+
+class KubeletFile(NamedTuple):
+    """A file that is mounted into every container."""
+
+    path: str
+    text: str
+    read_only: bool = False
+    mode: int = 0o644
+
+
+def kubelet_files(config: Config, hostname: str) -> tuple[KubeletFile, ...]:
+    """Return the hosts file, the host name, the resolver's configuration and the termination log."""
+    return (
+        KubeletFile("/etc/hosts", config.hosts),
+        KubeletFile("/etc/hostname", f"{hostname}\n", config.read_only),
+        KubeletFile("/etc/resolv.conf", config.resolv_conf, config.read_only),
+        KubeletFile(config.message_path, "", mode=0o666),
+    )
 
 
 class MountTable:
@@ -82,10 +101,7 @@ class MountTable:
                 is_generated=True,
             ),
             self._stored(SHARED_MEMORY, "/dev/shm", "shared memory", shared_memory, "/", device="shm"),
-            self._file("/etc/hosts", config.hosts, layers),
-            self._file("/etc/hostname", f"{hostname}\n", layers, read_only=config.read_only),
-            self._file("/etc/resolv.conf", config.resolv_conf, layers, read_only=config.read_only),
-            self._file(config.message_path, "", layers, mode=0o666),
+            *(self._file(file, layers) for file in kubelet_files(config, hostname)),
         ]
         for index, mount in enumerate(config.volume_mounts):
             table.append(self._volume(mount, index, mount_point(layers, mount.path)))
@@ -123,10 +139,9 @@ class MountTable:
             chroot=partial(node_spec, self.task, self.volumes, self.kernel, mount.read_only) if is_node else None,
         )
 
-    def _file(
-        self, path: str, text: str, layers: tuple[Layer, ...], *, read_only: bool = False, mode: int = 0o644
-    ) -> Mount:
+    def _file(self, file: KubeletFile, layers: tuple[Layer, ...]) -> Mount:
         """Return the mount of a file from the kubelet. If a process changes it, the container's own record stores it."""
+        path, text, read_only, mode = file
 
         def tree() -> Tree:
             if path not in self._trees:

@@ -1,22 +1,21 @@
 """The bundle's `config.json`: what the high level hands to the low level, in the OCI runtime specification's form (1.2).
 
-Built on demand from the image's config, the pod's spec and the container's record, never stored. What the pod says
-overrides what the image says: command over ENTRYPOINT, args over CMD, runAsUser over USER.
+Built on demand from the container's record, as the kernel's view of it is. The Pod supplies only what the simulated kernel
+does not enforce, such as security profiles and host namespaces. Those fields cannot change during a Pod's life.
 """
 
 from collections.abc import Mapping
 from typing import Any
 
 from core.kube.objects import Obj
-from core.runtime.accounts import user_of
 from core.runtime.capabilities import kept
-from core.runtime.cgroups import PERIOD, PIDS_MAX, Limits, oci_path
-from core.runtime.images import Image
-from core.runtime.records import ROOT, Container, StoredImage, User
+from core.runtime.cgroups import PERIOD, PIDS_MAX, Limits, applied_limits, oci_path
+from core.runtime.mounts import SHARED_MEMORY, kubelet_files, source_path
+from core.runtime.records import Container, StoredImage, User
 from core.runtime.snapshots import mount_of
-from core.runtime.specs import command_line
+from core.runtime.specs import Process, process_of
 
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+SANDBOXES = "containerd/io.containerd.grpc.v1.cri/sandboxes"
 MASKED = (
     "/proc/acpi",
     "/proc/asound",
@@ -58,59 +57,39 @@ SECCOMP_DEFAULT = {
 }
 
 
-def config(
-    pod: Obj,
-    container: Obj,
-    made: Container,
-    image: Image,
-    stored: StoredImage,
-    env: Mapping[str, str],
-    limits: Limits,
-    qos: str,
-) -> Obj:
-    """The `config.json` of a created container.
-
-    container   as the pod's spec has it;  made  as the node has it;  env  the pod's variables, already expanded
-    """
-    context = {**(pod["spec"].get("securityContext") or {}), **(container.get("securityContext") or {})}
-    privileged, user = bool(context.get("privileged")), user_of(image, context) or ROOT
-    pod_dir = f"/var/lib/kubelet/pods/{pod['metadata']['uid']}"
+def config(made: Container, stored: StoredImage, pod_spec: Obj, context: Obj, qos: str, oom_score_adj: int) -> Obj:
+    """Return the `config.json` of a created container. `context` is its security context."""
+    process, privileged = process_of(made), bool(context.get("privileged"))
+    namespace, _, pod_name = made.pod.partition("/")
     return {
         "ociVersion": "1.2.1",
         "process": {
-            "terminal": bool(container.get("tty")),
-            "user": _user(user),
-            "args": list(command_line(image, made.config)),
-            "env": [f"{name}={value}" for name, value in ({"PATH": PATH} | dict(image.env) | dict(env)).items()],
-            "cwd": container.get("workingDir") or "/",
-            "capabilities": _capabilities(context, user),
+            "terminal": made.config.tty,
+            **process_fields(process),
+            "capabilities": _capabilities(context, process.user),
             "rlimits": [{"type": "RLIMIT_NOFILE", "hard": 1048576, "soft": 1048576}],
             "noNewPrivileges": context.get("allowPrivilegeEscalation") is False,
-            "oomScoreAdj": oom_score(qos, limits),
+            "oomScoreAdj": oom_score_adj,
             **_labels(context),
         },
         "root": {
             "path": mount_of(made, stored).merged,
-            "readonly": bool(context.get("readOnlyRootFilesystem")),
+            "readonly": made.config.read_only,
         },
-        "hostname": str(pod["spec"].get("hostname") or pod["metadata"]["name"])[:63],
-        "mounts": [
-            {"destination": destination, "type": kind, "source": source, "options": options}
-            for destination, kind, source, options in BASE_MOUNTS
-        ]
-        + [_mount(mount, pod_dir) for mount in container.get("volumeMounts") or ()],
+        "hostname": process.hostname,
+        "mounts": _mounts(made, process.hostname),
         "annotations": {
             "io.kubernetes.cri.container-type": "container",
-            "io.kubernetes.cri.container-name": container["name"],
+            "io.kubernetes.cri.container-name": made.name,
             "io.kubernetes.cri.image-name": made.image,
             "io.kubernetes.cri.sandbox-id": made.sandbox_id,
-            "io.kubernetes.cri.sandbox-name": pod["metadata"]["name"],
-            "io.kubernetes.cri.sandbox-namespace": pod["metadata"].get("namespace", ""),
+            "io.kubernetes.cri.sandbox-name": pod_name,
+            "io.kubernetes.cri.sandbox-namespace": namespace,
         },
         "linux": {
-            "namespaces": _namespaces(pod, made.sandbox_id),
-            "resources": _resources(limits),
-            "cgroupsPath": oci_path(qos, pod["metadata"]["uid"], made.id),
+            "namespaces": _namespaces(pod_spec, made),
+            "resources": _resources(applied_limits(made.config)),
+            "cgroupsPath": oci_path(qos, made.pod_uid, made.id),
             "maskedPaths": [] if privileged else list(MASKED),
             "readonlyPaths": [] if privileged else list(READ_ONLY),
             **({} if privileged or not _confined(context) else {"seccomp": SECCOMP_DEFAULT}),
@@ -118,17 +97,15 @@ def config(
     }
 
 
-def oom_score(qos: str, limits: Limits, node_memory: int = 8 << 30) -> int:
-    """How gladly the kernel kills the process when memory runs out: 1000 first (kubelet `qos/policy.go`)."""
-    if qos == "Guaranteed":
-        return -997
-    if qos == "BestEffort":
-        return 1000
-    return min(max(1000 - 1000 * limits.memory_request // node_memory, 3), 999)
-
-
-def _user(user: User) -> Obj:
-    return {"uid": user.uid, "gid": user.gid, "additionalGids": list(user.groups)}
+def process_fields(process: Process) -> Obj:
+    """Return the user, command, environment and directory as `config.json` has them."""
+    user = process.user
+    return {
+        "user": {"uid": user.uid, "gid": user.gid, "additionalGids": list(user.groups)},
+        "args": list(process.args),
+        "env": [f"{name}={value}" for name, value in process.env.items()],
+        "cwd": process.cwd,
+    }
 
 
 def _capabilities(context: Mapping[str, Any], user: User) -> Obj:
@@ -164,18 +141,19 @@ def _labels(context: Mapping[str, Any]) -> Obj:
     return labels
 
 
-def _namespaces(pod: Obj, sandbox_id: str) -> list[Obj]:
+def _namespaces(spec: Obj, made: Container) -> list[Obj]:
     """Network, IPC and UTS are the sandbox's, joined by path; mount, PID and cgroup are the container's own."""
-    pause = f"/proc/{pid_of(sandbox_id)}/ns"
-    spec = pod["spec"]
+    pause = f"/proc/{pid_of(made.sandbox_id)}/ns"
     result = [{"type": "mount"}, {"type": "cgroup"}]
     for kind, host in (("network", "hostNetwork"), ("ipc", "hostIPC")):
         if not spec.get(host):
             result.append({"type": kind, "path": f"{pause}/{'net' if kind == 'network' else kind}"})
     if not spec.get("hostNetwork"):
         result.append({"type": "uts", "path": f"{pause}/uts"})
-    if spec.get("shareProcessNamespace"):
+    if made.config.shares_pids:
         result.append({"type": "pid", "path": f"{pause}/pid"})
+    elif made.config.pid_target:
+        result.append({"type": "pid", "path": f"/proc/{host_pid(made.config.pid_target, 1)}/ns/pid"})
     elif not spec.get("hostPID"):
         result.append({"type": "pid"})
     return result
@@ -184,6 +162,11 @@ def _namespaces(pod: Obj, sandbox_id: str) -> list[Obj]:
 def pid_of(sandbox_id: str) -> int:
     """The process id of the sandbox's pause container on the node: made up, the same every time."""
     return 1000 + int(sandbox_id[:6] or "0", 16) % 30_000
+
+
+def host_pid(container_id: str, pid: int) -> int:
+    """Return the number that a process of a container has on the node."""
+    return 100_000 + int(container_id[:8], 16) % 15_000 * 256 + pid % 256
 
 
 def _resources(limits: Limits) -> Obj:
@@ -196,7 +179,24 @@ def _resources(limits: Limits) -> Obj:
     return resources
 
 
-def _mount(mount: Obj, pod_dir: str) -> Obj:
-    options = ["rbind", "rprivate", "ro" if mount.get("readOnly") else "rw"]
-    source = f"{pod_dir}/volumes/{mount['name']}" + (f"/{mount['subPath']}" if mount.get("subPath") else "")
-    return {"destination": mount["mountPath"], "type": "bind", "source": source, "options": options}
+def _mounts(made: Container, hostname: str) -> list[Obj]:
+    """A later mount takes the place of an earlier one at the same path."""
+    pod, sandbox = f"/var/lib/kubelet/pods/{made.pod_uid}", f"{SANDBOXES}/{made.sandbox_id}"
+    sources = {
+        "/etc/hosts": f"{pod}/etc-hosts",
+        "/etc/hostname": f"/var/lib/{sandbox}/hostname",
+        "/etc/resolv.conf": f"/var/lib/{sandbox}/resolv.conf",
+        made.config.message_path: f"{pod}/containers/{made.name}/{made.id[:8]}",
+    }
+    rows = [
+        *BASE_MOUNTS,
+        _bind(SHARED_MEMORY.path, f"/run/{sandbox}/shm", read_only=False),
+        *(_bind(file.path, sources[file.path], file.read_only) for file in kubelet_files(made.config, hostname)),
+        *(_bind(mount.path, source_path(made, mount), mount.read_only) for mount in made.config.volume_mounts),
+    ]
+    by_path = {row[0]: row for row in rows}
+    return [dict(zip(("destination", "type", "source", "options"), row, strict=True)) for row in by_path.values()]
+
+
+def _bind(path: str, source: str, read_only: bool) -> tuple[str, str, str, list[str]]:
+    return path, "bind", source, ["rbind", "rprivate", "ro" if read_only else "rw"]

@@ -17,7 +17,7 @@ from core.kernel.state import Process
 from core.kernel.task import Task
 from core.kernel.version import KERNEL_BUILD, KERNEL_VERSION
 from core.runtime.capabilities import CAPABILITY_NUMBERS
-from core.runtime.cgroups import Limits
+from core.runtime.cgroups import applied_limits
 from core.runtime.disk import Disk
 from core.runtime.machine import SYSTEM_MEMORY, counts_of
 from core.runtime.processor import cpu_stat
@@ -75,8 +75,7 @@ class ProcFiles:
     def cgroup(self) -> Entry:
         """Return /sys/fs/cgroup."""
         container, now = self.disk.containers.records[self.task.id], self.kernel.now / SECOND
-        config = container.config
-        limits = Limits(config.cpu_request, config.cpu_limit, memory_limit=config.memory_limit).files()
+        limits = applied_limits(container.config).files()
         return {name: f"{value}\n" for name, value in limits.items()} | {
             "cgroup.controllers": "cpuset cpu io memory hugetlb pids\n",
             "cgroup.procs": lambda: "".join(f"{pid}\n" for pid in self.task.processes if pid > 0),

@@ -150,6 +150,7 @@ class Config:
     hosts: str = "127.0.0.1\tlocalhost\n"
     resolv_conf: str = ""
     image_description: str = ""  # of a teacher's own image, as it was when the container was created
+    oom_score_adj: int | None = None  # None in records of earlier releases
 
     @classmethod
     def from_row(cls, row: Row) -> Self:

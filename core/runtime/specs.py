@@ -1,6 +1,7 @@
 """Describes a container to the kernel, from its record and its image."""
 
 from functools import partial
+from typing import NamedTuple
 
 from core.kernel.encoding import from_text
 from core.kernel.processes import DEFAULT_PATH
@@ -13,19 +14,36 @@ from core.runtime.devices import RUNTIME_LAYER
 from core.runtime.images import Image, image_of
 from core.runtime.machine import counts_of
 from core.runtime.mounts import MountTable
-from core.runtime.records import ROOT, Config, Container
+from core.runtime.records import ROOT, Config, Container, User
 from core.runtime.rootfs import fallback_program, layers_of
 from core.runtime.service_links import service_variables
 from core.runtime.volumes import Volumes
 
 
-def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) -> Spec:
-    """Return the container's spec."""
+class Process(NamedTuple):
+    """How a container's processes start. The kernel, `config.json` and `crictl inspect` all read it from here."""
+
+    args: tuple[str, ...]
+    env: dict[str, str]
+    cwd: str
+    user: User
+    hostname: str
+
+
+def process_of(container: Container) -> Process:
+    """Return what the container's stored configuration and its image make of its process."""
     config, image = container.config, image_of(container.image, container.config.image_description)
     user, hostname = config.user or ROOT, config.hostname or container.pod.partition("/")[2]
     env = {"PATH": DEFAULT_PATH, "HOSTNAME": hostname, **dict(image.env)}
     env |= {**service_variables(config.services), **config.env}
     env.setdefault("HOME", listed.home if (listed := accounts_of(image).user(user.uid)) else "/")
+    return Process(command_line(image, config), env, config.cwd or image.working_dir, user, hostname)
+
+
+def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) -> Spec:
+    """Return the container's spec."""
+    config, image = container.config, image_of(container.image, container.config.image_description)
+    _, env, cwd, user, hostname = process_of(container)
     return Spec(
         name=container.name,
         image=image.name,
@@ -37,7 +55,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         read_only=config.read_only,
         writable=("/dev", *image.volumes),
         capacity=counts_of(task.pod.node)["ephemeral-storage"],
-        cwd=config.cwd or image.working_dir,
+        cwd=cwd,
         uid=user.uid,
         gid=user.gid,
         groups=user.groups,

@@ -170,7 +170,7 @@ def _root(config: Obj) -> Iterator[Call]:
     for mount in config["mounts"]:
         flags = "MS_BIND|MS_REC" if mount["type"] == "bind" else "|".join(_flags(mount["options"])) or "0"
         call = f'mount("{mount["source"]}", "{root}{mount["destination"]}", "{mount["type"]}", {flags})'
-        yield call, MOUNT_PURPOSES.get(mount["type"], noted("mount one of the Pod's volumes"))
+        yield call, MOUNT_PURPOSES[mount["type"]]
     yield f'mknodat("{root}/dev/null", S_IFCHR|0666, 1:3)', noted("create the standard device files")
     yield f'pivot_root("{root}", "{root}")', noted("make the merged layers the root directory")
     yield 'umount2(".", MNT_DETACH)', noted("unmount the old root, so the host's files are inaccessible")
@@ -239,7 +239,7 @@ MOUNT_PURPOSES = {
     "mqueue": noted("mount the message queues of the IPC namespace"),
     "sysfs": noted("mount /sys read-only"),
     "cgroup": noted("mount the container's cgroup read-only"),
-    "bind": noted("mount one of the Pod's volumes"),
+    "bind": noted("mount a volume, or a file that the node provides"),
 }
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubelet.environment import ConfigError, environment, expand
+from core.kubelet.environment import ConfigError, expand, given_variables, hostname, own_variables
 from core.runtime.service_links import links_of, service_variables
 from tests.kubelet.test_admission import pod
 
@@ -13,6 +13,11 @@ from tests.kubelet.test_admission import pod
 )
 def test_expansion(text: str, expanded: str) -> None:
     assert expand(text, {"A": "1"}) == expanded
+
+
+def environment(pod, container, find, ip=""):
+    given = given_variables(hostname(pod), "")
+    return {**given, **own_variables(pod, container, find, given, ip, "")}
 
 
 def test_environment_is_gathered_in_order() -> None:

@@ -21,7 +21,7 @@ def seen(box: Box, of: Obj, name: str = "c", now: float = 110.0) -> Inspection |
 def test_a_container_is_shown_as_its_node_has_it() -> None:
     box = Box("classroom")
     image = box.runtime.pull_image("nginx:1.27", 100.0)
-    made = box.start()
+    made = box.start(env={"HERE": "/tmp/x"}, cpu_request=100, cpu_limit=200)
     box.disk.take_changes()
     found = seen(box, pod())
     assert found
@@ -44,7 +44,7 @@ def test_a_pull_is_shown_on_its_way() -> None:
     assert 0 < sum(fetched for _, fetched in found.layers) < len(found.layers)
 
 
-def test_variables_that_cannot_be_made_are_left_out() -> None:
+def test_variables_come_from_the_record_and_not_from_the_pod() -> None:
     box = Box()
     box.runtime.pull_image("nginx:1.27", 100.0)
     box.start()

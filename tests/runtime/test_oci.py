@@ -5,22 +5,25 @@ from typing import Any
 
 import pytest
 
+from core.dashboard.inspect.container import facts
 from core.kube.objects import Obj
-from core.kubelet.inspection import inspect
 from core.runtime.capabilities import DEFAULT_CAPABILITIES
-from tests.runtime.boxes import Box
+from tests.dashboard.demo import moment_of
+from tests.world import World
 
-UID = "c12c38f5-ceae-44dd-8ba2-574dd400a6f4"
+pytestmark = pytest.mark.django_db
 
 
 def config(container: Obj | None = None, *, image: str = "nginx:1.27", **spec: Any) -> Obj:
     """Of a running container `c` with these fields, in a pod whose spec has these."""
-    box = Box()
-    box.runtime.pull_image(image, box.now)
-    box.start(image, args=tuple((container or {}).get("args", ())))
-    body = {"nodeName": "worker-1", "containers": [{"name": "c", "image": image, **(container or {})}], **spec}
-    pod = {"metadata": {"name": "web", "namespace": "default", "uid": "uid"}, "spec": body}
-    found = inspect(pod, "c", box.disk, box.runtime.volumes, box.now, lambda resource, name: None)
+    container = {"name": "c", "image": image, **(container or {})}
+    spec["volumes"] = [{"name": mount["name"], "emptyDir": {}} for mount in container.get("volumeMounts", ())]
+    world = World("demo", members=1, workers=1)
+    world.create(
+        "pods", {"metadata": {"name": "web", "namespace": "default"}, "spec": {"containers": [container], **spec}}
+    )
+    world.run(20)
+    found = facts.read(moment_of(world), "default", "web", "c").inside
     assert found
     return found.config
 
@@ -44,9 +47,9 @@ def allowed(*names: str) -> Obj:
         pytest.param({"tty": True}, "process.terminal", True, id="a-terminal"),
         pytest.param({}, "process.user", {"uid": 0, "gid": 0, "additionalGids": [0]}, id="root-by-the-image"),
         pytest.param(
-            {"securityContext": {"runAsUser": 7, "runAsGroup": 8, "supplementalGroups": [9]}},
+            {"securityContext": {"runAsUser": 7, "runAsGroup": 8}},
             "process.user",
-            {"uid": 7, "gid": 8, "additionalGids": [8, 9]},
+            {"uid": 7, "gid": 8, "additionalGids": [8]},
             id="somebody-by-the-pod",
         ),
         pytest.param({}, "process.capabilities.bounding", list(DEFAULT_CAPABILITIES), id="usual-capabilities"),
@@ -115,6 +118,10 @@ def test_namespaces_are_its_own_or_the_pod_s(spec: Obj, own: set[str], joined: s
     assert {each["type"] for each in found if "path" in each} == joined
 
 
+def test_supplemental_groups_are_listed() -> None:
+    assert config(securityContext={"supplementalGroups": [9]})["process"]["user"]["additionalGids"] == [0, 9]
+
+
 def test_users_of_images_are_numbers_or_taken_for_one() -> None:
     assert config(image="registry.k8s.io/pause:3.10")["process"]["user"] == {
         "uid": 65535,
@@ -125,6 +132,7 @@ def test_users_of_images_are_numbers_or_taken_for_one() -> None:
 
 def test_volumes_are_bound_from_the_pod_s_folder() -> None:
     mounts = [{"name": "v", "mountPath": "/a", "subPath": "x"}, {"name": "w", "mountPath": "/b", "readOnly": True}]
-    first, second = config({"volumeMounts": mounts})["mounts"][-2:]
-    assert (first["source"], first["options"][-1]) == ("/var/lib/kubelet/pods/uid/volumes/v/x", "rw")
+    first, second = (each for each in config({"volumeMounts": mounts})["mounts"] if each["destination"] in ("/a", "/b"))
+    assert first["source"].endswith("/volume-subpaths/v/c/0")
+    assert first["options"][-1] == "rw"
     assert (second["destination"], second["options"][-1]) == ("/b", "ro")

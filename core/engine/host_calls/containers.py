@@ -13,10 +13,11 @@ from core.kube.podlogs import LogCursor, LogOptions
 from core.programs.kubelet.runc import exec_error
 from core.runtime import logs
 from core.runtime.cri import UNKNOWN, UNKNOWN_CODE, Runtime
-from core.runtime.images import PullError, full_name, image_of
+from core.runtime.images import PullError, full_name
 from core.runtime.mounts import source_path
+from core.runtime.oci import host_pid, process_fields
 from core.runtime.records import Container, Sandbox, State
-from core.runtime.specs import command_line
+from core.runtime.specs import process_of
 from core.runtime.stats import usage
 from core.runtime.systemd.records import ACTIVE, CONTAINERD, UnitStates, socket_of
 
@@ -61,7 +62,7 @@ def list_all(call: Call) -> Json:
 def inspect(call: Call, id: str) -> Json:
     """Return what `list_all` omits about a container."""
     container = _container(call, id)
-    config = container.config
+    config, process = container.config, process_of(container)
     mounts = (
         {
             "containerPath": each.path,
@@ -71,10 +72,10 @@ def inspect(call: Call, id: str) -> Json:
         for each in config.volume_mounts
     )
     return {
-        "args": command_line(image_of(container.image, config.image_description), config),
-        "env": [f"{name}={value}" for name, value in config.env.items()],
+        **process_fields(process),
+        "hostname": process.hostname,
         "mounts": list(mounts),
-        "pid": host_pid(container, container.task.init) if container.task and container.task.processes else 0,
+        "pid": host_pid(container.id, container.task.init) if container.task and container.task.processes else 0,
     }
 
 
@@ -156,11 +157,6 @@ def execute(call: Call, id: str, argv: list[str], tty: bool, first_fd: int) -> N
     except SystemCallError as error:
         why = error.notice or exec_error(argv[0], error)
         raise HostCallError(f"OCI runtime exec failed: exec failed: unable to start container process: {why}") from None
-
-
-def host_pid(container: Container, pid: int) -> int:
-    """Return the number that a process of a container has on the node."""
-    return 100_000 + int(container.id[:8], 16) % 15_000 * 256 + pid % 256
 
 
 def _runtime(call: Call) -> Runtime:

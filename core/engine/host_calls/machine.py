@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 
 from core.engine.host_calls.call import Call
-from core.engine.host_calls.containers import host_pid
 from core.engine.nodes.systemd import UNITS
 from core.engine.nodes.topology import DAEMONS, KUBELET_HEALTH_PORT
 from core.kernel.calls.processes import ProcessInfo
@@ -16,6 +15,7 @@ from core.kernel.state import Json, Process
 from core.kernel.task import ANY_ADDRESS, Task
 from core.kubelet.stats import node_stats
 from core.models import State
+from core.runtime.oci import host_pid
 from core.runtime.records import Rules
 from core.runtime.systemd.records import KUBELET, UnitStates
 
@@ -52,7 +52,7 @@ def processes(call: Call) -> Json:
         if states is not None and (state := states.units[unit]).command
     ]
     for pid, task, each in _in_containers(call):
-        parent = host_pid(call.disk.containers.records[task.id], each.parent) if each.parent > 0 else 1
+        parent = host_pid(task.id, each.parent) if each.parent > 0 else 1
         letter = "Z" if each.status is not None else "T" if each.stopped else "R" if each.computing else "S"
         usage = each.started / SECOND, each.cpu_millis, each.memory_mib
         rows.append(ProcessInfo(pid, parent, each.uid, each.argv, letter, *usage, False, each.title))
@@ -93,7 +93,7 @@ def listeners(call: Call) -> Json:
             continue
         for each in task.state.listeners:
             name = task.processes[each.pid].argv[0].rpartition("/")[2][:15]
-            rows.append([each.protocol, f"{each.address}:{each.port}", host_pid(container, each.pid), name, False])
+            rows.append([each.protocol, f"{each.address}:{each.port}", host_pid(container.id, each.pid), name, False])
     proxy = f"{ANY_ADDRESS}:{DAEMONS['kube-proxy']}"
     is_running = call.engine.network.sources.states.get(f"kube-proxy/{call.node}") == State.RUNNING
     if is_running and all(address != proxy for _, address, *_ in rows):
@@ -115,4 +115,6 @@ def _in_containers(call: Call) -> Iterator[tuple[int, Task, Process]]:
     for container in call.disk.containers:
         task = call.engine.tasks.kernel.tasks.get(container.id)
         if task is not None and task is not call.task:
-            yield from ((host_pid(container, each.pid), task, each) for each in task.state.processes if not each.hidden)
+            yield from (
+                (host_pid(container.id, each.pid), task, each) for each in task.state.processes if not each.hidden
+            )

@@ -19,10 +19,9 @@ from core.kubelet.eviction.ranking import Candidate, ranked
 from core.kubelet.eviction.thresholds import INODES, STORAGE, Met, first_of, met_by
 from core.kubelet.stats import NEVER, NodeStats, at_worst, node_stats
 from core.runtime.cri import Runtime
-from core.runtime.images import resolve
 from core.runtime.oci import pid_of
 from core.runtime.records import Eviction, Pressures, Said, State
-from core.runtime.specs import command_line
+from core.runtime.specs import process_of
 
 EVERY = 10.0  # seconds; the kubelet's monitoring interval
 REST = (3600.0, 600.0, 60.0)  # seconds for which it need not look, if it is sure
@@ -151,6 +150,6 @@ class EvictionManager:
             return []
         pod, victim = found
         self.runtime.kill_container(victim, now, OOM_KILLED)
-        program = (command_line(resolve(victim.image), victim.config) or ("",))[0].rpartition("/")[2]
+        program = (process_of(victim).args or ("",))[0].rpartition("/")[2]
         self.events.warning(self.node, "SystemOOM", SYSTEM_OOM.format(process=program, pid=pid_of(victim.id)))
         return [pod]

@@ -15,15 +15,28 @@ from core.runtime.disk import Disk
 from core.runtime.records import Container, State
 
 GUARANTEED_ADJUSTMENT, BEST_EFFORT_ADJUSTMENT = -997, 1000
+BURSTABLE_MIN = 1000 + GUARANTEED_ADJUSTMENT  # the score of a Guaranteed container that uses all memory
 
 
 def adjustment(pod: Obj, name: str, memory: int) -> int:
     """`oom_score_adj` of a container, on a machine with so many bytes of `memory`."""
-    quality = qos_class(pod["spec"])
-    if quality in (GUARANTEED, BEST_EFFORT):
-        return GUARANTEED_ADJUSTMENT if quality == GUARANTEED else BEST_EFFORT_ADJUSTMENT
-    container = next((each for each in containers_of(pod["spec"]) if each["name"] == name), {})  # or ephemeral
-    return min(max(1000 - 1000 * limits_of(container).memory_request // memory, 2), 999)
+    spec = pod["spec"]
+    quality = qos_class(spec)
+    if quality == GUARANTEED or spec.get("priorityClassName") == "system-node-critical":
+        return GUARANTEED_ADJUSTMENT
+    if quality == BEST_EFFORT:
+        return BEST_EFFORT_ADJUSTMENT
+    container = next((each for each in containers_of(spec) if each["name"] == name), {})  # or ephemeral
+    request = limits_of(container).memory_request
+    if container in spec.get("initContainers", ()) and container.get("restartPolicy") == "Always":
+        request = max(request, min(limits_of(each).memory_request for each in spec["containers"]))
+    return min(max(1000 - 1000 * request // memory, BURSTABLE_MIN), BEST_EFFORT_ADJUSTMENT - 1)
+
+
+def adjustment_of(container: Container, pod: Obj, memory: int) -> int:
+    """Return the `oom_score_adj` that a container was created with. A resize does not change it."""
+    stored = container.config.oom_score_adj
+    return adjustment(pod, container.name, memory) if stored is None else stored
 
 
 def victim_of(
@@ -33,8 +46,7 @@ def victim_of(
     memory = stats.memory.capacity
     scored = [
         (
-            1000 * each.containers[container.name].memory_bytes // memory
-            + adjustment(each.pod, container.name, memory),
+            1000 * each.containers[container.name].memory_bytes // memory + adjustment_of(container, each.pod, memory),
             each,
             container,
         )

@@ -9,6 +9,7 @@ from typing import Any
 
 from core.kube.objects import Obj, annotations_of
 from core.kubelet.environment import ConfigError, expand, given_variables, hostname, linked_services, own_variables
+from core.kubelet.eviction.outofmemory import adjustment
 from core.kubelet.node import internal_ip
 from core.kubelet.pod.files import mounts_of
 from core.kubelet.pod.look import Kind, Look, Slot, policy_of
@@ -19,6 +20,7 @@ from core.runtime.accounts import user_of
 from core.runtime.annotations import settings_of
 from core.runtime.cgroups import limits_of
 from core.runtime.images import PullError, find_description, image_of
+from core.runtime.machine import counts_of
 from core.runtime.records import ROOT, TERMINATION_LOG, Config
 from core.runtime.service_links import links_of
 
@@ -66,6 +68,7 @@ def config_of(look: Look, slot: Slot) -> Config:
         volume_mounts=mounts_of(look, spec, variables),
         hosts=hosts_file(pod, ip),
         resolv_conf=resolv_conf(pod, look.settings.cluster_dns, look.settings.cluster_domain),
+        oom_score_adj=adjustment(pod, slot.name, counts_of(look.node)["memory"]),
         **_changeable(look, slot),
     )
 

@@ -126,11 +126,12 @@ def container_status(container: Record, details: Record) -> Record:
     status = container_object(container) | {"exitCode": container["code"], "mounts": details["mounts"]}
     status |= {f"{name}At": _time(container[name]) for name in ("created", "started", "finished")}
     status |= {name: container[name] for name in ("reason", "message")}
+    process = {name: details[name] for name in ("user", "args", "env", "cwd") if name in details}
     info = {
         "pid": details["pid"],
         "sandboxID": status.pop("podSandboxId"),
         "runtimeType": "io.containerd.runc.v2",
-        "runtimeSpec": {"process": {"args": details["args"], "env": details["env"]}},
+        "runtimeSpec": {"hostname": details.get("hostname", ""), "process": process},
     }
     return {"status": status, "info": info}
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from core.dashboard.inspect.silence import Barrier, Silence, silence_of
+from core.dashboard.inspect.veil import Veiled
 from core.kube.objects import Obj
 from core.kubelet.inspection import Inspection, inspect
 from core.language import tr
@@ -70,7 +71,8 @@ def read(moment: ClusterView, namespace: str, pod_name: str, name: str) -> Conta
     def find(kind: str, wanted: str) -> Obj | None:
         return moment.objects.get(kind, namespace, wanted)
 
-    found = inspect(pod, name, disk, moment.volumes(disk), moment.now, find, moment.objects.all("services"))
+    hides_secrets = isinstance(moment.objects, Veiled)
+    found = inspect(pod, name, disk, moment.volumes(disk), moment.now, find, hides_secrets=hides_secrets)
     if found is None:
         raise NothingThere(
             tr(
