@@ -25,7 +25,7 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
 
 def fill() -> None:
     """Write the rows directly, in the instance's own Django: 6,000 real runs would take hours."""
-    from core.labs.activities import activities
+    from core.labs.runs.activities import activities
     from core.models import Course, Enrollment, Student
 
     now = time.time()

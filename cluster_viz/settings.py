@@ -89,16 +89,16 @@ TEMPLATES = [
                 "core.dashboard.templatetags.formatting",
                 "core.dashboard.templatetags.translation",
                 "core.dashboard.templatetags.glossary",
-                "core.labs.translations",
+                "core.labs.parsing.translations",
             ],
         },
     },
 ]
 DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.dashboard.hooks)
-    "before_reset": "core.labs.views.lock_predictions",
+    "before_reset": "core.labs.pages.views.lock_predictions",
     "checkpoint_title": "core.labs.checkpoint_titles.with_titles_of",
-    "demo_scripts": "core.labs.scripts.script_registry.offered",
-    "lab_progress": "core.labs.progress.home_progress",
+    "demo_scripts": "core.labs.demos.script_registry.offered",
+    "lab_progress": "core.labs.runs.progress.home_progress",
 }
 
 # The kubectl that works in the page's terminal (core.kubectl.cli.binary); without one the verbs built in there do.
@@ -112,7 +112,7 @@ SLEEP_AFTER = environment.seconds_of("CLUSTER_VIZ_SLEEP", "minutes")
 # Idle wall-clock seconds after which a class is deleted (core.classroom.retention).
 KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")
 
-# Labs of one's own, besides those that ship (core.labs.registry).
+# Labs of one's own, besides those that ship (core.labs.loading.registry).
 LABS = [Path(folder)] if (folder := os.environ.get("CLUSTER_VIZ_LABS")) else []
 
 # SQLite: IMMEDIATE, because a deferred transaction that reads first fails with "database is locked" the moment another

@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from core.apiserver.verbs.effectless import TABLE, shown
 from core.labs.expressions import VARIABLES
-from core.labs.registry import lab_catalog
+from core.labs.loading.registry import lab_catalog
 from docs import cli, glossary, journal_events, questions
 from docs.packages import ROOT, as_layers, as_table
 

@@ -15,7 +15,7 @@ from django.db import transaction
 from core.dashboard.inspect.registry import PANELS
 from core.engine.lifecycle import servers
 from core.faults import act
-from core.labs.registry import lab_catalog
+from core.labs.loading.registry import lab_catalog
 from tests.dashboard.demo import moment_of, working_world
 from tests.world import World
 

@@ -12,9 +12,9 @@ from core.dashboard.inspect.panel_terms import PANEL_TERMS
 from core.dashboard.inspect.registry import PANELS
 from core.glossary import all_terms, find_term
 from core.glossary.terms import SOURCE
-from core.labs.fields import BadLab
-from core.labs.loader import read_steps
-from core.labs.text import html
+from core.labs.loading.loader import read_steps
+from core.labs.parsing.fields import BadLab
+from core.labs.parsing.text import html
 from core.language import speaking
 from core.management.commands import lab as lab_command
 from tests.world import World

@@ -9,7 +9,8 @@
     room/                                       the room view for the projector, and its polls
     retention, orphans, personal_data           deleting and exporting what is stored
 
-`core.labs.activities` starts and scores the runs, and `core.dashboard.guards` keeps each student inside their own clusters.
+`core.labs.runs.activities` starts and scores the runs, and
+`core.dashboard.guards` keeps each student inside their own clusters.
 
 May import: `dashboard`, `engine`, `journal`, `labs`, `language`, `models`, `processes`, `workstation`.
 Start with: `roster.py`.

@@ -13,7 +13,7 @@ from typing import Any
 from core.classroom.assignments import lab_of
 from core.classroom.progress import Seat
 from core.labs.answer_types import Choice, Say
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
 from core.labs.question import Question
 from core.labs.records import has_passed
 from core.labs.steps import Predict, Step

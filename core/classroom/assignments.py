@@ -7,9 +7,9 @@ from django.db.models import F, QuerySet
 from core.classroom import courses, runs
 from core.dashboard.errors import BadRequest
 from core.engine.loop.control import pause, resume
-from core.labs.activities import Choice, activities
-from core.labs.lab import Lab
-from core.labs.registry import UnknownLab
+from core.labs.loading.registry import UnknownLab
+from core.labs.model.lab import Lab
+from core.labs.runs.activities import Choice, activities
 from core.language import tr
 from core.models import Classroom, Course, Enrollment, Student
 

@@ -15,8 +15,8 @@ from core.classroom.lookup import course_to_edit
 from core.classroom.retention import forget_the_old, kept_until
 from core.dashboard.errors import BadRequest
 from core.dashboard.security import HtmxHttpRequest
-from core.labs.activities import activities
-from core.labs.registry import lab_catalog, lab_named
+from core.labs.loading.registry import lab_catalog, lab_named
+from core.labs.runs.activities import activities
 from core.language import tr
 from core.models import Classroom, Course, Student
 

@@ -8,7 +8,7 @@ from django import forms
 from core.classroom import dates, names
 from core.classroom.answers import Reveal
 from core.dashboard.forms import Choice, CommandForm, Text
-from core.labs.activities import activities
+from core.labs.runs.activities import activities
 from core.language import marked, tr
 from core.models import Student
 

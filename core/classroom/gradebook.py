@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from core.classroom import assignments, names
 from core.classroom.grades import Grade, Work, grade_of
-from core.labs.activities import activities
+from core.labs.runs.activities import activities
 from core.models import Classroom, Course, Enrollment, Student
 
 NO_WORK = Work()

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from core.classroom import dates
 from core.classroom.gradebook import Column, Gradebook, Row
 from core.classroom.grades import Grade
-from core.labs.report import BOM, harmless
+from core.labs.runs.report import BOM, harmless
 from core.language import marked, tr
 
 HEADINGS = (

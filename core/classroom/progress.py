@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from django.db.models import Q, QuerySet, TextField
 from django.db.models.functions import Cast
 
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
 from core.labs.records import has_passed
 from core.models import Classroom, Component, EtcdMember, State, Student
 from core.models.fields import load_json

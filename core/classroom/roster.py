@@ -9,8 +9,8 @@ from core.classroom import assignments, courses, names, recovery_words, runs
 from core.dashboard.errors import BadRequest
 from core.dashboard.guards.attempts import Tries
 from core.engine.clock import WallClock
-from core.labs.activities import LabActivity
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
+from core.labs.runs.activities import LabActivity
 from core.language import marked, tr
 from core.models import Classroom, Course, Enrollment, Student
 

@@ -18,8 +18,8 @@ from core.classroom import dates, scores, waiting
 from core.engine.clock import WallClock
 from core.engine.creation import clusters
 from core.engine.loop.control import pause
-from core.labs.activities import activities
 from core.labs.drills.jobs import JobFailed
+from core.labs.runs.activities import activities
 from core.language import retold, tr
 from core.models import Classroom, Cluster, Enrollment, Student
 from core.models.turns import turn

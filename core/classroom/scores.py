@@ -14,8 +14,8 @@ from django.dispatch import receiver
 
 from core.classroom.grades import Submission, adjusted
 from core.engine.clock import WallClock
-from core.labs.activities import Score, activities, score_changed
-from core.labs.registry import UnknownLab
+from core.labs.loading.registry import UnknownLab
+from core.labs.runs.activities import Score, activities, score_changed
 from core.models import Classroom, LabRun, Student
 from core.models.turns import turn
 

@@ -26,8 +26,8 @@ from core.dashboard.origins import absolute_url
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
 from core.engine.clock import WallClock
 from core.labs.game_days.activity import GameDayActivity, ranking
-from core.labs.lab import Lab
-from core.labs.report import as_csv
+from core.labs.model.lab import Lab
+from core.labs.runs.report import as_csv
 from core.language import ENGLISH, speaking, tr
 from core.models import Classroom, Enrollment, Student
 from core.models.prepared import prepared

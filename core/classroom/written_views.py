@@ -11,10 +11,10 @@ from django.views.decorators.http import require_http_methods
 
 from core.classroom import assignments, scores
 from core.classroom.lookup import course_to_edit
-from core.labs.lab import Lab
-from core.labs.numbers import read_number
+from core.labs.model.lab import Lab
+from core.labs.parsing.numbers import read_number
+from core.labs.runs.written_answers import BadAward, WrittenAnswer, award, written_answers
 from core.labs.steps import Write
-from core.labs.written_answers import BadAward, WrittenAnswer, award, written_answers
 from core.language import decimal, tr, trn
 from core.models import Course, LabRun, Student
 

@@ -7,7 +7,7 @@ from django.conf import settings
 
 from core.dashboard.api import paths as api
 from core.engine.history.clusterfile.reading import PLAIN_MAX
-from core.labs.uploads import PACKED_MAX
+from core.labs.authoring.uploads import PACKED_MAX
 from core.language import marked, tr
 
 KIB, MIB = 1 << 10, 1 << 20

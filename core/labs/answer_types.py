@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, ClassVar, Protocol
 
-from core.labs.numbers import read_number
+from core.labs.parsing.numbers import read_number
 from core.language import Quote, decimal, phrase
 
 Say = Callable[[str], str]

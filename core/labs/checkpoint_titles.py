@@ -4,8 +4,8 @@ Such a checkpoint stores the id of its step, or the name of its scene. The Check
 calls this module through a hook.
 """
 
-from core.labs.registry import lab_catalog
-from core.labs.scripts.script_registry import demo_scripts
+from core.labs.demos.script_registry import demo_scripts
+from core.labs.loading.registry import lab_catalog
 from core.language import Phrase
 from core.models import Cluster
 

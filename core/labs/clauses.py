@@ -4,8 +4,8 @@ from dataclasses import dataclass, replace
 
 from core.labs.cel_context import CelContext
 from core.labs.expressions import Expression, NotYet
-from core.labs.fields import Fields
-from core.labs.step import Finding, StepStatus
+from core.labs.model.step import Finding, StepStatus
+from core.labs.parsing.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ from dataclasses import fields, is_dataclass
 from typing import Any
 
 from core.labs.expressions import Expression
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
 
 SECONDS = 2  # of a processor
 ENTRIES, OBJECTS = 1000, 200  # of a long lab in a busy cluster

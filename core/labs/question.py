@@ -7,7 +7,7 @@ from typing import Any
 from core.labs.answer_types import ANSWERS, CLICKS, Answer, Choice, Click, Number, Order, key_of
 from core.labs.cel_context import CelContext
 from core.labs.expressions import Expression, NotYet
-from core.labs.fields import Fields
+from core.labs.parsing.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,8 +6,8 @@ from typing import Any
 
 from core.labs.cel_context import Mark
 from core.labs.drills.results import result_of
-from core.labs.hidden_parts import WHY, WHY_HIDDEN, covered
-from core.labs.lab import Lab
+from core.labs.model.hidden_parts import WHY, WHY_HIDDEN, covered
+from core.labs.model.lab import Lab
 from core.labs.question import Question, Truth
 from core.labs.steps import Broken, Diagnose, Predict
 from core.models import LabRun

@@ -15,11 +15,11 @@ from core.labs.drills import page as drill_page
 from core.labs.drills.session import lab_of
 from core.labs.game_days import page as game_day_page
 from core.labs.inputs import Inputs
-from core.labs.lab import Lab
-from core.labs.lab_run import LabSession, is_revealed
+from core.labs.loading.registry import is_current
+from core.labs.model.lab import Lab
+from core.labs.model.step import StepResult
 from core.labs.records import Fact
-from core.labs.registry import is_current
-from core.labs.step import StepResult
+from core.labs.runs.lab_run import LabSession, is_revealed
 from core.labs.steps import Predict
 from core.models import LabRun
 from core.readmodel.hidden_components import is_told

@@ -2,12 +2,12 @@
 
 from django.urls import path
 
-from core.labs import picture_views, upload_views, views
+from core.labs.demos import views as scripts
 from core.labs.drills import views as drills
 from core.labs.drills.saving import views as saving
 from core.labs.exams import views as exams
 from core.labs.game_days import views as game_days
-from core.labs.scripts import views as scripts
+from core.labs.pages import picture_views, upload_views, views
 
 urlpatterns = [
     path("labs/", views.labs, name="labs"),

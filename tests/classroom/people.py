@@ -10,7 +10,7 @@ from django.test import Client
 from cluster_viz.public import parse_origin
 from core.classroom import roster
 from core.dashboard.access.links import key_of, share
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Classroom, Cluster, Course, Enrollment, Student
 from tests.world import World
 

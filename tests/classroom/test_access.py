@@ -17,7 +17,7 @@ from django.utils import timezone
 from core.apiserver.http.certificates import ALWAYS
 from core.classroom import roster
 from core.dashboard.access.sessions import SessionStore
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import ApiToken, Cluster
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 
 from core.classroom import progress
 from core.classroom.console_rows import render_rows
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Cluster, Component, Course, Enrollment, LabRun, Student
 
 pytestmark = pytest.mark.django_db

@@ -12,7 +12,7 @@ from django.test import Client
 from core.classroom import dates
 from core.dashboard.access.student_sessions import record_seen
 from core.engine.creation import clusters
-from core.labs.activities import assign_cluster
+from core.labs.runs.activities import assign_cluster
 from core.models import Classroom, Cluster, Course, Enrollment, Student
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from core.classroom import roster
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Course, Student
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

@@ -18,7 +18,7 @@ from core.engine.lifecycle import checkpoint
 from core.hosting import limits
 from core.hosting.bodies import limit_of
 from core.journal.events import Continued
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Classroom, Cluster, Enrollment, LabRun, Student
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

@@ -9,8 +9,8 @@ from django.test import Client
 from core.classroom import roster, student_views
 from core.dashboard.guards.attempts import Tries
 from core.engine.roles import NODES, ROLES
-from core.labs.activities import LabActivity
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
+from core.labs.runs.activities import LabActivity
 from core.models import Cluster, RoleState, ServerLoad, Student, WaitingStudent
 from core.processes import load_monitor
 

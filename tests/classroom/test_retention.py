@@ -5,7 +5,7 @@ import time
 import pytest
 
 from core.classroom import retention, roster
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Cluster, Course, Enrollment, Student
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

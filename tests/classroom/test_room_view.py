@@ -10,9 +10,9 @@ from core.classroom import courses, roster
 from core.classroom.answers import Reveal
 from core.classroom.room import views
 from core.classroom.room.lab_polls import lab_chart
-from core.labs.activities import activities
 from core.labs.answer_types import Click, Number
-from core.labs.registry import drill_catalog, lab_named
+from core.labs.loading.registry import drill_catalog, lab_named
+from core.labs.runs.activities import activities
 from core.models import Classroom, Enrollment, OwnPoll, Student, Vote
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -15,7 +15,7 @@ from bench.restarting import kill_all
 from bench.student import MERGE
 from core.classroom import dates
 from core.labs.drills.steps import Cause
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from tests.chromium import chromium
 from tests.machine import Machine
 

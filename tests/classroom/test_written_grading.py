@@ -3,8 +3,8 @@
 import pytest
 
 from core.classroom import roster
-from core.labs.lab_run import LabSession
-from core.labs.loader import read_lab
+from core.labs.loading.loader import read_lab
+from core.labs.runs.lab_run import LabSession
 from tests.labs.test_authoring import home, write_lab
 
 __all__ = ["home"]

@@ -12,8 +12,8 @@ from django.template.loader import render_to_string
 from playwright.sync_api import Browser, Page, expect
 
 from core.faults import act
-from core.labs.scripts.script_registry import demo_scripts
-from core.labs.scripts.views import told
+from core.labs.demos.script_registry import demo_scripts
+from core.labs.demos.views import told
 from tests.chromium import chromium
 from tests.dashboard.demo import working_world
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes

@@ -14,7 +14,7 @@ from core.classroom.room.lab_polls import lab_chart
 from core.classroom.room.own_polls import LETTERS
 from core.classroom.room.views import qr_code
 from core.labs.answer_types import Choice
-from core.labs.registry import lab_catalog
+from core.labs.loading.registry import lab_catalog
 from core.language import speaking
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels
 from tests.machine import ROOT

@@ -3,7 +3,7 @@
 import pytest
 
 from core.labs.drills import jobs
-from core.labs.registry import DRILLS
+from core.labs.loading.registry import DRILLS
 from tests.soak import cases
 
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())

@@ -8,12 +8,12 @@ import zipfile
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.labs import uploads
+from core.labs.authoring import uploads
 from core.labs.drills.session import DrillSession, lab_of
 from core.labs.drills.starting import start_drill
-from core.labs.fields import BadLab
-from core.labs.loader import read_lab, source_texts
-from core.labs.registry import DRILLS, drill_catalog, lab_catalog
+from core.labs.loading.loader import read_lab, source_texts
+from core.labs.loading.registry import DRILLS, drill_catalog, lab_catalog
+from core.labs.parsing.fields import BadLab
 
 SAMPLE = DRILLS / "37-service-unreachable"
 FILES = {

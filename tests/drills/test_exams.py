@@ -10,14 +10,15 @@ from django.test import Client
 from core.classroom import assignments, courses, roster, runs
 from core.classroom.assignments import Schedule
 from core.classroom.grades import Submission
-from core.labs.activities import Score, activities
-from core.labs.drills import checks, jobs
+from core.labs.drills import jobs
 from core.labs.drills.drill import DOMAINS
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.verdict import Verdict
 from core.labs.exams import ending, running
 from core.labs.exams.formats import FORMATS, DrawnTask, draw
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
+from core.labs.runner import checks
+from core.labs.runs.activities import Score, activities
 from core.models import Cluster, Exam, ExamTask, LabRun, Student
 from tests.drills.test_runs import NAME, SEED, Learner, broken_cluster
 

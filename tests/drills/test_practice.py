@@ -9,7 +9,7 @@ from core.engine.clock import ManualClock
 from core.labs.drills import jobs, practice
 from core.labs.drills.timeline import timeline_of
 from core.labs.drills.verdict import Verdict
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Cluster, LabRun
 from tests.drills.test_runs import NAME, Learner, broken_cluster
 from tests.workstation.learner import learner_at

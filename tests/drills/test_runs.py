@@ -10,12 +10,13 @@ from django.core.management import call_command
 
 from core.engine.clock import ManualClock
 from core.engine.history.past import earliest
-from core.labs.drills import checks, jobs
+from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.results import DrillResult, result_of
 from core.labs.drills.verdict import Verdict
-from core.labs.grading import grade
-from core.labs.registry import DRILLS, lab_named
+from core.labs.loading.registry import DRILLS, lab_named
+from core.labs.runner import checks
+from core.labs.runs.grading import grade
 from core.models import ClusterObject, JournalEntry, LabRun, Revision
 from tests.world import World
 

@@ -9,15 +9,15 @@ import pytest
 import yaml
 from django.core import signing
 
+from core.labs.authoring.uploads import remove
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.saving import views
 from core.labs.drills.saving.files import as_markdown, as_yaml
 from core.labs.drills.saving.manifests import merge_patch
-from core.labs.loader import read_lab
-from core.labs.registry import drill_catalog
-from core.labs.text import displayed_text, html, misfits
-from core.labs.uploads import remove
-from core.labs.variants import VARIABLE
+from core.labs.loading.loader import read_lab
+from core.labs.loading.registry import drill_catalog
+from core.labs.parsing.text import displayed_text, html, misfits
+from core.labs.parsing.variants import VARIABLE
 from core.models import Cluster
 from tests.dashboard.hand import kubectl
 from tests.world import World

@@ -21,8 +21,8 @@ from core.dashboard.inspect.registry import PANELS
 from core.dashboard.routing import SOCKETS
 from core.engine.lifecycle.servers import server_of
 from core.labs.drills import jobs
-from core.labs.drills.virtual_cluster import VirtualCluster
-from core.labs.registry import DRILLS
+from core.labs.loading.registry import DRILLS
+from core.labs.runner.virtual_cluster import VirtualCluster
 from core.models import Cluster, ClusterObject, Component, EtcdMember, Fault
 from core.readmodel.secrecy import CLOSED
 from tests.classroom.people import address_of

@@ -3,7 +3,7 @@
 import pytest
 
 from core.labs.game_days import proofs
-from core.labs.registry import GAME_DAYS, game_day_catalog, lab_catalog
+from core.labs.loading.registry import GAME_DAYS, game_day_catalog, lab_catalog
 from tests.soak import cases
 
 FOLDERS = sorted(path for path in GAME_DAYS.iterdir() if path.is_dir())

@@ -10,13 +10,14 @@ from core.classroom import assignments, courses, roster
 from core.engine.clock import ManualClock
 from core.engine.injection import chaos
 from core.engine.injection.dispatch import do
-from core.labs.drills import checks, jobs
+from core.labs.drills import jobs
 from core.labs.drills.proofs import START
 from core.labs.drills.script import read_script
 from core.labs.game_days import starting
 from core.labs.game_days.budget import Result
 from core.labs.game_days.measuring import measure
-from core.labs.registry import GAME_DAYS, lab_named
+from core.labs.loading.registry import GAME_DAYS, lab_named
+from core.labs.runner import checks
 from core.models import Cluster, Component, ExperimentRun, LabRun, Programme
 from tests.world import World
 

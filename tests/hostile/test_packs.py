@@ -10,9 +10,9 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from core.labs import uploads
-from core.labs.registry import lab_catalog, uploads_folder
-from core.labs.uploads import BadPack, install, remove, unpack
+from core.labs.authoring import uploads
+from core.labs.authoring.uploads import BadPack, install, remove, unpack
+from core.labs.loading.registry import lab_catalog, uploads_folder
 from core.models import Cluster
 
 CARD = """title: Mine

@@ -19,7 +19,7 @@ from core.classroom import roster
 from core.engine.history import forks
 from core.hosting import limits
 from core.hosting.limits import MIB
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Cluster
 from tests.hosting.asgi import request
 from tests.world import World

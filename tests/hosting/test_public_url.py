@@ -11,7 +11,7 @@ from core.apiserver.http.certificates import server_certificate
 from core.classroom import roster
 from core.engine.creation import clusters
 from core.engine.lifecycle.addresses import web_url
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 
 URL = "https://k8s.example:8443"
 

@@ -11,7 +11,7 @@ from django.db import connection, connections
 from core.classroom import courses, roster
 from core.engine.creation import clusters
 from core.engine.lifecycle import servers
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import JournalEntry, space
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

@@ -12,8 +12,8 @@ from playwright.sync_api import Locator, Position, expect
 
 from core.faults import VERBS
 from core.impairments import BY_VERB
-from core.labs.lab import Lab
-from core.labs.loader import read_lab
+from core.labs.loading.loader import read_lab
+from core.labs.model.lab import Lab
 from core.why.silence import panel_of
 from tests.labs.hands import Mouse
 from tests.labs.naming import Seen, named

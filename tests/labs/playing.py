@@ -2,9 +2,9 @@
 
 from core.faults import act
 from core.kubectl.client import Client
-from core.labs.scripts.cluster_driver import ClusterDriver
-from core.labs.scripts.playback import Playback
-from core.labs.scripts.script import Script
+from core.labs.demos.playback import Playback
+from core.labs.demos.script import Script
+from core.labs.runner.cluster_driver import ClusterDriver
 from core.models import Showing
 from core.readmodel.cluster_view import ClusterView
 from tests.dashboard.demo import moment_of

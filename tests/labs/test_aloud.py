@@ -7,8 +7,8 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
 from core.labs.drills.steps import DRILL_STEPS
-from core.labs.loader import read_lab
-from core.labs.registry import builtin_folders
+from core.labs.loading.loader import read_lab
+from core.labs.loading.registry import builtin_folders
 from core.labs.steps import KINDS
 from tests.hostile.test_packs import packed
 from tests.labs.hands import Mouse

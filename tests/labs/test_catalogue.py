@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 import core.labs
-from core.labs.grading import grade
-from core.labs.registry import builtin_folders
+from core.labs.loading.registry import builtin_folders
+from core.labs.runs.grading import grade
 from tests.labs import words
 from tests.labs.onlooker import Onlooker
 from tests.scenarios import transcript

@@ -8,10 +8,10 @@ import pytest
 from core.kubectl.cli.grammar import parse_command
 from core.kubectl.cli.line import read
 from core.kubectl.cli.verbs.table import perform
-from core.labs.curriculum import BASICS
-from core.labs.loader import read_lab
-from core.labs.registry import builtin_folders
-from core.labs.step import Step
+from core.labs.loading.curriculum import BASICS
+from core.labs.loading.loader import read_lab
+from core.labs.loading.registry import builtin_folders
+from core.labs.model.step import Step
 from tests.dashboard.hand import client_of, kubectl
 from tests.labs import words
 from tests.labs.test_catalogue import CATALOGUE

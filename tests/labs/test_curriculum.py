@@ -2,9 +2,9 @@
 
 import re
 
-from core.labs.curriculum import BASICS, INTERNALS, OPERATIONS, lab_parts
-from core.labs.registry import lab_catalog
-from core.labs.text import html
+from core.labs.loading.curriculum import BASICS, INTERNALS, OPERATIONS, lab_parts
+from core.labs.loading.registry import lab_catalog
+from core.labs.parsing.text import html
 
 REFERENCE = re.compile(r"\blabs? (\d+(?:(?:,| and| or| to) \d+)*)", re.IGNORECASE)
 

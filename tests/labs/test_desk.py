@@ -8,9 +8,9 @@ from django.test import Client
 
 from core.engine.clock import WallClock
 from core.faults import act
-from core.labs.curriculum import ORDER
-from core.labs.lab_run import LabSession
-from core.labs.registry import lab_catalog, lab_named
+from core.labs.loading.curriculum import ORDER
+from core.labs.loading.registry import lab_catalog, lab_named
+from core.labs.runs.lab_run import LabSession
 from core.models import Cluster, Component, LabRun
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -10,9 +10,9 @@ import requests
 from playwright.sync_api import Browser, Page, expect
 
 from core.kube.objects import is_true
-from core.labs.lab import Lab
-from core.labs.loader import read_lab
-from core.labs.registry import builtin_folders
+from core.labs.loading.loader import read_lab
+from core.labs.loading.registry import builtin_folders
+from core.labs.model.lab import Lab
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.machine import ClusterClient, Machine, eventually
 from tests.soak import IS_SOAK

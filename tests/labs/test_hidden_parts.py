@@ -6,9 +6,9 @@ import re
 import pytest
 from django.test import Client
 
-from core.labs.hidden_parts import covered, parts_of
-from core.labs.lab_run import LabSession
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
+from core.labs.model.hidden_parts import covered, parts_of
+from core.labs.runs.lab_run import LabSession
 from core.models import Cluster, Component, LabRun, State
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -9,10 +9,10 @@ from django.core.management.base import CommandError
 
 from core.labs.answer_types import BadAnswer, Choice, Click, Number, Order
 from core.labs.expressions import BadExpression, Expression, NotYet
-from core.labs.fields import BadLab
-from core.labs.loader import read_lab
+from core.labs.loading.loader import read_lab
+from core.labs.parsing.fields import BadLab
+from core.labs.parsing.text import html
 from core.labs.steps import KINDS
-from core.labs.text import html
 
 CARD = """title: A lab
 about: Of nothing.

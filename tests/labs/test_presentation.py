@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from core.dashboard.inspect.registry import PANELS
-from core.labs.fields import BadLab, read_fields
-from core.labs.presentation import SUBJECT_KINDS, Presentation
+from core.labs.parsing.fields import BadLab, read_fields
+from core.labs.parsing.presentation import SUBJECT_KINDS, Presentation
 
 
 def read(text: str) -> Presentation:

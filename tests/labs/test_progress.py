@@ -6,11 +6,11 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.labs import registry
-from core.labs.lab import Lab
-from core.labs.loader import lab_name
-from core.labs.progress import progress
-from core.labs.registry import lab_catalog
+from core.labs.loading import registry
+from core.labs.loading.loader import lab_name
+from core.labs.loading.registry import lab_catalog
+from core.labs.model.lab import Lab
+from core.labs.runs.progress import progress
 from core.models import LabRun
 from tests.markup import compact
 

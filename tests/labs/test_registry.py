@@ -8,8 +8,8 @@ from django.core.management import call_command
 from django.core.management.base import CommandError
 from django.test import Client
 
-from core.labs.presentation import Presentation
-from core.labs.registry import lab_catalog, lab_named
+from core.labs.loading.registry import lab_catalog, lab_named
+from core.labs.parsing.presentation import Presentation
 from core.labs.steps import Broken
 from core.models import LabRun
 from tests.labs.test_loader import CARD, STEP

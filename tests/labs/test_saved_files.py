@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from core.labs import uploads
-from core.labs.fields import BadLab
-from core.labs.loader import read_lab, read_steps
-from core.labs.registry import lab_catalog, lab_named, uploads_folder
-from core.labs.scripts.script import read_script
-from core.labs.scripts.script_registry import SHIPPED
-from core.labs.uploads import BadPack, install, remove, unpack
+from core.labs.authoring import uploads
+from core.labs.authoring.uploads import BadPack, install, remove, unpack
+from core.labs.demos.script import read_script
+from core.labs.demos.script_registry import SHIPPED
+from core.labs.loading.loader import read_lab, read_steps
+from core.labs.loading.registry import lab_catalog, lab_named, uploads_folder
+from core.labs.parsing.fields import BadLab
 from tests.engine.test_files import SAVED, full_disk
 from tests.hostile.test_packs import CARD, LESSON, SOUND, packed
 

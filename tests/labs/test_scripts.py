@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from core.labs.fields import BadLab
-from core.labs.presentation import Presentation
-from core.labs.scripts.playback import Playback
-from core.labs.scripts.script import PAUSE, read_script
-from core.labs.scripts.script_registry import ORDER, SHIPPED, demo_scripts
+from core.labs.demos.playback import Playback
+from core.labs.demos.script import PAUSE, read_script
+from core.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
+from core.labs.parsing.fields import BadLab
+from core.labs.parsing.presentation import Presentation
 from core.models import Showing
 from tests.labs.playing import VirtualHand, settle, shown
 from tests.scenarios import transcript

@@ -5,9 +5,9 @@ import io
 import pytest
 
 from core.engine.history import forks
-from core.labs import setup_runner
 from core.labs.drills import jobs
-from core.labs.grading import grade
+from core.labs.runs import setup_runner
+from core.labs.runs.grading import grade
 from core.models import ClusterObject, Fault, JournalEntry
 from tests.labs.test_authoring import CARD, Learner, home, write_lab
 

@@ -5,13 +5,13 @@ import io
 import pytest
 
 from core.classroom import actions, answers, progress, roster
-from core.labs.fields import BadLab
-from core.labs.grading import OTHER_EDITION, grade
-from core.labs.loader import read_lab, read_steps
-from core.labs.registry import lab_named
-from core.labs.report import side_by_side, spreadsheet
-from core.labs.submissions import Origin, create_submission
-from core.labs.views import session_of
+from core.labs.loading.loader import read_lab, read_steps
+from core.labs.loading.registry import lab_named
+from core.labs.pages.views import session_of
+from core.labs.parsing.fields import BadLab
+from core.labs.runs.grading import OTHER_EDITION, grade
+from core.labs.runs.report import side_by_side, spreadsheet
+from core.labs.runs.submissions import Origin, create_submission
 from core.models import Cluster
 
 CARD = """title: A lab

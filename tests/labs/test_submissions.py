@@ -14,9 +14,9 @@ from django.test import Client
 
 from core.engine.history.clusterfile import BadFile
 from core.engine.history.forks import unpack
-from core.labs.grading import Grade, grade
-from core.labs.report import harmless
-from core.labs.submissions import Origin
+from core.labs.runs.grading import Grade, grade
+from core.labs.runs.report import harmless
+from core.labs.runs.submissions import Origin
 from core.models import Cluster
 from tests.labs import words
 from tests.labs.test_catalogue import CATALOGUE

@@ -9,7 +9,7 @@ from core.kube.errors import Unavailable
 from core.kube.objects import condition
 from core.kube.resources import LEASES
 from core.kubectl.cli.invocation import told
-from core.labs.registry import CATALOGUE
+from core.labs.loading.registry import CATALOGUE
 from tests.labs import words
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

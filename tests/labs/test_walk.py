@@ -10,8 +10,8 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from core.faults import VERBS
-from core.labs.loader import read_lab
-from core.labs.registry import builtin_folders
+from core.labs.loading.loader import read_lab
+from core.labs.loading.registry import builtin_folders
 from tests.dashboard.staging import scripts_held
 from tests.labs.hands import Finger, Keys, Mouse
 from tests.labs.player import Player

@@ -12,11 +12,11 @@ from core.engine.lifecycle.status import cluster_status
 from core.kubectl.manifest import applying, editing
 from core.kubectl.object_actions import place
 from core.kubectl.target import Target
-from core.labs.lab import Beginning, find_step
-from core.labs.lab_run import Fact, LabSession
-from core.labs.loader import read_lab
-from core.labs.step import StepResult
-from core.labs.submissions import create_submission
+from core.labs.loading.loader import read_lab
+from core.labs.model.lab import Beginning, find_step
+from core.labs.model.step import StepResult
+from core.labs.runs.lab_run import Fact, LabSession
+from core.labs.runs.submissions import create_submission
 from core.models import Cluster, LabRun
 from core.readmodel.cluster_view import ClusterView
 from tests.dashboard.demo import moment_of

@@ -9,14 +9,14 @@ from django.test import Client
 from django.urls import reverse
 
 from core.classroom import roster
-from core.labs.loader import read_lab
-from core.labs.registry import builtin_folders, lab_named
-from core.labs.scripts.script_registry import SHIPPED, captions_of, demo_scripts, script_named
+from core.labs.authoring.uploads import BadPack, unpack
+from core.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts, script_named
+from core.labs.loading.loader import read_lab
+from core.labs.loading.registry import builtin_folders, lab_named
+from core.labs.loading.translatable import texts_of
+from core.labs.parsing.text import html
+from core.labs.parsing.translations import FILES, read_translations, updated
 from core.labs.steps.build import Build, judged
-from core.labs.text import html
-from core.labs.translatable import texts_of
-from core.labs.translations import FILES, read_translations, updated
-from core.labs.uploads import BadPack, unpack
 from core.language import speaking
 from core.models import LabRun
 from docs.messages import OTHERS

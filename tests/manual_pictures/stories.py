@@ -7,7 +7,7 @@ from typing import Any
 from core.engine.creation import demo
 from core.kube.objects import is_deleting
 from core.kube.pods import is_ready, node_of
-from core.labs.scripts.script_registry import script_named
+from core.labs.demos.script_registry import script_named
 from core.models import Cluster, Showing
 from tests.builders import make_pod
 from tests.dashboard.recorded_site import Responses, in_virtual_time, responses_of

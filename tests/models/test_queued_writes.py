@@ -8,7 +8,7 @@ from django.db import connection
 from core.classroom import roster
 from core.engine.loop.fence import Fence
 from core.engine.roles import ROLES
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Cluster, turns
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -7,7 +7,7 @@ import pytest
 
 from core.dashboard.guards import attempts
 from core.dashboard.guards.attempts import Tries
-from core.labs.drills import checks
+from core.labs.runner import checks
 from core.processes import prediction_requests, shared_state
 from core.processes.shared_state import SharedState
 from core.processes.wakeups import Wakeups

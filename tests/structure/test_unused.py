@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from core.engine.host_calls.registry import HANDLERS
-from core.labs.activities import KINDS
+from core.labs.runs.activities import KINDS
 from core.programs.registry import PROGRAMS
 
 pytestmark = pytest.mark.long
@@ -52,7 +52,7 @@ NOT_READ = {
     "core/apimachinery/gotypes.py: ALWAYS",  # two signs of a file format, named with the three that the code compares
     "core/apimachinery/gotypes.py: PRESENT",
     "core/engine/analysis/forecast.py: foretell",  # released, so they stay for callers outside this repository
-    "core/labs/step.py: Standing",
+    "core/labs/model/step.py: Standing",
 }
 
 DOTTED_PATH = re.compile(r"\b(?:core|cluster_viz)(?:\.\w+)*[.:](\w+)")

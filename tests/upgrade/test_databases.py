@@ -16,8 +16,8 @@ from core.engine.history.clusterfile import BadFile, Header, examine, read, writ
 from core.engine.lifecycle.checkpoint import Table, take
 from core.journal import reading
 from core.journal.events import Decided, Reconciled, RequestAnswered
-from core.labs.lab_run import LabSession
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
+from core.labs.runs.lab_run import LabSession
 from core.models import Classroom, Cluster, ClusterObject, JournalEntry, LabRun, Revision, SavedCheckpoint, Student
 from tests.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
 

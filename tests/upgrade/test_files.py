@@ -3,9 +3,9 @@
 import pytest
 
 from core.engine.history import forks
-from core.labs.grading import grade
-from core.labs.report import overview
-from core.labs.submissions import Origin
+from core.labs.runs.grading import grade
+from core.labs.runs.report import overview
+from core.labs.runs.submissions import Origin
 from tests.builders import make_pod
 from tests.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
 from tests.world import World

@@ -15,7 +15,7 @@ from core.dashboard.guards import sockets
 from core.dashboard.routing import websocket_application
 from core.dashboard.terminal import base, consumer
 from core.dashboard.terminal.workstation import WINDOW
-from core.labs.registry import lab_named
+from core.labs.loading.registry import lab_named
 from core.models import Home, HomeFile, Student
 from core.workstation.home import home_of_user
 from core.workstation.terminal import Terminal

@@ -6,7 +6,7 @@ from typing import Any
 from core.classroom.answers import Reveal
 from core.classroom.room.chart import Bar, Chart, counted_bar
 from core.labs.answer_types import Choice, Number, Order, Say
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
 from core.labs.question import Question
 from core.labs.steps import Predict, Step
 from core.language import tr

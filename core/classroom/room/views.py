@@ -20,7 +20,7 @@ from core.classroom.room.own_polls import POLLS_MAX, Phase
 from core.dashboard.errors import BadRequest
 from core.dashboard.origins import absolute_url, is_loopback
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
 from core.language import marked, tr
 from core.models import Course
 

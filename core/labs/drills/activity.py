@@ -3,13 +3,13 @@
 from typing import ClassVar
 
 from core.engine.creation.clusters import BadCluster
-from core.labs.activities import Choice, LabActivity, Score, assign_cluster
 from core.labs.drills.jobs import JobFailed
 from core.labs.drills.results import result_of
 from core.labs.drills.session import lab_of
 from core.labs.drills.starting import NOT_SET_UP, start_drill
-from core.labs.points import maximum_of, points_of
-from core.labs.registry import drill_catalog
+from core.labs.loading.registry import drill_catalog
+from core.labs.runs.activities import Choice, LabActivity, Score, assign_cluster
+from core.labs.runs.points import maximum_of, points_of
 from core.language import marked, tr
 from core.models import LabRun, Student
 

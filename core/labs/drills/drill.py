@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from core.labs.drills.script import DrillScripts
-from core.labs.variants import Variant
+from core.labs.parsing.variants import Variant
 from core.language import phrase
 
 DOMAINS = {

@@ -4,7 +4,7 @@ from typing import cast
 
 from core.labs.drills.steps import Cause, Debrief, Repair, Ticket
 from core.labs.drills.verdict import Expectations
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
 
 
 class DrillLab:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from core.labs.drills.guard_rails import NAMES
 from core.labs.drills.script import Script, read_script
 from core.labs.expressions import Expression
-from core.labs.fields import Fields
+from core.labs.parsing.fields import Fields
 
 OUTSIDE = "outside"
 SECONDS_MAX = 1800

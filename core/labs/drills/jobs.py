@@ -8,9 +8,10 @@ from typing import Any, TypeVar
 
 from core.engine.clock import WallClock
 from core.engine.lifecycle.checkpoint import Checkpoint
-from core.labs.drills import proofs, server, setup, verdict
+from core.labs.drills import proofs, setup, verdict
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.script import Script
+from core.labs.runner import server
 from core.language import noted
 from core.processes.fork_client import ForkClient, NoProgress, NoResult
 

@@ -4,16 +4,17 @@ from collections.abc import Callable
 from typing import Any
 
 from core.engine.clock import WallClock
-from core.labs.drills import checks, jobs
+from core.labs.drills import jobs
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
 from core.labs.drills.steps import Cause, Repair
 from core.labs.drills.timeline import timeline_of
 from core.labs.drills.verdict import STAGES
-from core.labs.lab_run import LabSession
-from core.labs.pictures import picture_urls
-from core.labs.text import html
+from core.labs.parsing.pictures import picture_urls
+from core.labs.parsing.text import html
+from core.labs.runner import checks
+from core.labs.runs.lab_run import LabSession
 from core.language import retold, tr
 from core.models import LabRun
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from core.labs.drills.session import DrillSession
 from core.labs.drills.steps import Cause
 from core.labs.drills.timeline import timeline_of
-from core.labs.text import TERM, THING
+from core.labs.parsing.text import TERM, THING
 from core.language import tr
 from core.workstation.screen import printable
 

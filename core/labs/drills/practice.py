@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from core.labs.drills.curricula import WEIGHTS
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS, Drill
 from core.labs.drills.results import result_of
-from core.labs.lab import Lab
+from core.labs.model.lab import Lab
 from core.language import marked, tr
 from core.models import LabRun
 

@@ -14,11 +14,11 @@ from core.labs.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, Gu
 from core.labs.drills.script import SCRIPTS, Script
 from core.labs.drills.setup import BrokenCluster, set_up
 from core.labs.drills.verdict import STAGES, Check
-from core.labs.drills.virtual_cluster import ScriptFailed, VirtualCluster
 from core.labs.expressions import BadExpression
-from core.labs.fields import BadLab
-from core.labs.loader import CARD, LESSON, read_lab
-from core.labs.scenario import Exchange
+from core.labs.loading.loader import CARD, LESSON, read_lab
+from core.labs.parsing.fields import BadLab
+from core.labs.runner.scenario import Exchange
+from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z
 REPAIRS_MIN = 2

@@ -9,9 +9,9 @@ from core.kube.objects import Obj
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS, Drill
 from core.labs.drills.script import SCRIPTS, read_scripts
 from core.labs.drills.steps import DRILL_STEPS, DrillStep
-from core.labs.fields import BadLab, Fields, find_file, text_of
-from core.labs.step import Step
-from core.labs.variants import VARIABLE, read_variant
+from core.labs.model.step import Step
+from core.labs.parsing.fields import BadLab, Fields, find_file, text_of
+from core.labs.parsing.variants import VARIABLE, read_variant
 
 MINUTES = {"easy": 10, "medium": 15, "hard": 25}
 DEFAULTS = {"members": 1, "workers": 2, "layout": "terminal", "level": "overview"}

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from core.engine.injection.dispatch import VERBS
-from core.labs.problems import BadLab, Problems
-from core.labs.scenario import Exchange, parse
-from core.labs.scripts.actions import read_action
+from core.labs.parsing.problems import BadLab, Problems
+from core.labs.runner.actions import read_action
+from core.labs.runner.scenario import Exchange, parse
 
 SCRIPTS = "scripts.txt"
 ACTIONS = frozenset({"run", "within", "let", *VERBS})

@@ -13,15 +13,16 @@ from core.engine.history import forks
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import Mark
-from core.labs.drills import checks, jobs
+from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.results import DrillResult, is_drill, result_of
 from core.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
-from core.labs.drills.virtual_cluster import state_of
-from core.labs.lab import Beginning, Lab
-from core.labs.lab_run import DIAGNOSED, GONE, CheckpointGone
+from core.labs.loading.registry import UnknownLab, lab_named
+from core.labs.model.lab import Beginning, Lab
 from core.labs.records import Record, hidden_parts, record_of
-from core.labs.registry import UnknownLab, lab_named
+from core.labs.runner import checks
+from core.labs.runner.virtual_cluster import state_of
+from core.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
 from core.labs.steps import Broken
 from core.language import phrase, tr
 from core.models import Cluster, DrillEvent, ExamTask, LabRun

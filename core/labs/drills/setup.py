@@ -5,8 +5,8 @@ from typing import NamedTuple
 from core.dashboard.gallery import requests_for
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.labs.drills.script import Script
-from core.labs.drills.virtual_cluster import ScriptFailed, VirtualCluster
-from core.labs.lab import Beginning
+from core.labs.model.lab import Beginning
+from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 from core.models import Component, Fault
 
 NODES_READY = 15.0  # virtual seconds; earlier Pods would get misleading FailedScheduling Events

@@ -18,10 +18,10 @@ from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.setup import BrokenCluster
 from core.labs.drills.steps import Cause, Repair, Ticket
 from core.labs.drills.timeline import record_start
-from core.labs.forms import parse_index
-from core.labs.lab import Lab
+from core.labs.loading.registry import UnknownLab, lab_named
+from core.labs.model.lab import Lab
+from core.labs.pages.forms import parse_index
 from core.labs.records import Record, hidden_parts
-from core.labs.registry import UnknownLab, lab_named
 from core.language import marked, noted, tr
 from core.models import LabRun
 from core.models.turns import turn

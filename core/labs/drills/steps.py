@@ -7,8 +7,8 @@ from typing import Any, ClassVar, Self
 from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import CelContext
 from core.labs.drills.goals import Criteria, read_criteria
-from core.labs.fields import Fields
-from core.labs.step import Step, StepResult, StepStatus
+from core.labs.model.step import Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.language import phrase
 
 OTHERS_MIN = 3

@@ -14,8 +14,8 @@ from core.kube.requests import Request
 from core.labs.cel_context import CelContext, mark
 from core.labs.drills.goals import OUTSIDE, Criteria, Goal
 from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pods_of
-from core.labs.drills.virtual_cluster import ScriptFailed, VirtualCluster
 from core.labs.expressions import NotYet
+from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 from core.language import noted
 
 SAMPLES = 3

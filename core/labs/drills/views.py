@@ -1,4 +1,4 @@
-"""The list of drills, the page that starts one, and the post-mortem. `core.labs.views` serves a run's page."""
+"""The list of drills, the page that starts one, and the post-mortem. `core.labs.pages.views` serves a run's page."""
 
 from collections.abc import Mapping
 
@@ -17,8 +17,8 @@ from core.labs.drills.session import DrillSession, lab_of
 from core.labs.drills.starting import NOT_SET_UP, SEED_MAX, drill_named, parse_seed, start_drill
 from core.labs.exams.results import result_of_exam
 from core.labs.game_days import views as game_days
-from core.labs.progress import own_runs
-from core.labs.registry import UnknownLab, drill_catalog
+from core.labs.loading.registry import UnknownLab, drill_catalog
+from core.labs.runs.progress import own_runs
 from core.language import retold, tr
 from core.models import Exam, LabRun
 

@@ -8,11 +8,11 @@ from django.urls import reverse
 
 from core.engine.clock import WallClock
 from core.engine.creation.clusters import BadCluster
-from core.labs.activities import Activity, Choice, Score
 from core.labs.exams.ending import end
 from core.labs.exams.formats import FORMATS
 from core.labs.exams.results import POINTS_PER_TASK, result_of_exam
 from core.labs.exams.running import drill_domains, open_task, start_exam
+from core.labs.runs.activities import Activity, Choice, Score
 from core.language import marked
 from core.models import Student
 

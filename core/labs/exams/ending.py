@@ -15,10 +15,10 @@ from django.db.models import Min
 from core.engine.clock import WallClock
 from core.engine.history.clusterfile import Header, read, write
 from core.engine.lifecycle.checkpoint import take
-from core.labs.activities import score_changed
-from core.labs.drills import checks
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession, lab_of
+from core.labs.runner import checks
+from core.labs.runs.activities import score_changed
 from core.models import Exam, ExamTask, Student
 from core.models.turns import turn
 

@@ -10,12 +10,12 @@ from core.dashboard.actions import delete_cluster
 from core.engine.clock import WallClock
 from core.engine.creation.clusters import BadCluster
 from core.engine.lifecycle import suspension
-from core.labs.activities import assign_cluster
 from core.labs.drills.jobs import JobFailed
 from core.labs.drills.starting import BAD_SEED, DRAWN_MAX, SEED_MAX, start_drill
 from core.labs.exams import ending
 from core.labs.exams.formats import MINUTES_PER_TASK, Format, draw
-from core.labs.registry import UnknownLab, drill_catalog
+from core.labs.loading.registry import UnknownLab, drill_catalog
+from core.labs.runs.activities import assign_cluster
 from core.language import noted
 from core.models import Cluster, Exam, ExamTask, LabRun, Student
 from core.models.turns import turn

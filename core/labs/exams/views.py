@@ -22,7 +22,7 @@ from core.labs.exams import ending
 from core.labs.exams.formats import FORMATS, MINUTES_PER_TASK
 from core.labs.exams.results import result_of_exam
 from core.labs.exams.running import drill_domains, open_task, start_exam
-from core.labs.registry import drill_catalog
+from core.labs.loading.registry import drill_catalog
 from core.language import retold, tr
 from core.models import Exam
 

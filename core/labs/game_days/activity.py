@@ -2,11 +2,11 @@
 
 from typing import Any, ClassVar
 
-from core.labs.activities import Choice, LabActivity, assign_cluster
 from core.labs.game_days.session import best_of, result_of
 from core.labs.game_days.starting import start_game_day
-from core.labs.points import maximum_of
-from core.labs.registry import UnknownLab, game_day_catalog, lab_named
+from core.labs.loading.registry import UnknownLab, game_day_catalog, lab_named
+from core.labs.runs.activities import Choice, LabActivity, assign_cluster
+from core.labs.runs.points import maximum_of
 from core.language import marked
 from core.models import Classroom, ExperimentRun, Student
 

@@ -10,8 +10,8 @@ from core.labs.cel_context import CelContext, Mark
 from core.labs.clauses import Must
 from core.labs.drills.guard_rails import sentence
 from core.labs.game_days.step import Experiment
-from core.labs.lab import Beginning
-from core.labs.step import StepStatus
+from core.labs.model.lab import Beginning
+from core.labs.model.step import StepStatus
 from core.language import noted
 from core.models import LOAD, Component, EtcdMember, Fault, Programme, State
 from core.readmodel.cluster_view import ClusterView, Objects

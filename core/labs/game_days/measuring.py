@@ -1,4 +1,4 @@
-"""Runs a game day's experiment on a copy of a cluster, in virtual time. Use it in a child of `drills/server.py`.
+"""Runs a game day's experiment on a copy of a cluster, in virtual time. Use it in a child of `runner/server.py`.
 
 The copy sends every request, while a running cluster samples them more thinly the faster its clock runs. So only the copy
 decides a run, and nothing that happens to the learner's cluster after the start changes the result.
@@ -14,11 +14,11 @@ from core.faults.programmes.running import begun
 from core.journal.events import Outcome, RequestCount
 from core.journal.traffic import counts_between
 from core.labs.cel_context import mark
-from core.labs.drills.virtual_cluster import VirtualCluster
 from core.labs.game_days import guard_rails, targets
 from core.labs.game_days.budget import Result
 from core.labs.game_days.step import Experiment
-from core.labs.lab import Beginning
+from core.labs.model.lab import Beginning
+from core.labs.runner.virtual_cluster import VirtualCluster
 from core.language import noted
 from core.readmodel.cluster_view import ClusterView
 

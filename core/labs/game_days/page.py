@@ -4,13 +4,13 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from core.labs.drills import jobs
-from core.labs.forms import parse_index
 from core.labs.game_days.budget import Result
 from core.labs.game_days.chart import chart_of, clock
 from core.labs.game_days.session import GameDaySession, result_of
 from core.labs.game_days.step import Experiment
-from core.labs.lab import Lab
-from core.labs.lab_run import LabSession
+from core.labs.model.lab import Lab
+from core.labs.pages.forms import parse_index
+from core.labs.runs.lab_run import LabSession
 from core.language import retold
 
 WIDTH, HEIGHT = 320, 140

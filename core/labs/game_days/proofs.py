@@ -11,13 +11,13 @@ from core.engine.lifecycle.checkpoint import Checkpoint
 from core.labs.drills import jobs
 from core.labs.drills.proofs import START, Note
 from core.labs.drills.script import Script, read_script
-from core.labs.fields import BadLab, text_of
 from core.labs.game_days.budget import Result
 from core.labs.game_days.measuring import measure
 from core.labs.game_days.starting import first_state
 from core.labs.game_days.step import Experiment
-from core.labs.lab import Lab
-from core.labs.loader import LESSON, read_lab
+from core.labs.loading.loader import LESSON, read_lab
+from core.labs.model.lab import Lab
+from core.labs.parsing.fields import BadLab, text_of
 
 DESIGNS = "designs.txt"
 HEADING = re.compile(r"== *(meets|misses)(?: +(\d{1,6})\.\.(\d{1,6})%)?: *(\S.*?) *")

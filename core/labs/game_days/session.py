@@ -17,13 +17,14 @@ from core.engine.loop import control
 from core.faults import NothingToDo
 from core.journal.traffic import counts_between
 from core.labs.answer_types import BadAnswer
-from core.labs.drills import checks, jobs
+from core.labs.drills import jobs
 from core.labs.game_days import guard_rails
 from core.labs.game_days.budget import Result
 from core.labs.game_days.design import design_of
 from core.labs.game_days.measuring import chaos_experiment, faults_of, measure
 from core.labs.game_days.step import Experiment
-from core.labs.lab_run import LabSession
+from core.labs.runner import checks
+from core.labs.runs.lab_run import LabSession
 from core.language import noted, phrase
 from core.models import ExperimentRun, Programme, SavedCheckpoint
 from core.models.turns import turn

@@ -13,9 +13,9 @@ from core.labs.drills.script import read_script
 from core.labs.drills.setup import set_up
 from core.labs.drills.starting import DRAWN_MAX
 from core.labs.game_days.step import Experiment
-from core.labs.lab import Lab
-from core.labs.lab_run import LabSession
-from core.labs.loader import LESSON
+from core.labs.loading.loader import LESSON
+from core.labs.model.lab import Lab
+from core.labs.runs.lab_run import LabSession
 from core.models import LabRun
 
 

@@ -9,10 +9,10 @@ from core.faults.programmes.parsing import BadProgramme, parse
 from core.kube.objects import Key
 from core.labs.cel_context import CelContext
 from core.labs.clauses import Must
-from core.labs.fields import Fields
 from core.labs.game_days import targets
 from core.labs.game_days.budget import Objective
-from core.labs.step import Step, StepResult, StepStatus
+from core.labs.model.step import Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.language import phrase
 
 SECONDS_MAX, RATE_MAX, MILLIS_MAX = 900, 4, 999  # a client waits for one second

@@ -1,4 +1,4 @@
-"""The views that start a game day and compare two runs, and the list of game days. `core.labs.views` serves the page."""
+"""The views that start a game day and compare two runs, and the list of game days."""
 
 from typing import Any
 
@@ -9,15 +9,15 @@ from django.views.decorators.http import require_GET
 from core.dashboard.found import cluster_named
 from core.engine.creation.clusters import BadCluster
 from core.labs.drills.jobs import JobFailed
-from core.labs.forms import parse_index
 from core.labs.game_days.chart import chart_of, clock
 from core.labs.game_days.design import differences
 from core.labs.game_days.page import sentences, timetable
 from core.labs.game_days.session import best_of, result_of
 from core.labs.game_days.starting import start_game_day
-from core.labs.lab import Lab
-from core.labs.progress import own_runs
-from core.labs.registry import game_day_catalog, lab_named
+from core.labs.loading.registry import game_day_catalog, lab_named
+from core.labs.model.lab import Lab
+from core.labs.pages.forms import parse_index
+from core.labs.runs.progress import own_runs
 from core.language import retold, tr
 from core.models import LabRun
 

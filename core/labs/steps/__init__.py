@@ -5,7 +5,7 @@ Start with: `predict.py`.
 
 from core.labs.drills.steps import DRILL_STEPS
 from core.labs.game_days.step import Experiment
-from core.labs.step import Step
+from core.labs.model.step import Step
 from core.labs.steps.act import ActStep, Make
 from core.labs.steps.broken import Broken
 from core.labs.steps.build import Build

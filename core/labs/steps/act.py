@@ -5,8 +5,8 @@ from typing import Any, ClassVar
 
 from core.labs.cel_context import CelContext
 from core.labs.clauses import Clause, Must, read_clause
-from core.labs.fields import Fields
-from core.labs.step import Finding, Step, StepResult, StepStatus
+from core.labs.model.step import Finding, Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.language import Quote, phrase
 
 PREREQUISITE = phrase("Go back and pass “{title}” first.")

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Self
 
 from core.labs.cel_context import CelContext
-from core.labs.step import Finding, Step, StepResult, StepStatus
+from core.labs.model.step import Finding, Step, StepResult, StepStatus
 from core.language import phrase
 
 TITLE = phrase("Step {number} is broken")

@@ -11,8 +11,8 @@ from core.labs.code.budget import Stopped
 from core.labs.code.grammar import LETTERS_MAX, TOO_LONG
 from core.labs.code.interpreter import read
 from core.labs.expressions import BadExpression, stored_name
-from core.labs.fields import Fields
-from core.labs.step import Finding, Step, StepResult, StepStatus
+from core.labs.model.step import Finding, Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.labs.worlds.runner import play
 from core.labs.worlds.world import World, read_objects, read_world
 from core.language import Quote, phrase

@@ -6,8 +6,8 @@ from typing import Any, ClassVar
 
 from core.faults.burdens import RESOURCES
 from core.labs.cel_context import CelContext
-from core.labs.fields import Fields
-from core.labs.step import Finding, Step, StepResult, StepStatus
+from core.labs.model.step import Finding, Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.language import phrase
 from core.models import PARTITION, SHORTAGE, State
 

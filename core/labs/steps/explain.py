@@ -3,7 +3,7 @@
 from typing import Any, ClassVar
 
 from core.labs.cel_context import CelContext
-from core.labs.step import Step, StepResult, StepStatus
+from core.labs.model.step import Step, StepResult, StepStatus
 from core.language import phrase
 
 

@@ -5,9 +5,9 @@ from typing import Any, ClassVar
 
 from core.labs.answer_types import Order
 from core.labs.cel_context import CelContext
-from core.labs.fields import Fields
+from core.labs.model.step import Finding, Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.labs.question import Question, read_question
-from core.labs.step import Finding, Step, StepResult, StepStatus
 from core.language import Quote, phrase
 
 STRANGER = phrase("“{step}” is not part of this sequence.")

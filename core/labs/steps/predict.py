@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from core.labs.cel_context import CelContext
-from core.labs.fields import Fields
+from core.labs.model.step import Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.labs.question import Question, read_question
-from core.labs.step import Step, StepResult, StepStatus
 from core.language import phrase
 
 

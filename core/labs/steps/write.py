@@ -6,8 +6,8 @@ from unicodedata import normalize
 
 from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import CelContext
-from core.labs.fields import Fields
-from core.labs.step import Finding, Step, StepResult, StepStatus
+from core.labs.model.step import Finding, Step, StepResult, StepStatus
+from core.labs.parsing.fields import Fields
 from core.language import phrase
 
 LIMIT_DEFAULT, LIMIT_MAX = 1000, 5000  # characters

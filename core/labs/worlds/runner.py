@@ -14,7 +14,7 @@ from core.kube.errors import ApiError
 from core.labs.code.budget import Budget, Stopped
 from core.labs.code.grammar import Program
 from core.labs.expressions import Expression, NotYet, stored_name
-from core.labs.step import TraceLine
+from core.labs.model.step import TraceLine
 from core.labs.worlds.process import IS_CALLED, Process, ProcessKilled
 from core.labs.worlds.server import Change, Server
 from core.labs.worlds.world import ExternalChange, World, add

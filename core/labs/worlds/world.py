@@ -9,7 +9,7 @@ from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import PatchType, Request
 from core.labs.expressions import STRINGS, BadExpression, Expression
-from core.labs.fields import Fields
+from core.labs.parsing.fields import Fields
 from core.labs.worlds.server import NAMESPACE, Server
 
 SEEN = {"now", "objects", "history"}

@@ -158,7 +158,7 @@ class Command(ClusterCommand):
         return f"cluster {copy.name} forked from {options['name']}\nopen:    {web_url()}/clusters/{copy.name}/"
 
     def reset(self, options: dict[str, Any]) -> str:
-        from core.labs.views import lock_predictions  # slow to import, and no other verb needs it
+        from core.labs.pages.views import lock_predictions  # slow to import, and no other verb needs it
 
         cluster = named(options["name"])
         lock_predictions(cluster.name)

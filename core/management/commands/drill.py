@@ -15,8 +15,8 @@ from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.proofs import SEEDS
 from core.labs.drills.starting import drill_named, start_drill
 from core.labs.game_days import proofs as game_day_proofs
-from core.labs.registry import UnknownLab, drill_catalog
-from core.labs.text import displayed_text
+from core.labs.loading.registry import UnknownLab, drill_catalog
+from core.labs.parsing.text import displayed_text
 from core.management.commands._command import ClusterCommand
 from core.management.commands.lab import folder_of
 

@@ -7,15 +7,15 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.engine.history.clusterfile import BadFile
-from core.labs.checking import check_lab
-from core.labs.concepts import concept_problems
-from core.labs.fields import BadLab, find_file
-from core.labs.grading import Grade, grade
-from core.labs.loader import lab_name, source_texts
-from core.labs.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
-from core.labs.report import overview, side_by_side, spreadsheet
-from core.labs.scripts.script_registry import SHIPPED, captions_of, demo_scripts
-from core.labs.translations import FILES, Translations, updated
+from core.labs.authoring.checking import check_lab
+from core.labs.authoring.concepts import concept_problems
+from core.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts
+from core.labs.loading.loader import lab_name, source_texts
+from core.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
+from core.labs.parsing.fields import BadLab, find_file
+from core.labs.parsing.translations import FILES, Translations, updated
+from core.labs.runs.grading import Grade, grade
+from core.labs.runs.report import overview, side_by_side, spreadsheet
 from core.management.commands._command import ClusterCommand, save
 
 SCRIPTS = "scripts"

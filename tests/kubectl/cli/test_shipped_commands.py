@@ -27,7 +27,7 @@ pytestmark = pytest.mark.long
 
 SOURCES = {
     "lessons and hints": "core/labs/catalogue/*/lesson.md",
-    "demos": "core/labs/scripts/shipped/*.txt",
+    "demos": "core/labs/demos/shipped/*.txt",
     "cards": "core/dashboard/gallery/starts/*.yaml",
     "panels": "core/dashboard/inspect/**/*.py",
     "templates": "templates/**/*.html",

@@ -4,8 +4,8 @@ import time
 
 import pytest
 
-from core.labs.loader import read_lab
-from core.labs.step import StepResult
+from core.labs.loading.loader import read_lab
+from core.labs.model.step import StepResult
 from core.labs.steps.build import Build, judged
 from tests.labs.test_catalogue import CATALOGUE
 

@@ -21,8 +21,8 @@ from core.labs.drills.guard_rails import SCALED, is_rolled_out, pod_spec, pods_o
 from core.labs.drills.reading import WORKERS_MAX
 from core.labs.drills.saving.manifests import manifest_of, merge_patch, template_of
 from core.labs.drills.setup import DERIVED, IN_EVERY_NAMESPACE, NODES_READY
-from core.labs.drills.virtual_cluster import VirtualCluster
-from core.labs.lab import Beginning
+from core.labs.model.lab import Beginning
+from core.labs.runner.virtual_cluster import VirtualCluster
 from core.models import LOAD, PARTITION, SHORTAGE, Fault, State
 
 WORKER = re.compile(r"node/worker-(\d+)")

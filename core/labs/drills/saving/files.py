@@ -10,7 +10,7 @@ import yaml
 
 from core.labs.drills.saving.capture import Capture
 from core.labs.drills.script import SCRIPTS
-from core.labs.loader import CARD, LESSON
+from core.labs.loading.loader import CARD, LESSON
 
 ABOUT_MAX = 140  # characters
 PLAIN = re.compile(r"(?![yYnN]$)[A-Za-z/][\w./ -]*")

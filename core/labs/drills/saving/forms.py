@@ -10,8 +10,8 @@ from core.labs.drills.saving.capture import Capture
 from core.labs.drills.saving.files import Draft
 from core.labs.drills.saving.suggestions import exceptions, health_suggestions
 from core.labs.drills.steps import OTHERS_MIN
-from core.labs.drills.virtual_cluster import ABSENT
-from core.labs.variants import VARIABLE
+from core.labs.parsing.variants import VARIABLE
+from core.labs.runner.virtual_cluster import ABSENT
 from core.language import tr
 
 TITLE_MAX, LINE_MAX, TEXT_MAX = 80, 500, 5000  # characters

@@ -22,6 +22,7 @@ from django.views.decorators.http import require_http_methods
 from core.dashboard.access.rights import Permission
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.found import cluster_named
+from core.labs.authoring.uploads import BadPack, install, zipped
 from core.labs.drills import jobs
 from core.labs.drills.proofs import SEEDS, UNTOUCHED
 from core.labs.drills.reading import WORKERS_MAX
@@ -30,11 +31,10 @@ from core.labs.drills.saving.capture import Capture, capture
 from core.labs.drills.saving.files import Draft, drill_files, script_sections
 from core.labs.drills.saving.forms import DrillForm
 from core.labs.drills.script import SCRIPTS
-from core.labs.drills.virtual_cluster import state_of
-from core.labs.loader import LESSON, lab_name
-from core.labs.registry import folders, uploads_folder
-from core.labs.upload_views import NOT_WRITTEN
-from core.labs.uploads import BadPack, install, zipped
+from core.labs.loading.loader import LESSON, lab_name
+from core.labs.loading.registry import folders, uploads_folder
+from core.labs.pages.upload_views import NOT_WRITTEN
+from core.labs.runner.virtual_cluster import state_of
 from core.language import retold, tr
 from core.models import Cluster
 from core.readmodel.hidden_components import hidden_in

@@ -1,0 +1,51 @@
+"""Finds all errors of a lab in one pass, for `lab check` and for uploads."""
+
+from collections.abc import Iterator
+from http import HTTPStatus
+from pathlib import Path
+
+from core.dashboard import gallery
+from core.kube.errors import ApiError
+from core.kubectl.manifest.documents import InvalidManifest, read
+from core.labs.costs import too_costly
+from core.labs.expressions import TOO_COSTLY
+from core.labs.loading.loader import CARD, read_leniently
+from core.labs.model.lab import Lab
+from core.labs.parsing.fields import text_of
+from core.labs.parsing.problems import BadLab, Problems
+from core.labs.parsing.sections import split_card
+from core.labs.worlds.server import Server
+
+
+def check_lab(folder: Path, *, is_trusted: bool = False) -> tuple[Lab | None, list[BadLab]]:
+    """Return the lab, as far as it can be read, and its errors. A trusted lab skips the checks that run something."""
+    problems = Problems()
+    lab = read_leniently(folder, problems)
+    if lab is not None:
+        problems += lab.translations.problems
+    if lab is not None and not is_trusted:
+        for expression in too_costly(lab):
+            place, _, line = expression.place.rpartition(":")
+            problems.append(BadLab(place or CARD, int(line or 1), TOO_COSTLY))
+        if not lab.drill:  # a drill's set-up tries its objects
+            problems += _rejections(folder)
+    return lab, problems.in_order()
+
+
+def _rejections(folder: Path) -> Iterator[BadLab]:
+    """Create the lab's objects in an API server that needs no database, and yield the errors of its validation."""
+    _, manifest, first = split_card(text_of(folder / CARD))
+    try:
+        documents = read(manifest)
+    except InvalidManifest:  # the loader has reported it
+        return
+    server = Server(lambda change: None)
+    for document in documents:
+        if not isinstance(document.obj.get("metadata"), dict):
+            document.obj["metadata"] = {}
+    for document, request in zip(documents, gallery.requests_for(each.obj for each in documents), strict=True):
+        try:
+            server.execute(request)
+        except ApiError as error:
+            if error.code == HTTPStatus.UNPROCESSABLE_ENTITY:  # other errors depend on what a real cluster has
+                yield BadLab(CARD, first + document.line - 1, f"the API server rejects this object: {error.message}")

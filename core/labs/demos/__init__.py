@@ -1,0 +1,10 @@
+"""Demo scripts, which a presenter plays on a live cluster, one scene for each key press.
+
+A script has the syntax and the actions of `core.labs.runner`. Its comments are the captions, and blank lines separate
+the scenes. To add a demo, add a text file to `shipped/`.
+
+    script, script_registry     parsing a script, and the built-in ones
+    playback, views             the progress of a demo, and its page
+
+Start with: `script.py`.
+"""

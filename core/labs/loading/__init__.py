@@ -1,0 +1,8 @@
+"""Reads labs from their folders.
+
+    loader, lesson                  `lab.yaml` and `lesson.md`
+    translatable                    which texts of a lab can be translated
+    registry, curriculum            the catalog of built-in and added labs, and the order of the built-in ones
+
+Start with: `loader.py`.
+"""

@@ -1,0 +1,187 @@
+"""Reads a lab from its folder: the metadata and initial objects in `lab.yaml`, and the steps in `lesson.md`.
+
+All errors are reported together, each with its file and line. In strict mode, any error rejects the lab. Otherwise an
+invalid step is replaced with one that displays the error, and the other steps still work.
+"""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import lru_cache
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+
+from django.utils.text import slugify
+
+from core.engine.creation.clusters import BadCluster, check_shape
+from core.kube.objects import Obj
+from core.kubectl.manifest.checking import check
+from core.kubectl.manifest.documents import read
+from core.labs.drills.drill import Drill
+from core.labs.drills.reading import arranged, check_kinds, read_drill
+from core.labs.loading.lesson import LESSON, STEPS_MAX, LessonReader
+from core.labs.loading.translatable import texts_of
+from core.labs.model import hidden_parts
+from core.labs.model.lab import Beginning, Lab, Misconception, find_step
+from core.labs.parsing.fields import Fields, read_fields, text_of
+from core.labs.parsing.presentation import Presentation
+from core.labs.parsing.problems import BadLab, Problems
+from core.labs.parsing.sections import split_card
+from core.labs.parsing.translations import Text, read_translations
+from core.labs.steps import Broken, Diagnose, Step
+
+__all__ = [
+    "CARD",
+    "LESSON",
+    "PLACE",
+    "STEPS_MAX",
+    "folder_slug",
+    "lab_name",
+    "read_lab",
+    "read_leniently",
+    "read_objects",
+    "read_steps",
+    "source_texts",
+]
+
+CARD = "lab.yaml"
+PLACE = re.compile(r"^\d+-")
+DOMAIN = re.compile(r"^domain:", re.MULTILINE)
+SHAPE: dict[str, Any] = {"members": 3, "workers": 3, "profile": "classroom", "layout": "managed"}
+FIELD_NAMES = {"layout": "cluster_layout"}  # the field `layout` arranges the panes
+
+
+@lru_cache(512)
+def folder_slug(name: str) -> str:
+    """Return a folder's name as a lab uses it in URLs: `01-my-lab` for `01 My Lab`."""
+    return slugify(name.casefold().replace("_", "-").replace(".", "-"))
+
+
+def lab_name(folder: Path) -> str:
+    """Return the name of the lab in a folder: `my-lab` for `01 My Lab`."""
+    return PLACE.sub("", folder_slug(folder.name))
+
+
+def read_lab(folder: Path, *, is_strict: bool = True, seed: int = 0) -> Lab:
+    """Read a lab, or one variant of a drill. Raises BadLab. `translations.problems` has the errors of translations."""
+    problems = Problems()
+    lab = read_leniently(folder, problems, is_strict=is_strict, seed=seed)
+    problems.raise_any()
+    assert lab is not None, "a lab without errors can be read"
+    return lab
+
+
+def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, seed: int = 0) -> Lab | None:
+    """Add all errors to `problems`, and return the lab as far as it can be read."""
+    card_text, card, drill = "", None, None
+    with problems.collecting():
+        card_text = text_of(folder / CARD)
+        card = read_fields(folder / CARD, split_card(card_text)[0], problems=problems)
+    if DOMAIN.search(card_text) if card is None else card.has("domain"):
+        with problems.collecting():
+            drill = read_drill(folder, card, seed) if card else None
+        if drill is None:  # without its variables, the rest cannot be parsed
+            return None
+    reader = LessonReader(problems, is_strict or drill is not None, folder)
+    lesson, steps, objects = "", tuple[Step, ...](), tuple[Obj, ...]()
+    with problems.collecting():
+        lesson = text_of(folder / LESSON)
+        steps = reader.read(drill.variant.fill_all(LESSON, lesson) if drill else lesson)
+        if not (drill and any(isinstance(step, Broken) for step in steps)):
+            check_kinds(LESSON, steps, drill)
+    with problems.collecting():
+        objects = _initial_objects(card_text, drill)
+    if card is None:
+        return None
+    defaults = Presentation.read(card)
+    steps = tuple(replace(step, presentation=step.presentation.with_defaults(defaults)) for step in steps)
+    lab = Lab(
+        name=lab_name(folder),
+        title=card.take("title", str),
+        about=card.take("about", str),
+        minutes=card.take("minutes", int),
+        concepts=card.texts("concepts"),
+        misconceptions=tuple(_misconception(fields, steps) for fields in card.inner("misconceptions", [])),
+        sentences=card.texts("sentences", []),
+        fog=card.texts("fog", []),
+        beginning=_beginning(card, objects),
+        steps=steps,
+        edition=sha256(f"{card_text}{lesson}".encode()).hexdigest()[:12],
+        drill=drill,
+        pictures=reader.pictures,
+    )
+    problems += _unknown_parts(card, lab)
+    card.end()
+    return replace(lab, translations=read_translations(folder, texts_of(lab), drill.variant.fill if drill else str))
+
+
+def _initial_objects(card_text: str, drill: Drill | None) -> tuple[Obj, ...]:
+    _, manifest, line = split_card(card_text)
+    if drill is None:
+        return read_objects(CARD, manifest, line)
+    manifests = dict.fromkeys(each.fill_all(CARD, manifest, line) for each in drill.variant.for_each())
+    return arranged([obj for text in manifests for obj in read_objects(CARD, text, line)], drill.namespace)
+
+
+def source_texts(folder: Path) -> list[Text]:
+    """Return the texts that a translator sees. Those of a drill keep their variables. Raises BadLab."""
+    lab = read_lab(folder)
+    if lab.drill is None:
+        return texts_of(lab)
+    stand_ins = lab.drill.variant.stand_ins()
+    texts = texts_of(replace(lab, steps=read_steps(stand_ins.fill(text_of(folder / LESSON)))))
+    return [text._replace(words=stand_ins.unfill(text.words)) for text in texts]
+
+
+def read_steps(text: str, *, is_strict: bool = True) -> tuple[Step, ...]:
+    """Parse the text of `lesson.md`, without looking for its pictures. Raises BadLab."""
+    reader = LessonReader(Problems(), is_strict)
+    steps = reader.read(text)
+    reader.problems.raise_any()
+    return steps
+
+
+def read_objects(place: str, text: str, line: int) -> tuple[Obj, ...]:
+    """Parse a manifest that starts at `line` of the file `place`. Raises BadLab."""
+    if not text.strip():
+        return ()
+    Problems(BadLab(place, line + fault.line - 1, fault.message) for fault in check(text)).raise_any()
+    return tuple(document.obj for document in read(text))
+
+
+def _misconception(fields: Fields, steps: tuple[Step, ...]) -> Misconception:
+    belief, name = fields.take("belief", str), fields.take("step", str)
+    fields.end()
+    found = find_step(steps, name)
+    if found is None and steps and not any(isinstance(step, Broken) for step in steps):
+        fields.report(f"no step in {LESSON} has the id or title {name!r}", "step")
+    return Misconception(belief, found.id if found else name)
+
+
+def _beginning(card: Fields, objects: tuple[Obj, ...]) -> Beginning:
+    """An invalid value is replaced with its default, so that the other checks have a cluster."""
+    shape: dict[str, Any] = dict(SHAPE)
+    for name, default in SHAPE.items():
+        field = FIELD_NAMES.get(name, name)
+        value = card.take(field, type(default), default)
+        try:
+            check_shape(**shape | {name: value})
+            shape[name] = value
+        except BadCluster as error:
+            card.report(str(error), field)
+    return Beginning(**shape, objects=objects)
+
+
+def _unknown_parts(card: Fields, lab: Lab) -> Iterator[BadLab]:
+    """Yield an error for each component in `fog` or `targets` that the lab's cluster does not have."""
+    there = hidden_parts.parts_of(lab.beginning.workers, lab.beginning.members, lab.beginning.layout)
+    fogs = [(CARD, card.lines.get("fog", 1), lab.fog), *((LESSON, step.line_of("fog"), step.fog) for step in lab.steps)]
+    for place, line, fog in fogs:
+        for part in (each for each in fog if not hidden_parts.covered([each], there)):
+            yield BadLab(place, line, f"'fog' names {part!r}, which is not a component of this cluster")
+    for step in lab.steps:
+        for target in sorted(set(step.targets) - there) if isinstance(step, Diagnose) else ():
+            yield BadLab(
+                LESSON, step.line_of("targets"), f"the target {target!r} of “{step.title}” is not in this cluster"
+            )

@@ -1,0 +1,62 @@
+"""Lists the texts of a lab that can be translated. All other fields are the same in every language."""
+
+from collections.abc import Iterator, Mapping
+
+from core.labs.answer_types import Choice, Number, Order
+from core.labs.clauses import Must, Never
+from core.labs.drills.goals import Criteria, Goal
+from core.labs.drills.steps import Cause, Clue, Debrief, Repair
+from core.labs.game_days.step import Experiment
+from core.labs.model.lab import Lab, Misconception
+from core.labs.model.step import Step
+from core.labs.parsing.translations import Text
+from core.labs.question import Question
+from core.labs.steps.act import ActStep
+from core.labs.steps.build import Build, Table
+from core.labs.steps.observe import Observe
+from core.labs.steps.order import Arrange
+from core.labs.steps.predict import Predict
+from core.labs.steps.write import Write
+from core.labs.worlds.world import Want, World
+from core.language import Phrase
+
+SAID: dict[type, tuple[str, ...]] = {
+    Lab: ("title", "about", "concepts", "misconceptions", "steps"),
+    Misconception: ("belief",),
+    Step: ("title", "text", "hints"),
+    **dict.fromkeys((Predict, Observe, Arrange), ("question",)),
+    Question: ("ask", "answer", "misled"),
+    Choice: ("choices",),
+    Number: ("unit", "one"),
+    Order: ("steps",),
+    Write: ("ask",),
+    ActStep: ("wants",),
+    Build: ("code", "table"),
+    Table: ("worlds",),
+    Cause: ("cause", "others"),
+    Repair: ("criteria",),
+    Criteria: ("wants",),
+    Debrief: ("path", "prevention"),
+    Experiment: ("rules", "wants"),
+    World: ("name", "wants"),
+    **dict.fromkeys((Must, Never, Want, Goal, Clue), ("say",)),
+}
+"""Class → its fields that are translatable texts, or contain some."""
+
+
+def texts_of(lab: Lab) -> list[Text]:
+    """Return the texts in the order in which a student reads them."""
+    return list(_texts(lab, "lab.yaml", ""))
+
+
+def _texts(value: object, step: str, name: str) -> Iterator[Text]:
+    if isinstance(value, Phrase):  # the product translates its own words
+        return
+    if isinstance(value, str):
+        yield Text(f"{step}: {name}", value, is_program=name == "code")
+    elif isinstance(value, tuple | Mapping):
+        for each in value.values() if isinstance(value, Mapping) else value:
+            yield from _texts(each, each.title if isinstance(each, Step) else step, name)
+    else:
+        for field in (field for kind, fields in SAID.items() if isinstance(value, kind) for field in fields):
+            yield from _texts(getattr(value, field), step, field)

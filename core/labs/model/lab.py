@@ -1,0 +1,79 @@
+"""The model of a lab: its metadata, its initial cluster and its steps."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from unicodedata import normalize
+
+from core.kube.objects import Obj
+from core.labs.drills.drill import Drill
+from core.labs.game_days.step import Experiment
+from core.labs.parsing.pictures import Picture
+from core.labs.parsing.translations import Translations
+from core.labs.steps import Step
+
+
+@dataclass(frozen=True, slots=True)
+class Misconception:
+    """A common false belief, and the id of the step that disproves it."""
+
+    belief: str
+    step: str
+
+
+@dataclass(frozen=True, slots=True)
+class Beginning:
+    """The initial cluster of a lab or demo."""
+
+    members: int
+    workers: int
+    profile: str
+    objects: tuple[Obj, ...]
+    layout: str = "managed"
+
+
+@dataclass(frozen=True, slots=True)
+class Lab:
+    """A lab that has been read from its folder.
+
+    name       the folder's name, without its leading number
+    about      a one-sentence description
+    minutes    the estimated duration
+    sentences  the rows of docs/concepts.md that the lab demonstrates
+    fog        components that are hidden during every diagnose step
+    edition    a hash of `lab.yaml` and `lesson.md`; translations do not affect it
+    drill      set if the lab is a drill, whose texts and objects are then those of one seed
+    pictures   by the path that the lesson gives
+    modified   the modification times of its files, if it comes from the catalog
+    """
+
+    name: str
+    title: str
+    about: str
+    minutes: int
+    concepts: tuple[str, ...]
+    misconceptions: tuple[Misconception, ...]
+    sentences: tuple[str, ...]
+    fog: tuple[str, ...]
+    beginning: Beginning
+    steps: tuple[Step, ...]
+    edition: str
+    translations: Translations = field(default_factory=Translations, compare=False)
+    drill: Drill | None = None
+    pictures: Mapping[str, Picture] = field(default_factory=dict, compare=False)
+    modified: tuple[int, ...] = field(default=(), compare=False)
+
+    @property
+    def experiment(self) -> Experiment | None:
+        """The step that makes this lab a game day, if it has one."""
+        return next((step for step in self.steps if isinstance(step, Experiment)), None)
+
+    def title_of(self, step_id: str) -> str:
+        """Return the current title of a step, or `step_id` itself if the lab no longer has that step."""
+        return next((step.heading for step in self.steps if step.id == step_id), step_id)
+
+
+def find_step(steps: Sequence[Step], name: str) -> Step | None:
+    """Return the step whose id is `name`, or else the one with that title."""
+    named = [*((step.id, step) for step in steps), *((step.title, step) for step in steps)]
+    wanted = normalize("NFC", name)  # two editors may compose accents differently
+    return next((step for each, step in named if normalize("NFC", each) == wanted), None)

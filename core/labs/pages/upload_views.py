@@ -1,0 +1,56 @@
+"""The page on which an instructor uploads, downloads and removes custom labs, and sees their errors."""
+
+from http import HTTPStatus
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET, require_http_methods
+
+from core.labs.authoring.uploads import BadPack, export, install, remove
+from core.labs.loading.loader import lab_name
+from core.labs.loading.registry import drill_catalog, lab_catalog, uploads_folder
+from core.labs.pages.forms import UploadForm
+from core.language import phrase
+
+NO_FILE = phrase("choose a zip file first")
+NOT_WRITTEN = phrase("the server cannot write to its data folder: {why}")
+
+
+@ensure_csrf_cookie
+@require_http_methods(["GET", "POST"])
+def labs(request: HttpRequest) -> HttpResponse:
+    """List the uploaded labs. A POST installs the zip file `labs`, or deletes the upload that `remove` names."""
+    problems: tuple[str, ...] = ()
+    status = HTTPStatus.OK
+    if request.method == "POST":
+        form = UploadForm(request.POST, request.FILES)
+        try:
+            if not form.is_valid():
+                raise BadPack(NO_FILE)
+            if (name := form.cleaned_data["remove"]) is not None:
+                remove(name)
+            else:
+                install(form.cleaned_data["labs"].file, form.cleaned_data["labs"].name)
+            return redirect("own-labs")
+        except BadPack as error:
+            problems, status = error.problems, HTTPStatus.BAD_REQUEST
+        except OSError as error:
+            problems, status = (NOT_WRITTEN.format(why=error.strerror),), HTTPStatus.SERVICE_UNAVAILABLE
+    drills, packs = drill_catalog().labs, []
+    for pack in sorted(uploads_folder().glob("[!.]*")):
+        folders = sorted(pack.iterdir())
+        own_drills = [drills[name] for name in map(lab_name, folders) if name in drills]
+        packs.append((pack.name, [folder.name for folder in folders], own_drills))
+    context = {"packs": packs, "problems": problems, "broken": lab_catalog().problems}
+    return render(request, "labs/own.html", context, status=status)
+
+
+@require_GET
+def download(request: HttpRequest, pack: str) -> HttpResponse:
+    """Return an upload, or a saved drill, as a zip file."""
+    if (content := export(pack)) is None:
+        raise Http404
+    return HttpResponse(
+        content, "application/zip", headers={"Content-Disposition": f'attachment; filename="{pack}.zip"'}
+    )

@@ -1,0 +1,319 @@
+"""The views of the lab catalog and the lab page.
+
+The lab page is the dashboard with one more column. The browser requests that column again after each action of the
+student, and after each change in the cluster that can affect the step.
+"""
+
+from collections.abc import Callable
+from contextlib import suppress
+from functools import cache
+from hashlib import sha256
+from itertools import pairwise
+from typing import Any, NamedTuple
+
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.cache import get_conditional_response
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET, require_POST
+
+from cluster_viz import paths
+from core.dashboard import gallery
+from core.dashboard.access.visitor import visitor_of
+from core.dashboard.api.copies import PACKED
+from core.dashboard.feed.compact import COMPACT
+from core.dashboard.found import cluster_named
+from core.dashboard.pages import in_a_lane
+from core.dashboard.security import HtmxHttpRequest
+from core.dashboard.views.stage import context_of
+from core.engine.creation import clusters
+from core.engine.history.clusterfile import SUFFIX
+from core.engine.lifecycle import suspension
+from core.journal.events import KINDS
+from core.labs import step_state
+from core.labs.answer_types import BadAnswer, Number, Order, Say
+from core.labs.drills import jobs, page
+from core.labs.drills.session import DrillSession, lab_of
+from core.labs.drills.views import begin as begin_drill
+from core.labs.game_days import page as game_day_page
+from core.labs.game_days.views import begin as begin_game_day
+from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
+from core.labs.model.step import Step, StepResult, StepStatus
+from core.labs.pages.forms import DraftForm, StepActionForm, parse_index
+from core.labs.parsing.pictures import picture_urls
+from core.labs.parsing.text import html
+from core.labs.records import Fact, has_passed, is_finished
+from core.labs.runs import submissions
+from core.labs.runs.lab_run import CheckpointGone, LabSession
+from core.labs.runs.points import awaits_grading, maximum_of, points_of, step_points
+from core.labs.runs.progress import own_runs, progress_of
+from core.labs.step_state import StepState
+from core.labs.steps import Diagnose
+from core.language import language, retold, tr
+from core.models import Cluster, LabRun
+from core.models.prepared import prepared
+
+ANY_CHANGE = "*"
+
+
+class StepMarker(NamedTuple):
+    """A step in the progress bar. `seen` says that the student has visited it and can return to it."""
+
+    place: int
+    title: str
+    standing: str
+    seen: bool
+    here: bool
+
+
+@ensure_csrf_cookie
+@require_GET
+def labs(request: HtmxHttpRequest) -> HttpResponse:
+    """Show the lab catalog, and the errors of invalid labs."""
+    return render(request, "labs/labs.html", {"progress": progress_of(request), "problems": lab_catalog().problems})
+
+
+@require_POST
+def begin(request: HttpRequest, lab: str) -> HttpResponse:
+    """Create a cluster for a new run, and redirect to its lab page."""
+    try:
+        found = lab_named(lab)
+    except UnknownLab as error:
+        return HttpResponse(str(error), "text/plain", 404)
+    if found.drill:
+        return begin_drill(request, lab)
+    if found.experiment:
+        return begin_game_day(found)
+    seed = 1 + LabRun.objects.filter(lab=found.name).count()  # another course each time
+    try:
+        cluster = gallery.begin(found.beginning, gallery.free_name(found.name), seed)
+    except clusters.BadCluster as error:
+        return HttpResponse(
+            tr("cannot start the lab {lab!r}: {why}", lab=lab, why=retold(str(error))), "text/plain", 409
+        )
+    LabSession(LabRun.objects.create(cluster=cluster, lab=found.name), found)
+    return redirect("lab", cluster.name)
+
+
+@ensure_csrf_cookie
+@require_GET
+def lab_page(request: HttpRequest, name: str) -> HttpResponse:
+    """Show the dashboard with the lab beside it."""
+    return render_page(request, session_of(cluster_named(name)))
+
+
+@in_a_lane
+@require_GET
+def step(request: HttpRequest, name: str) -> HttpResponse:
+    """Return the lab column for htmx, or 304 if it has not changed."""
+    run = _run_of(_cluster(request, name))
+    digest = step_state.cached_digest(run)
+    if digest is None or (response := get_conditional_response(request, tag := _etag(request, digest))) is None:
+        session, state, digest = step_state.check(run)
+        tag = _etag(request, digest)
+        response = get_conditional_response(request, tag) or column(request, session, state=state)
+    response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
+    return response
+
+
+def _cluster(request: HttpRequest, name: str) -> Cluster:
+    """Return the cluster, awake. The permission check has just read that of a student."""
+    student = visitor_of(request).student
+    if student is None or student.cluster is None or student.cluster.name != name:
+        return cluster_named(name)
+    suspension.touch(student.cluster)
+    return student.cluster
+
+
+def _etag(request: HttpRequest, digest: str) -> str:
+    """The tag is the same in every web process."""
+    student = visitor_of(request).student
+    reader = language(), request.META.get("CSRF_COOKIE"), student and student.word
+    return f'"{sha256(repr((digest, reader, _templates_modified())).encode()).hexdigest()}"'
+
+
+@cache
+def _templates_modified() -> int:
+    """An upgrade changes this time, so that browsers drop the columns that they have cached."""
+    return max(path.stat().st_mtime_ns for path in paths.TEMPLATES.rglob("*.html"))
+
+
+@require_POST
+def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
+    """Perform one of `ACTIONS`. A form that was submitted before htmx had loaded gets a whole page."""
+    session, problem = session_of(cluster_named(name)), ""
+    actions = page.ACTIONS if session.lab.drill else ACTIONS
+    if deed not in actions:
+        return HttpResponse(f"unknown action {deed!r}; choose from: {', '.join(actions)}", "text/plain", 404)
+    form = StepActionForm(request.POST)
+    if form.is_for(session.run.step):
+        try:
+            actions[deed](session, form.cleaned_data["answer"])
+        except (BadAnswer, CheckpointGone) as error:
+            problem = session.lab.translations.say(error.args[0])
+    if request.htmx:
+        return column(request, session, problem)
+    return render_page(request, session, problem) if problem else redirect("lab", name)
+
+
+def render_page(request: HttpRequest, session: LabSession, problem: str = "") -> HttpResponse:
+    """Render the whole lab page."""
+    context = context_of(request, session.run.cluster) | column_context(session) | _links(request, session)
+    context["problem"] = problem
+    return render(request, "labs/desk.html", context, status=400 if problem else 200)
+
+
+@require_POST
+def draft(request: HttpRequest, name: str) -> HttpResponse:
+    """Store the text that the student is typing."""
+    session = session_of(cluster_named(name))
+    try:
+        session.write(DraftForm.read(request.POST)["answer"])
+    except BadAnswer as error:
+        return HttpResponse(session.lab.translations.say(error.args[0]), "text/plain", 400)
+    return HttpResponse(status=204)
+
+
+@require_GET
+def hand_in(request: HttpRequest, name: str) -> HttpResponse:
+    """Download the run as a submission."""
+    session = session_of(cluster_named(name))
+    headers = {"Content-Disposition": f'attachment; filename="{name}{SUFFIX}"', "Cache-Control": "no-store"}
+    return HttpResponse(submissions.create_submission(session), PACKED, headers=headers)
+
+
+def column(
+    request: HttpRequest, session: LabSession, problem: str = "", state: StepState | None = None
+) -> HttpResponse:
+    """Render the lab column. Pass `state` if the step has just been judged."""
+    template = "drills/column.html" if session.lab.drill else "labs/step.html"
+    return render(request, template, column_context(session, state) | _links(request, session) | {"problem": problem})
+
+
+def _links(request: HttpRequest, session: LabSession) -> dict[str, Any]:
+    """Where the visitor can go from here. A student gets labs from classes, so only others are offered the next one."""
+    student = visitor_of(request).student
+    if student is not None or session.run.step + 1 < len(session.lab.steps):
+        return {"student": student}
+    following = next(
+        (then for lab, then in pairwise(lab_catalog().labs.values()) if lab.name == session.lab.name), None
+    )
+    return {"next_lab": following, "next_run": following and own_runs(request).filter(lab=following.name).last()}
+
+
+def lock_predictions(name: str) -> None:
+    """Lock the predictions whose answers the cluster `name` shows now, before a reset removes that history."""
+    with suppress(Http404):
+        session_of(cluster_named(name)).lock_predictions()
+
+
+def session_of(cluster: Cluster) -> LabSession:
+    """Return the session of the cluster's lab run. Raises Http404 if it has none."""
+    run = _run_of(cluster)
+    return LabSession(run, lab_of(run))
+
+
+def _run_of(cluster: Cluster) -> LabRun:
+    for run in _runs(cluster.pk):
+        run.cluster = cluster
+        return run
+    raise Http404
+
+
+@prepared
+def _runs(cluster_id: int) -> QuerySet[LabRun]:
+    return LabRun.objects.filter(cluster_id=cluster_id)
+
+
+def column_context(session: LabSession, state: StepState | None = None) -> dict[str, Any]:
+    """Return the template context of the lab column."""
+    if session.lab.drill:
+        faults = step_state.announced_faults(session)
+        return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
+    state = state or step_state.judge(session)
+    record = session.record(session.step)
+    assert record is not None, "a step where somebody is has begun"
+    question = getattr(session.step, "question", None)
+    say, pictures = session.lab.translations.say, picture_urls(session.lab.pictures, session.run.cluster.name)
+    if any(step.setup for step in session.lab.steps):
+        jobs.forks.start()
+    return {
+        "cluster": session.run.cluster,
+        "lab": session.lab,
+        "place": session.run.step,
+        "step": session.step,
+        "text": html(say(session.step.text), pictures),
+        "verdict": state.verdict,
+        "record": record,
+        "game_day": state.game_day,
+        "question": question,
+        "locked": state.locked,
+        "teacher_faults": state.teacher_faults,
+        "triggers": _triggers(session),
+        "points": _points(session),
+        "is_finished": is_finished(session.run, session.lab),
+        "parts": sorted(session.moment.parts) if isinstance(session.step, Diagnose) else (),
+        "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
+        "written": record.given if record.draft is None else record.draft,
+        "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
+        "facts": [(fact, *_compared(fact, say)) for fact in state.facts],
+        "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
+        "is_last": session.run.step + 1 == len(session.lab.steps),
+        "started": session.run.cluster.started,
+    }
+
+
+def _triggers(session: LabSession) -> str:
+    """Return the resources and journal kinds that the step has read, or `ANY_CHANGE` if the feed omits some of them."""
+    inputs = session.inputs
+    is_in_feed = inputs.resources <= COMPACT.keys() and not any(KINDS[k].fine for k in inputs.kinds if k in KINDS)
+    if inputs.is_volatile or session.run.fog or not is_in_feed:
+        return ANY_CHANGE
+    return " ".join(sorted(inputs.resources | inputs.kinds))
+
+
+def _points(session: LabSession) -> dict[str, Any]:
+    run, lab = session.run, session.lab
+    return {
+        "step": step_points(session.step, run.steps[session.step.id]),
+        "total": points_of(run, lab),
+        "maximum": maximum_of(lab),
+        "ungraded": sum(awaits_grading(step, run.steps.get(step.id, {})) for step in lab.steps),
+    }
+
+
+def mark_of(session: LabSession, place: int, step: Step) -> StepMarker:
+    """Return the progress marker of a step."""
+    record = session.record(step)
+    standing = StepStatus.PASSED if has_passed(session.run.steps.get(step.id, {})) else StepStatus.OPEN
+    return StepMarker(
+        place, session.lab.translations.say(step.heading), standing, record is not None, place == session.run.step
+    )
+
+
+def _compared(fact: Fact, say: Say) -> tuple[str, str]:
+    """Return the prediction and the correct answer, in the reader's language."""
+    return fact.question.answer.tell(fact.given, say), fact.question.answer.tell(fact.truth.value, say)
+
+
+def _answer(session: LabSession, answers: list[str]) -> StepResult:
+    text, question = " ".join(answers), getattr(session.step, "question", None)
+    if question and isinstance(question.answer, Number):  # its unit may be typed as it is shown
+        text = question.answer.bare(text, session.lab.translations.say)
+    return session.answer(text)
+
+
+def _to(session: LabSession, answers: list[str]) -> None:
+    session.go_to(next((place for place in map(parse_index, answers) if place is not None), session.run.step))
+
+
+ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
+    "answer": _answer,
+    "on": lambda session, _: session.go_on(),
+    "to": _to,
+    "hint": lambda session, _: session.hint(),
+    "over": lambda session, _: session.start_over(),
+    **game_day_page.ACTIONS,
+}
+"""The student's actions, by the last segment of their URL."""

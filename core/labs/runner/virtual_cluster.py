@@ -1,0 +1,172 @@
+"""A cluster that runs inline in virtual time, and the scripts that act on it. Use it in a child of `server.py`."""
+
+from collections.abc import Callable
+from contextlib import ExitStack, closing
+from dataclasses import replace
+from itertools import count
+from typing import Any, Self
+
+from core.dashboard.gallery import row_of
+from core.engine.clock import ManualClock, WallClock
+from core.engine.creation import clusters
+from core.engine.injection import node_drain
+from core.engine.injection.dispatch import DRAIN, NODE
+from core.engine.lifecycle import checkpoint
+from core.engine.lifecycle.checkpoint import Checkpoint
+from core.engine.loop.drive import Driver
+from core.engine.loop.host import Host
+from core.engine.roles import ROLES
+from core.faults import act
+from core.kube.errors import ApiError
+from core.kube.objects import Obj
+from core.kube.requests import ADMIN, Request
+from core.labs.cel_context import mark
+from core.labs.drills.script import Script, is_action
+from core.labs.expressions import BadExpression
+from core.labs.model.lab import Beginning
+from core.labs.runner.actions import ActionContext, ActionFailed, ActionPending, filled, read_action
+from core.labs.runner.cluster_driver import ClusterDriver, Declined
+from core.labs.runner.scenario import Exchange
+from core.models import Cluster, JournalEntry, Prediction
+from core.readmodel.cluster_view import ClusterView
+from core.workstation.shell_result import ShellResult
+
+POLL = 2.0  # virtual seconds between two tries of an action that waits
+SHOWN_MAX = 1500  # characters of output in a message
+ABSENT = "! "
+
+_numbers = count(1)
+
+
+class ScriptFailed(Exception):
+    """A command has failed. The message names its file and line."""
+
+
+class VirtualCluster(ClusterDriver):
+    """`transcript` collects each command with its output."""
+
+    def __init__(self, cluster: Cluster, now: float) -> None:
+        super().__init__(cluster)
+        Cluster.objects.filter(pk=cluster.pk).update(watched_until=0)
+        self.clock = ManualClock(now, WallClock().wall)
+        self.host = Host(cluster.pk, ROLES, self.clock, "drill")
+        self.driver = Driver(self.host)
+        self.transcript: list[str] = []
+        self._resources = ExitStack()
+        self._run_line: Callable[[str, str], ShellResult] | None = None
+        self.run(0)
+
+    @classmethod
+    def create(cls, beginning: Beginning, seed: int, start: float) -> Self:
+        """Create a cluster without the objects of `beginning`, at the virtual time `start`."""
+        shape: dict[str, Any] = {name: getattr(beginning, name) for name in ("members", "workers", "profile", "layout")}
+        name, clock = f"copy-{next(_numbers)}", ManualClock(start)
+        return cls(clusters.create(name, **shape, seed=seed, start=start, clock=clock, has_kubeconfig=False), start)
+
+    @classmethod
+    def restore(cls, state: Checkpoint) -> Self:
+        """Continue from a checkpoint."""
+        return cls(checkpoint.put(state, f"copy-{next(_numbers)}"), state.time)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._resources.close()
+
+    def state(self) -> Checkpoint:
+        """Return the current state, without its history."""
+        self.host.transport.execute((), self.host.save)
+        return state_of(self.cluster, self.now())
+
+    def now(self) -> float:
+        """Return the virtual time."""
+        return self.clock.time
+
+    def run(self, seconds: float) -> None:
+        """Let virtual time pass."""
+        self.driver.drive(until=self.clock.time + seconds)
+
+    def look(self) -> ClusterView:
+        """Return a view of the cluster."""
+        self.cluster.reread()
+        return replace(ClusterView.bare(self.cluster), now=self.now())
+
+    def all(self, resource: str, namespace: str = "") -> list[Obj]:
+        """Return the stored objects of a resource, whether or not the API is available."""
+        self.host.server.cache.catch_up()
+        return self.host.server.cache.all(resource, namespace)
+
+    def find(self, obj: Obj) -> Obj | None:
+        """Return the current version of an object from a manifest."""
+        self.host.server.cache.catch_up()
+        meta = obj["metadata"]
+        found = self.host.server.cache.get(row_of(obj).name, meta.get("namespace", ""), meta["name"])
+        return found and {"kind": obj["kind"], **found}
+
+    def send(self, requests: list[Request]) -> list[ApiError]:
+        """Send requests as an administrator, and return the errors."""
+        answers = self.host.transport.execute([replace(request, user=ADMIN) for request in requests])
+        return [answer for answer in answers if isinstance(answer, ApiError)]
+
+    def act(self, verb: str, *ends: str) -> str:
+        """Apply a fault verb. Raises NothingToDo or UnknownTarget."""
+        if verb == DRAIN:
+            return node_drain.drain(self.host.server, ends[0].removeprefix(NODE))
+        return act(self.cluster, verb, *ends, now=self.clock.now).message
+
+    def shell(self, line: str, stdin: str = "") -> ShellResult:
+        """Run a line of bash on the workstation."""
+        from core.workstation.virtual_shell import VirtualShell  # with the built-in kubectl, it would delay the start
+
+        if self._run_line is None:
+            shell = self._resources.enter_context(closing(VirtualShell(self.driver, self.clock)))
+            self._run_line = shell.run
+        result = self._run_line(line, stdin)
+        self.run(0)
+        return result
+
+    def play(self, script: Script) -> None:
+        """Run a script. Raises ScriptFailed."""
+        known: dict[str, Any] = {}
+        since = mark(self.look())
+        for exchange in script.commands:
+            line = filled(exchange.command, known)
+            if is_action(line):
+                result = self._perform(exchange, ActionContext(self, since, known))
+            else:
+                result = self.shell(line, "".join(f"{filled(each, known)}\n" for each in exchange.given))
+            self.transcript.append(f"> {line}\n{result.output}".rstrip())
+            if problem := _mismatch(result, [filled(each, known) for each in exchange.expected]):
+                shown = "".join(f"\n    {each}" for each in result.output[-SHOWN_MAX:].splitlines())
+                raise ScriptFailed(f"{script.place}:{exchange.line}: `{line}` {problem}{shown}")
+
+    def _perform(self, exchange: Exchange, context: ActionContext) -> ShellResult:
+        action, began = read_action(exchange), self.now()
+        while True:
+            try:
+                output = action.do(context)
+            except ActionPending:
+                self.run(float(action.argument[:-1]) if action.word == "run" else POLL)
+                context.waited = round(self.now() - began, 3)
+            except (ActionFailed, Declined, BadExpression, ApiError) as error:
+                return ShellResult(str(error), 1)
+            else:
+                self.run(0)
+                return ShellResult(output, 0)
+
+
+def state_of(cluster: Cluster, now: float | None = None) -> Checkpoint:
+    """Return a checkpoint without earlier revisions and without the journal."""
+    return checkpoint.take(cluster, without=frozenset({JournalEntry, Prediction}), past=0, now=now)
+
+
+def _mismatch(result: ShellResult, expected: list[str]) -> str:
+    """Return how a result differs from what the script expects, or an empty string. Runs of spaces count as one."""
+    output = " ".join(result.output.split())
+    for line in (" ".join(each.split()) for each in expected):
+        if line.startswith(ABSENT) and line.removeprefix(ABSENT) in output:
+            return f"printed {line.removeprefix(ABSENT)!r}:"
+        if not line.startswith(ABSENT) and line not in output:
+            return f"did not print {line!r}:"
+    return f"exited with status {result.status}:" if result.status and not expected else ""

@@ -1,0 +1,170 @@
+"""What a class can assign: a lab, a drill, an exam or a game day.
+
+Each kind is a subclass of `Activity` that is listed in `KINDS`. A `Student` row is one person in one assignment, so it
+identifies a run. The class asks for the score whenever one of the student's `LabRun` rows is saved, and keeps the best.
+"""
+
+from abc import ABC, abstractmethod
+from contextlib import nullcontext
+from dataclasses import dataclass
+from functools import cache
+from typing import ClassVar
+
+from django.db import transaction
+from django.dispatch import Signal
+from django.urls import reverse
+from django.utils.module_loading import import_string
+
+from core.dashboard import gallery
+from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
+from core.labs.model.lab import Lab
+from core.labs.records import is_finished
+from core.labs.runs.lab_run import LabSession
+from core.labs.runs.points import maximum_of, points_of
+from core.language import marked
+from core.models import Cluster, LabRun, Student
+from core.models.turns import turn
+
+KINDS = (
+    "core.labs.runs.activities.LabActivity",
+    "core.labs.drills.activity.DrillActivity",
+    "core.labs.exams.activity.ExamActivity",
+    "core.labs.game_days.activity.GameDayActivity",
+)
+"""The dotted path of each kind, in the order in which an instructor sees them."""
+
+score_changed = Signal()
+"""Send it with `student=` when a score changes although no `LabRun` is saved, such as when an exam ends."""
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """Something that an instructor can assign. `title` is in the reader's language; `maximum` is in points."""
+
+    name: str
+    title: str
+    maximum: float
+
+
+@dataclass(frozen=True, slots=True)
+class Score:
+    """The result of a run so far. A finished run is handed in automatically.
+
+    `seconds` is the time spent. If it is None, the gradebook uses the time for which the student had the run's pages open.
+    `ended` is the wall-clock time at which the work ended, if points can arrive later, as those of an exam do.
+    """
+
+    points: float
+    maximum: float
+    seconds: float | None = None
+    is_finished: bool = False
+    ended: float | None = None
+
+
+class Activity(ABC):
+    """A kind of assignment. `kind` is stored in the database; `label` is a marked string."""
+
+    kind: ClassVar[str]
+    label: ClassVar[str]
+
+    @abstractmethod
+    def choices(self) -> list[Choice]:
+        """Return everything of this kind that can be assigned."""
+
+    def choice(self, name: str) -> Choice | None:
+        """Return the choice with this name, or None if it does not exist."""
+        return next((choice for choice in self.choices() if choice.name == name), None)
+
+    @abstractmethod
+    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+        """Start a run of the choice `name`, and call `assign_cluster` last. Raises BadCluster or Http404.
+
+        The caller holds no transaction, and never starts two runs of one student at once. `cluster_name` is free. The name
+        of any further cluster must start with `cluster_name` and a hyphen.
+        """
+
+    @abstractmethod
+    def url(self, student: Student) -> str | None:
+        """Return the page of the student's run, or None if there is no run. Instructors open it too."""
+
+    @abstractmethod
+    def score(self, student: Student) -> Score | None:
+        """Return the score from stored records, without reading the cluster, or None if there is no run."""
+
+    def finish(self, student: Student) -> None:  # noqa: B027 (most kinds have nothing to end)
+        """End the run, if this kind can be ended early. It is called when the student hands in, before `score`."""
+
+    def lab(self, name: str) -> Lab | None:
+        """Return the lab that every student of the assignment works through, for the console's steps and polls."""
+        return None
+
+
+class LabActivity(Activity):
+    """A lab from the catalog. A kind that also runs as one `LabRun` can inherit `url` and `score`."""
+
+    kind: ClassVar[str] = "lab"
+    label: ClassVar[str] = marked("Lab")
+
+    def choices(self) -> list[Choice]:
+        """Return the labs in the order of the curriculum."""
+        labs = lab_catalog().labs.values()
+        return [Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab)) for lab in labs]
+
+    def choice(self, name: str) -> Choice | None:
+        """Read one lab, not the whole catalog."""
+        try:
+            lab = lab_named(name)
+        except UnknownLab:
+            return None
+        return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab))
+
+    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+        """Create the lab's cluster, and open the first step."""
+        lab = lab_named(name)
+        with turn() if starts_at_once(lab) else nullcontext():  # waits for the write lock only once
+            cluster = gallery.begin(lab.beginning, cluster_name, seed)
+            LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab)
+            assign_cluster(student, cluster)
+
+    def url(self, student: Student) -> str | None:
+        """Return the lab page of the student's cluster."""
+        return reverse("lab", args=[student.cluster.name]) if student.cluster else None
+
+    def score(self, student: Student) -> Score | None:
+        """Return the points of the steps."""
+        run = LabRun.objects.filter(cluster__student=student).select_related("cluster").first()
+        if run is None:
+            return None
+        lab = lab_named(run.lab)
+        return Score(points_of(run, lab), maximum_of(lab), is_finished=is_finished(run, lab))
+
+    def lab(self, name: str) -> Lab | None:
+        """Return the lab. Raises UnknownLab."""
+        return lab_named(name)
+
+
+@cache
+def activities() -> dict[str, Activity]:
+    """Return every kind, by the name that is stored."""
+    return {activity.kind: activity for activity in (import_string(path)() for path in KINDS)}
+
+
+def starts_at_once(lab: Lab) -> bool:
+    """Return whether starting the lab neither runs a simulation nor can wait for a worker, as a webhook call does."""
+    has_webhooks = any(obj["kind"].endswith("WebhookConfiguration") for obj in lab.beginning.objects)
+    return lab.beginning.layout == Cluster.Layout.MANAGED and not lab.steps[0].setup and not has_webhooks
+
+
+def assign_cluster(student: Student, cluster: Cluster) -> None:
+    """Give the student a cluster, with a student's limits. It becomes `student.cluster`, which the console shows.
+
+    A run can have several clusters. The student keeps access to the earlier ones, and they are deleted with the student.
+    Call this again to return to one of them.
+    """
+    with turn(), transaction.atomic():
+        cluster.guest, cluster.owner = True, None
+        cluster.save(update_fields=["guest", "owner"])
+        student.other_clusters.add(*Cluster.objects.filter(student=student))
+        student.other_clusters.remove(cluster)
+        student.cluster = cluster
+        student.save(update_fields=["cluster"])

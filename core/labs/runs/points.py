@@ -1,0 +1,37 @@
+"""The points of a lab run, from its stored records. A skipped step earns nothing, and a pass is never lost."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from core.labs.model.lab import Lab
+from core.labs.records import has_passed
+from core.labs.steps import Step, Write
+from core.models import LabRun
+
+
+def maximum_of(lab: Lab) -> float:
+    """Return the points of a run that passes every step."""
+    return total([step.points for step in lab.steps])
+
+
+def points_of(run: LabRun, lab: Lab) -> float:
+    """Return the points that the run has earned."""
+    return total([step_points(step, run.steps.get(step.id, {})) for step in lab.steps])
+
+
+def step_points(step: Step, record: Mapping[str, Any]) -> float:
+    """Return the points of one step. A prediction passes with any answer, because a wrong guess teaches as much."""
+    if isinstance(step, Write) and record.get("awarded") is not None:
+        return min(float(record["awarded"]), step.points)
+    return step.points if has_passed(record) and not awaits_grading(step, record) else 0
+
+
+def awaits_grading(step: Step, record: Mapping[str, Any]) -> bool:
+    """Return whether the step has an answer that only an instructor can grade, and none has."""
+    is_manual = isinstance(step, Write) and not step.accepted and step.points > 0
+    return is_manual and record.get("given") is not None and record.get("awarded") is None
+
+
+def total(points: list[float]) -> float:
+    """Add points without the rounding errors of floats."""
+    return round(sum(points), 2)
