@@ -69,6 +69,6 @@ def pytest_testnodedown(node) -> None:
 def pytest_unconfigure(config: pytest.Config) -> None:
     """End the run's output with what it left to `make test-system`."""
     count = config.stash.get(LEFT_OUT, 0)
-    if count and not hasattr(config, "workeroutput"):
+    if count and "not system" in config.option.markexpr and not hasattr(config, "workeroutput"):
         message = f"Not run: {count} system tests. Each needs one of these: {', '.join(TOOLS)}."
         print(textwrap.fill(message, 100), "To install their tools and run them, use `make test-system`.", sep="\n")
