@@ -41,3 +41,9 @@ def scripts_held(page: Page) -> Iterator[None]:
     meet = Route.continue_  # of those that the scripts import
     for route in held:
         route.continue_()
+
+
+def wait_for_the_demos_plot(page: Page) -> None:
+    """The demo's first requests add a plot to the time bar, which moves the diagram below a resting pointer."""
+    expect(page.locator("#timeline")).to_contain_text("success")
+    page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")

@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.dashboard.staging import wait_for_the_demos_plot
 from tests.machine import Machine, eventually
 
 pytestmark = pytest.mark.slow
@@ -88,6 +89,7 @@ def test_service_lights_up_with_its_pods(machine: Machine, browser: Browser) -> 
     page = look(machine, browser)
     service = page.locator('#picture [data-inspect="service/default/web"]')
     expect(page.locator("#picture .pod.ok")).to_have_count(6)  # a Service without ready Pods has nothing to highlight
+    wait_for_the_demos_plot(page)
     service.hover()
     expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
     expect(page.locator("#spots .lit")).to_have_count(5)

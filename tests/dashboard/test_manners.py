@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.dashboard.geometry import overlapping_panes
-from tests.dashboard.staging import scripts_held, stage
+from tests.dashboard.staging import scripts_held, stage, wait_for_the_demos_plot
 from tests.machine import Machine, eventually
 
 pytestmark = pytest.mark.slow
@@ -82,6 +82,7 @@ def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: 
     "tile", ['<rect class="hit tile area" {}/>', '<g class="hit tile"><rect class="area" {}/></g>'], ids=["node", "Pod"]
 )
 def test_tile_of_a_large_cluster_can_be_clicked_while_the_pointer_is_over_it(open_page, tile):
+    wait_for_the_demos_plot(open_page)
     markup = tile.format('id="tile" data-opens="node/worker-1" x="100" y="100" width="40" height="40"')
     open_page.locator("#picture").evaluate("(svg, markup) => svg.insertAdjacentHTML('beforeend', markup)", markup)
     area = open_page.locator("#tile")
