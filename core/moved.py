@@ -173,6 +173,7 @@ MOVED = {
     "processes.oracle": "processes.prediction_client",
     "processes.rests": "processes.role_backoff",
     "processes.seer": "processes.prediction_server",
+    "runtime.custom_images": "runtime.descriptions.parser",
     "why.deeds": "why.last_fault",
 }
 

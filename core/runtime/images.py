@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from core.kernel.errors import Signal
 from core.kernel.processes import DEFAULT_PATH
 from core.kube.remembering import remembered
-from core.runtime.custom_images import KEY, SIZE_MAX, configmap_name, entry_of
+from core.runtime.descriptions.parser import KEY, SIZE_MAX, configmap_name, entry_of
 from core.runtime.layers import description_of, filled, release_of
 from core.runtime.references import DOCKER_HUB, REFERENCE_MAX, BadReference, Reference, parse_reference
 

@@ -1,6 +1,6 @@
 """Servers, and the other programs that images start.
 
-Start with: `standin.py`.
+Start with: `described.py`.
 """
 
 ENTRYPOINT = "entrypoint"
@@ -20,6 +20,7 @@ PROGRAMS: dict[str, str] = {
     OWN_TOOL: "standin:own_tool",
     STAND_IN_ENTRYPOINT: "standin:entrypoint",
     "stand-in/connection": "standin:connection",
+    "described/connection": "described:connection",
     ENTRYPOINT: "entrypoints:main",
     "entrypoint/tool": "entrypoints:tool",
     "entrypoint/redis": "entrypoints:redis",

@@ -1,0 +1,45 @@
+"""Chooses and opens the ports of a described server or a stand-in."""
+
+from collections.abc import Sequence
+
+from core.kernel.calls import System
+from core.kernel.errors import SystemCallError
+from core.programs.servers.lifecycle import log, port_of
+
+PORTS_MAX = 64
+
+
+def listen(system: System, handler: str, chosen: Sequence[int] = (), taken: str = "") -> list[int]:
+    """Listen, and return the ports. `chosen` replaces those of the image, and `taken` is the error for one in use."""
+    own = list(chosen or _ports_of_image(system))
+    for port in own:
+        try:
+            system.listen(port, handler, tls=True)
+        except SystemCallError as error:
+            log(system, taken or f"{system.name}: listen tcp :{port}: bind: {str(error).lower()}")
+            system.exit(1)
+    guessed = [port for port in _ports_of_pod(system, chosen) if port not in own]
+    return own + [port for port in guessed if _try_to_listen(system, port, handler)]
+
+
+def _ports_of_image(system: System) -> Sequence[int]:
+    application = system.spec.application
+    ports: Sequence[int] = application.get("ports", ())
+    chosen = port_of(system.env.get(application.get("port_env", ""), ""))
+    return [chosen, *(port for port in ports[1:] if port != chosen)] if chosen else ports
+
+
+def _ports_of_pod(system: System, chosen: Sequence[int]) -> Sequence[int]:
+    """The Pod's ports apply if the image's are unknown, or if arguments that the stand-in cannot read may change them."""
+    application = system.spec.application
+    usual = [*application.get("entrypoint", ()), *application.get("cmd", ())]
+    is_usual = "ports" in application and all(word in usual for word in system.argv[1:])
+    return () if chosen or is_usual else list(dict.fromkeys(system.spec.ports))[:PORTS_MAX]
+
+
+def _try_to_listen(system: System, port: int, handler: str) -> bool:
+    try:
+        system.listen(port, handler, tls=True)
+    except SystemCallError:
+        return False  # the port is another container's
+    return True
