@@ -105,6 +105,7 @@ MOVED = {
     "engine.whatif": "engine.analysis.whatif",
     "journal.deeds": "journal.fault_verbs",
     "labs.activities": "labs.runs.activities",
+    "kubectl.printers.tabwriter": "kube.go.tabwriter",
     "labs.asking": "labs.question",
     "labs.checking": "labs.authoring.checking",
     "labs.code.machine": "labs.code.interpreter",

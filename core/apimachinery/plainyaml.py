@@ -7,40 +7,24 @@ refused, scalars resolve as the real server's YAML 1.1 reader resolves them, key
 only the first document counts.
 """
 
-import math
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import Any, Final
+from typing import Any
 
 import yaml
 
+from core.kube.go.yaml import TEXT_TAG
+from core.kube.go.yaml import YamlError as YamlError
+from core.kube.go.yaml import resolve as resolve
 from core.kube.nesting import TOO_DEEP
 
 ALIASES = "anchors, aliases and merge keys are not supported"
 TAGS = "tags are not supported"
 KEYS = "a mapping key must be a scalar"
-NUMBER = "a number is out of range"
 DUPLICATE = 'line {line}: key "{key}" already set in map'
-TEXT_TAG = "tag:yaml.org,2002:str"
 
-NULLS = frozenset(("", "~", "null", "Null", "NULL"))
-BOOLEANS: dict[str, bool] = {
-    text: value
-    for value, words in ((True, "y yes true on"), (False, "n no false off"))
-    for word in words.split()
-    for text in (word, word.capitalize(), word.upper())
-}
-INTEGER: Final = re.compile(r"[-+]?(0[bB][01]+|0[oO]?[0-7]+|0[xX][0-9a-fA-F]+|[1-9][0-9]*|0)$")
-FLOAT: Final = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$")
-NOT_FINITE: Final = re.compile(r"[-+]?\.(inf|Inf|INF)$|\.(nan|NaN|NAN)$")
-DIGITS_MAX = 70  # more than a 64-bit integer has in binary; Python refuses to read thousands of digits
 
 LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-
-
-class YamlError(ValueError):
-    """The text is not YAML, or uses what is refused here."""
 
 
 @dataclass(slots=True)
@@ -131,34 +115,6 @@ def _scalar(event: Any) -> Any:
     if event.style or event.tag is not None:  # quoted, a block, or said to be text
         return text
     return resolve(text)
-
-
-def resolve(text: str) -> Any:
-    """What a plain scalar means: nothing, a truth value, a number, else text. Raises YamlError."""
-    if text in NULLS:
-        return None
-    if text in BOOLEANS:
-        return BOOLEANS[text]
-    if text[0] not in "0123456789+-.":
-        return text
-    if NOT_FINITE.match(text):
-        raise YamlError(f"yaml: {NUMBER}")
-    plain = text if text[0] == "." else text.replace("_", "")
-    if (integer := _integer(plain)) is not None:
-        return integer
-    if FLOAT.match(plain) and math.isfinite(number := float(plain)):
-        return number
-    return text  # as in go-yaml, what overflows a float is a string: a commit hash such as 1234e567
-
-
-def _integer(plain: str) -> int | None:
-    """Return the integer if it fits into 64 bits, signed or unsigned."""
-    if len(plain) > DIGITS_MAX or not INTEGER.match(plain):
-        return None
-    body = plain.lstrip("+-")
-    is_octal = len(body) > 1 and body[0] == "0" and body[1].isdigit()  # YAML 1.1: a leading zero means octal
-    number = int(plain, 8 if is_octal else 0)
-    return number if -(2**63) <= number < 2**64 else None
 
 
 def _key(value: Any) -> str:

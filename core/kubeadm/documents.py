@@ -2,9 +2,8 @@
 
 from typing import Any
 
-import yaml
-
 from core.apimachinery import plainyaml
+from core.kube.go import yaml
 
 DEPTH_MAX = 32
 SIZE_MAX = 1 << 16
@@ -12,7 +11,7 @@ SIZE_MAX = 1 << 16
 
 def dump(document: dict[str, Any]) -> str:
     """Return YAML as kubeadm writes it: sorted keys, and no line folding."""
-    return str(yaml.dump(document, Dumper=yaml.CSafeDumper, width=1 << 20))
+    return yaml.dump(document)
 
 
 def load(text: str) -> dict[str, Any]:

@@ -4,9 +4,9 @@ import pytest
 
 from core.apimachinery.templates import budget
 from core.apimachinery.templates.budget import TemplateError
+from core.kube.go.tabwriter import align
 from core.kubectl.printers.formats import CustomColumns, template_printer
 from core.kubectl.printers.sorting import sort_order
-from core.kubectl.printers.tabwriter import align
 
 OBJECT = {"kind": "Pod", "list": [{"n": number, "tags": ["a", "b"]} for number in range(5)], "text": "x" * 100}
 NESTED = "{{range $.list}}" * 8 + "{{end}}" * 8

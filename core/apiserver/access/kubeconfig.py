@@ -9,9 +9,9 @@ import hashlib
 import secrets
 from collections.abc import Sequence
 
-import yaml
 from django.db import transaction
 
+from core.kube.go import yaml
 from core.kube.requests import ADMIN, MASTERS
 from core.models import ApiToken, Cluster
 from core.models.turns import turn
@@ -81,5 +81,4 @@ def kubeconfig_with(
         "users": [{"name": name, "user": {"token": token}}],
         "preferences": {},
     }
-    text: str = yaml.safe_dump(content, sort_keys=False)
-    return text
+    return yaml.dump(content, sort_keys=False)

@@ -8,13 +8,13 @@ from itertools import accumulate
 from typing import Any
 
 import orjson
-import yaml
 
-from core.apimachinery import gojson, plainyaml
+from core.apimachinery import gojson
 from core.apimachinery.patches.json import REJECTED
 from core.apiserver.http.negotiation import JSON, YAML, Form
 from core.apiserver.http.streams.socket import Send, Socket
 from core.kube.errors import ApiError, NotAuthorized, UnsupportedMediaType
+from core.kube.go import yaml
 from core.kube.objects import Obj
 from core.kube.streams import Open
 
@@ -71,31 +71,10 @@ class Upgrade:
 Answer = Response | Stream | Deferred | Upgrade
 
 
-class Dumper(yaml.CSafeDumper):
-    """YAML as the real server writes it: maps sorted, lists not indented, no aliases."""
-
-    def ignore_aliases(self, data: Any) -> bool:
-        """What stands twice is written twice: kubectl's YAML has no anchors."""
-        return True
-
-    def represent_text(self, text: str) -> yaml.ScalarNode:
-        """Quote a string that Go reads as a boolean or a number although PyYAML does not, such as `y` or `1234e56`."""
-        is_misread = text in ("y", "Y", "n", "N") or (
-            text[:1] in "0123456789+-."
-            and self.resolve(yaml.ScalarNode, text, (True, False)) == plainyaml.TEXT_TAG  # type: ignore[no-untyped-call]
-            and not isinstance(plainyaml.resolve(text), str)
-        )
-        return self.represent_scalar(plainyaml.TEXT_TAG, text, '"' if is_misread else None)
-
-
-Dumper.add_representer(str, Dumper.represent_text)
-
-
 def encode(obj: Any, form: Form, pretty: bool = False) -> bytes:
     """JSON as Go indents it when it is to be `pretty`, or YAML."""
     if form.media_type == YAML:
-        text: str = yaml.dump(obj, Dumper=Dumper, allow_unicode=True, default_flow_style=False, width=2**20)
-        return text.encode()
+        return yaml.dump(obj).encode()
     if pretty:
         return gojson.dumps(obj, orjson.OPT_INDENT_2) + b"\n"
     return gojson.dumps(obj) + b"\n"

@@ -8,6 +8,7 @@ Start with: `common.py`.
 from collections.abc import Callable
 
 from core.kube.customresources import CustomResource
+from core.kube.go.tabwriter import align
 from core.kube.objects import Obj
 from core.kube.resources import Resource
 from core.kubectl.describers import (
@@ -26,7 +27,6 @@ from core.kubectl.describers import (
     workloads,
 )
 from core.kubectl.describers.common import Context, Lines
-from core.kubectl.printers.tabwriter import align
 
 DESCRIBERS: dict[str, Callable[[Context, Obj], Lines]] = {
     "ClusterRole": access.describe_role,

@@ -4,8 +4,7 @@ from collections.abc import Iterator
 from difflib import unified_diff
 from typing import NamedTuple
 
-from core.apiserver.http.negotiation import YAML, Form
-from core.apiserver.http.responses import encode
+from core.kube.go import yaml
 from core.kube.objects import Obj
 from core.kube.resources import Resource
 from core.language import marked, tr
@@ -19,7 +18,7 @@ GAP = "⋯"
 
 def as_yaml(obj: Obj) -> str:
     """As `kubectl get -o yaml` prints it."""
-    return encode(obj, Form(YAML)).decode()
+    return yaml.dump(obj)
 
 
 def editable(row: Resource, obj: Obj) -> Obj:

@@ -3,16 +3,14 @@
 from collections.abc import Callable
 from functools import partial
 
-import yaml
-
 from core.apimachinery.templates import jsonpath
 from core.apimachinery.templates.budget import Budget, TemplateError
 from core.apimachinery.templates.govalues import go_json, go_text, quote
-from core.apiserver.http.responses import Dumper
 from core.kube.errors import qualified
+from core.kube.go import yaml
+from core.kube.go.tabwriter import align
 from core.kube.objects import Obj
 from core.kubectl.printers import gotemplate
-from core.kubectl.printers.tabwriter import align
 
 ObjectPrinter = Callable[[Obj], str]
 """Prints an object or a List. Raises TemplateError."""
@@ -21,22 +19,6 @@ TEMPLATE_FORMATS = ("go-template", "jsonpath", "jsonpath-as-json", "template")
 NO_TEMPLATE = "template format specified but no template given"
 NO_COLUMNS = "custom-columns format specified but no custom columns given"
 BAD_COLUMN = "unexpected custom-columns spec: {spec}, expected <header>:<json-path-expr>"
-
-
-class KubectlDumper(Dumper):
-    """Chooses the style of a string as Go's YAML library does."""
-
-    def represent_text(self, text: str) -> yaml.ScalarNode:
-        """Use a literal block for several lines, and double quotes for a string that looks like another type."""
-        node = super().represent_text(text)
-        if "\n" in text:
-            node.style = "|"
-        elif self.resolve(yaml.ScalarNode, text, (True, False)) != node.tag:  # type: ignore[no-untyped-call]
-            node.style = '"'
-        return node
-
-
-KubectlDumper.add_representer(str, KubectlDumper.represent_text)
 
 
 def as_list(objects: list[Obj]) -> Obj:
@@ -65,8 +47,7 @@ def without_managed_fields(obj: Obj) -> Obj:
 
 def print_yaml(obj: Obj) -> str:
     """`-o yaml`"""
-    text: str = yaml.dump(obj, Dumper=KubectlDumper, allow_unicode=True, default_flow_style=False, width=80)
-    return text
+    return yaml.dump(obj, width=80)
 
 
 def print_json(obj: Obj) -> str:

@@ -9,6 +9,7 @@ from core.kernel.calls import System
 from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.inodes import DIRECTORY
+from core.kube.go import tabwriter
 from core.kubeadm import packages, paths
 from core.kubeadm.config import Machine
 from core.kubeadm.versions import Version
@@ -136,8 +137,7 @@ def confirm(system: System, question: str) -> bool:
 
 def table(rows: Sequence[Sequence[str]]) -> list[str]:
     """Return the lines of a table whose columns are three spaces apart."""
-    widths = [max(map(len, column)) + 3 for column in zip(*rows, strict=True)]
-    return ["".join(map(str.ljust, row, widths)).rstrip() for row in rows]
+    return tabwriter.table(rows, padding=3).splitlines()
 
 
 def _make_directory(system: System, path: str) -> None:

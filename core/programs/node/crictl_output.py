@@ -4,8 +4,8 @@ import json
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-import yaml
-
+from core.kernel.encoding import from_text
+from core.kube.go import tabwriter, yaml
 from core.kube.times import micro_timestamp
 
 Record = dict[str, Any]
@@ -19,14 +19,12 @@ POD_STATES = {"ready": "Ready", "notready": "NotReady"}
 
 def table(rows: Iterable[Sequence[object]]) -> str:
     """Align the cells."""
-    cells = [[str(cell) for cell in row] for row in rows]
-    widths = [max(COLUMN_MIN, *(len(cell) + PADDING for cell in column)) for column in zip(*cells, strict=True)]
-    return "".join("".join(map(str.ljust, row, widths)).rstrip(" ") + "\n" for row in cells)
+    return tabwriter.table(rows, PADDING, COLUMN_MIN)
 
 
 def document(value: Record, form: str) -> str:
     """Return an object as `json` or `yaml`."""
-    return yaml.safe_dump(value) if form == "yaml" else json.dumps(value, indent=2, sort_keys=True) + "\n"
+    return from_text(yaml.dump(value)) if form == "yaml" else json.dumps(value, indent=2, sort_keys=True) + "\n"
 
 
 def ago(seconds: float) -> str:

@@ -7,6 +7,7 @@ import yaml
 from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 
+from core.kube.go.yaml import dump
 from core.kube.objects import Obj
 
 Path = tuple[str | int, ...]
@@ -18,14 +19,13 @@ NUMBER = re.compile(r"^\s*-?\d+(\.\d+)?$")
 
 def highlighted(obj: Obj) -> SafeString:
     """Escaped HTML with a class for keys, numbers and texts."""
-    return mark_safe("\n".join(map(line, text_of(obj).splitlines())))  # every part is escaped in `line`
+    return mark_safe("\n".join(map(line, text_of(obj).split("\n"))))  # every part is escaped in `line`
 
 
 def text_of(obj: Obj) -> str:
     """The plain text."""
     meta = {key: value for key, value in obj.get("metadata", {}).items() if key != "managedFields"}
-    text: str = yaml.safe_dump({**obj, "metadata": meta}, sort_keys=False, allow_unicode=True, width=100)
-    return text
+    return dump({**obj, "metadata": meta}, width=100, sort_keys=False)
 
 
 def line(text: str) -> SafeString:

@@ -6,6 +6,7 @@ Reference: kubectl `pkg/polymorphichelpers/{rollout_status,history,rollback}.go`
 from collections.abc import Callable
 
 from core.kube.errors import NotFound
+from core.kube.go.tabwriter import align
 from core.kube.objects import Obj, condition
 from core.kube.requests import PatchType
 from core.kube.times import timestamp
@@ -15,7 +16,6 @@ from core.kubectl.cli.output import dry_run, report, send_patch
 from core.kubectl.cli.verbs.wait import WEEK
 from core.kubectl.describers.pods import describe_template
 from core.kubectl.object_actions import CHANGE_CAUSE, DEPLOYMENTS, RESTARTED, revisions, rolled_out
-from core.kubectl.printers.tabwriter import align
 from core.kubectl.target import Target
 
 NO_RESOURCE = "error: required resource not specified"

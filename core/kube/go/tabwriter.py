@@ -18,3 +18,9 @@ def align(lines: Iterable[str], padding: int = 2, width_min: int = 0) -> str:
                 for row in block:
                     row[column] = (row[column] + " " * padding).ljust(width)
     return "".join(f"{''.join(row)}\n" for row in rows)
+
+
+def table(rows: Iterable[Iterable[object]], padding: int, width_min: int = 0) -> str:
+    """Return rows of cells as aligned lines without trailing spaces."""
+    text = align(("\t".join(map(str, row)) for row in rows), padding, width_min)
+    return "\n".join(line.rstrip(" ") for line in text.split("\n"))
