@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta, tzinfo
 from zoneinfo import ZoneInfo
 
+from core.kube.go.duration import parse_duration
 from core.kube.numbers import clamped
 from core.kube.remembering import remembered
-from core.kube.times import parse_duration
 
 NAMED = {
     "@yearly": "0 0 1 1 *",
@@ -40,7 +40,7 @@ DAYS_MAX = 366 * 5  # a schedule without a time in so many days never comes
 
 FIELD_COUNT = "expected exactly 5 fields, found {count}: [{fields}]"
 NO_DESCRIPTOR = "unrecognized descriptor: {text}"
-BAD_DURATION = 'failed to parse duration {text}: time: invalid duration "{duration}"'
+BAD_DURATION = "failed to parse duration {text}: {why}"
 NO_NUMBER = 'failed to parse int from {text}: strconv.Atoi: parsing "{text}": invalid syntax'
 MANY_HYPHENS, MANY_SLASHES = "too many hyphens: {part}", "too many slashes: {part}"
 BELOW = "beginning of range ({number}) below minimum ({bound}): {part}"
@@ -200,5 +200,5 @@ def _duration(text: str) -> int:
     duration = text.removeprefix("@every ")
     try:
         return max(1, int(parse_duration(duration)))  # shorter than a second is a second, as the real one rounds
-    except ValueError:
-        raise ValueError(BAD_DURATION.format(text=text, duration=duration)) from None
+    except ValueError as error:
+        raise ValueError(BAD_DURATION.format(text=text, why=error)) from None

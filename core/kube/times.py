@@ -9,6 +9,7 @@ import re
 from functools import lru_cache
 from typing import Final
 
+from core.kube.go.duration import parse_duration as parse_duration
 from core.kube.numbers import clamped
 from core.kube.remembering import remembered
 
@@ -16,17 +17,12 @@ DAY = 86_400
 FIRST: Final = -62_167_219_200  # 0000-01-01T00:00:00Z
 LAST: Final = 253_402_300_799  # 9999-12-31T23:59:59Z
 DAYS_OF_MONTH = (31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31)
-NANOS_MAX: Final = 2**63 - 1
-"""Go counts a duration in nanoseconds in an int64: 292 years."""
 
 _SHAPE: Final = re.compile(
     r"([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2}):([0-9]{2})(?:[.,]([0-9]+))?(?:Z|([+-])([0-9]{2}):([0-9]{2}))",
     re.ASCII,
 )
 _FRACTION: Final = re.compile(r"[.,][0-9]+", re.ASCII)
-_DURATION: Final = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)", re.ASCII)
-UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "μs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
-BAD_DURATION = 'time: invalid duration "{text}"'
 
 
 @lru_cache(maxsize=256)
@@ -75,20 +71,6 @@ def is_timestamp(text: str) -> bool:
     except ValueError:
         return False
     return True
-
-
-def parse_duration(text: str) -> float:
-    """Seconds of a duration as Go writes it: `90m`, `1h30m`, `1.5s`. ValueError otherwise, also beyond 292 years."""
-    body = text.removeprefix("-") if text.startswith("-") else text.removeprefix("+")
-    if body == "0":
-        return 0.0
-    parts = _DURATION.findall(body)
-    if not parts or "".join(number + unit for number, unit in parts) != body:
-        raise ValueError(BAD_DURATION.format(text=text[:40]))
-    seconds = sum(float(number) * UNITS[unit] for number, unit in parts)
-    if seconds * 1e9 > NANOS_MAX:
-        raise ValueError(BAD_DURATION.format(text=text[:40]))
-    return -seconds if text.startswith("-") else seconds
 
 
 @lru_cache(maxsize=1024)

@@ -6,7 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.kube.times import FIRST, LAST, is_timestamp, micro_timestamp, parse_duration, parse_timestamp, timestamp
+from core.kube.go.duration import parse_duration
+from core.kube.times import FIRST, LAST, is_timestamp, micro_timestamp, parse_timestamp, timestamp
 
 EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 BEYOND = [
@@ -92,5 +93,5 @@ def test_durations_are_those_of_go(text, seconds):
     "text", ["", "1", "1d", "s", "1h 2m", "9" * 30 + "h", "9" * 5000 + "s", "1e9h", "inf", "2562048h"]
 )
 def test_what_go_does_not_read_is_no_duration(text):
-    with pytest.raises(ValueError, match="invalid duration"):
+    with pytest.raises(ValueError, match=r"^time: .*duration"):
         parse_duration(text)

@@ -11,7 +11,7 @@ from urllib.parse import parse_qsl
 
 from core.apiserver.store.listing import BAD_NUMBER
 from core.kube.errors import BadRequest
-from core.kube.times import parse_duration
+from core.kube.go.duration import parse_duration
 
 FIELDS_MAX = 200
 INT64 = range(-(2**63), 2**63)

@@ -5,11 +5,11 @@ from collections.abc import Awaitable, Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from core.kube.errors import ApiError, Invalid, NotConnected
+from core.kube.go.duration import parse_duration
 from core.kube.objects import Obj
 from core.kube.registry import Registry
 from core.kube.resources import Resource
 from core.kube.streams import Open
-from core.kube.times import parse_duration
 from core.kubectl.cli.grammar import Command
 from core.kubectl.cli.line import Refused
 from core.kubectl.client import Client
@@ -133,10 +133,9 @@ class Invocation:
         """Return the value of a duration flag. Raises Failed."""
         value = self.command.value(flag, default)
         try:
-            return 0.0 if value == "0" else parse_duration(value)
-        except ValueError:
-            why = "missing unit in duration" if INTEGER.fullmatch(value) else "invalid duration"
-            raise Failed(BAD_VALUE.format(value=value, flag=flag, why=f'time: {why} "{value}"')) from None
+            return parse_duration(value)
+        except ValueError as error:
+            raise Failed(BAD_VALUE.format(value=value, flag=flag, why=error)) from None
 
     def timer(self, seconds: float) -> Callable[[], bool]:
         """Return a function that reports whether the time has passed on the cluster's clock."""

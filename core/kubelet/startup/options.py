@@ -3,11 +3,11 @@
 Reference: kubelet `cmd/kubelet/app/options`, `kubeletconfig/configfiles`.
 """
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from core.kube.go.flags import INT32, STRING, STRINGS, Flag, FlagError, FlagSet, Syntax, declare
 from core.kubeadm import documents, paths
 from core.runtime.node_files import FileTree
 
@@ -23,7 +23,7 @@ SETTINGS: dict[str, tuple[str, type]] = {
     ENDPOINT: ("container-runtime-endpoint", str),
     CLIENT_CA: ("client-ca-file", str),
 }
-FLAGS = ("config", "kubeconfig", "bootstrap-kubeconfig", "node-labels")
+FLAGS = declare("config=FILE kubeconfig=FILE bootstrap-kubeconfig=FILE node-labels=STRINGS")
 """The flags that act and have no setting in the file."""
 SIMULATED = {
     # settings that describe the simulated kubelet as long as they have this value
@@ -35,18 +35,28 @@ SIMULATED = {
     "rotateCertificates": True,
     "port": 10250,
 }
-OTHER_FLAGS = """
-    address anonymous-auth authentication-token-webhook authorization-mode cert-dir cgroup-root cgroups-per-qos
-    cloud-provider config-dir container-log-max-files container-log-max-size cpu-manager-policy enforce-node-allocatable
-    event-qps eviction-hard eviction-soft eviction-soft-grace-period fail-swap-on feature-gates file-check-frequency
-    hairpin-mode healthz-bind-address healthz-port hostname-override image-credential-provider-bin-dir
-    image-credential-provider-config image-gc-high-threshold image-gc-low-threshold image-service-endpoint kube-reserved
-    logging-format make-iptables-util-chains node-ip node-status-update-frequency pod-max-pids pods-per-core port
-    protect-kernel-defaults provider-id read-only-port register-node register-with-taints resolv-conf root-dir
-    rotate-certificates rotate-server-certificates runtime-cgroups runtime-request-timeout seccomp-default
-    serialize-image-pulls streaming-connection-idle-timeout system-reserved tls-cert-file tls-cipher-suites
-    tls-min-version tls-private-key-file topology-manager-policy v vmodule volume-plugin-dir
-""".split()  # noqa: SIM905
+OTHER_FLAGS = declare("""
+    address=STRING anonymous-auth authentication-token-webhook authorization-mode=STRING cert-dir=STRING
+    cgroup-root=STRING cgroups-per-qos cloud-provider=STRING config-dir=STRING container-log-max-files=INT32
+    container-log-max-size=STRING cpu-manager-policy=STRING enforce-node-allocatable=STRING event-qps=INT32
+    eviction-hard=STRING eviction-soft=STRING eviction-soft-grace-period=STRING fail-swap-on feature-gates=STRING
+    file-check-frequency=DURATION hairpin-mode=STRING healthz-bind-address=STRING healthz-port=INT32
+    hostname-override=STRING image-credential-provider-bin-dir=STRING image-credential-provider-config=STRING
+    image-gc-high-threshold=INT32 image-gc-low-threshold=INT32 image-service-endpoint=STRING kube-reserved=STRING
+    logging-format=STRING make-iptables-util-chains node-ip=STRING node-status-update-frequency=DURATION
+    pod-max-pids=INT pods-per-core=INT32 port=INT32 protect-kernel-defaults provider-id=STRING read-only-port=INT32
+    register-node register-with-taints=STRING resolv-conf=STRING root-dir=STRING rotate-certificates
+    rotate-server-certificates runtime-cgroups=STRING runtime-request-timeout=DURATION seccomp-default
+    serialize-image-pulls streaming-connection-idle-timeout=DURATION system-reserved=STRING tls-cert-file=STRING
+    tls-cipher-suites=STRING tls-min-version=STRING tls-private-key-file=STRING topology-manager-policy=STRING
+    v/v=INT32 vmodule=STRING volume-plugin-dir=STRING
+""")
+KINDS = {str: STRING, int: INT32, list: STRINGS}
+FLAG_SET = FlagSet(
+    Syntax.PFLAG,
+    FLAGS | OTHER_FLAGS | {flag: Flag(KINDS[kind]) for flag, kind in SETTINGS.values()},
+    allows_underscores=True,
+)
 GO_TYPES = {str: "string", int: "int32", list: "[]string"}
 JSON_TYPES = {str: "string", int: "number", float: "number", list: "array", bool: "bool"}
 
@@ -70,40 +80,24 @@ class Options:
 
 def read_options(arguments: Sequence[str], files: FileTree) -> Options:
     """Return the kubelet's options. Raises OptionError."""
-    flags, options = dict(_flags(arguments)), Options()
+    try:
+        parsed = FLAG_SET.parse(arguments)
+    except FlagError as error:
+        raise OptionError(f"failed to parse kubelet flag: {error}") from None
+    if parsed.operands:
+        raise OptionError(f"unknown command {parsed.operands[0]}")
+    flags, options = parsed.values, Options()
     if path := flags.get("config"):
         try:
             _read_file(path, files, options)
         except ValueError as error:
             raise OptionError(f"failed to load kubelet config file, path: {path}, error: {error}") from None
     options.values |= {name: flags[name] for name in FLAGS if name in flags}
-    options.values |= {
-        name: _parsed(flag, flags[flag], kind) for name, (flag, kind) in SETTINGS.items() if flag in flags
-    }
+    for name, (flag, kind) in SETTINGS.items():
+        if flag in flags:
+            options.values[name] = flags[flag].split(",") if kind is list else kind(flags[flag])
     options.unused += (f"--{name}" for name in flags if name in OTHER_FLAGS)
     return options
-
-
-def _flags(arguments: Sequence[str]) -> Iterator[tuple[str, str]]:
-    known, words = {*FLAGS, *OTHER_FLAGS, *(flag for flag, _ in SETTINGS.values())}, list(arguments)
-    while words:
-        if not (word := words.pop(0)).startswith("-"):
-            raise OptionError(f"unknown command {word}")
-        name, has_value, value = word.lstrip("-").partition("=")
-        if name not in known:
-            raise OptionError(f"failed to parse kubelet flag: unknown flag: --{name}")
-        if not has_value and words and not words[0].startswith("-"):
-            value = words.pop(0)
-        elif not has_value and name not in OTHER_FLAGS:
-            raise OptionError(f"failed to parse kubelet flag: flag needs an argument: --{name}")
-        yield name, value
-
-
-def _parsed(flag: str, text: str, kind: type) -> Any:
-    if kind is int and not re.fullmatch(r"-?[0-9]{1,9}", text):
-        why = f'strconv.ParseInt: parsing "{text}": invalid syntax'
-        raise OptionError(f'failed to parse kubelet flag: invalid argument "{text}" for "--{flag}" flag: {why}')
-    return text.split(",") if kind is list else kind(text)
 
 
 def _read_file(path: str, files: FileTree, options: Options) -> None:

@@ -51,7 +51,7 @@ def read_flags(system: System, program: str) -> Flags:
 
 def print_help(system: System, program: str) -> NoReturn:
     """List the flags and end the process."""
-    names = "".join(f"      --{name}\n" for name in sorted(command_line.types_of(program)))
+    names = "".join(f"      --{name}\n" for name in sorted(command_line.flags_of(program)))
     system.write(f"Usage:\n  {program} [flags]\n\nFlags:\n{names}")
     notice(system, "the descriptions of the flags are left out")
     system.exit(0)

@@ -5,10 +5,11 @@ from typing import Any
 
 from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import SystemCallError
-from core.kube.times import parse_duration
+from core.kube.go.duration import format_duration, parse_duration
+from core.kube.go.flags import Flag
 from core.kubeadm import pki
 from core.programs.etcdctl import output
-from core.programs.etcdctl.command_line import BAD_ARGUMENTS, CommandError, Flag, Invocation
+from core.programs.etcdctl.command_line import BAD_ARGUMENTS, CommandError, Invocation
 from core.programs.servers import web
 
 DEADLINE_EXCEEDED = "context deadline exceeded"
@@ -95,7 +96,7 @@ class Client:
 
     def took_since(self, start: float) -> str:
         """Return the time since `start`, with the latency of a request."""
-        return output.duration(self.system.time() - start + LATENCY * (1 + self.system.random().random()))
+        return format_duration(self.system.time() - start + LATENCY * (1 + self.system.random().random()))
 
     def _after_commit(self, response: Response, endpoint: str, deadline: float) -> Response:
         """Return a response once slow links and disks have had their time. Raises RequestError."""

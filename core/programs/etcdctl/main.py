@@ -3,16 +3,15 @@
 from dataclasses import replace
 
 from core.kernel.calls import System
+from core.kube.go.flags import Flag, FlagError, FlagSet, Syntax
 from core.kubeadm.config import ETCD_VERSION
 from core.programs.etcdctl import client, keys, maintenance, members, output, snapshots
 from core.programs.etcdctl.command_line import (
     ERROR,
     Command,
     CommandError,
-    Flag,
     Invocation,
     Tool,
-    check_value,
     help_text,
     parse,
 )
@@ -46,7 +45,7 @@ def _switch(help: str) -> Flag:
 
 
 VERSION = Command(_version, "Prints the version")
-WRITE_OUT = {"write-out": Flag("string", "simple", "the output format: simple, table or json")}
+WRITE_OUT = {"write-out": Flag("string", "simple", "the output format: simple, table or json", short="w")}
 CLUSTER = {"cluster": _switch("use the client URLs of all members as endpoints")}
 RANGE = {"prefix": _switch("select the keys that start with the key"), "rev": Flag("int", "0", "the revision")}
 GET_FLAGS = RANGE | {
@@ -152,9 +151,9 @@ def _run(system: System, tool: Tool) -> int:
             given |= _from_environment(system, given)
         defaults = {flag: each.default for flag, each in {**tool.flags, **command.flags}.items()}
         command.run(Invocation(system, defaults | given, operands))
-    except CommandError as error:
+    except (CommandError, FlagError) as error:
         system.print(f"Error: {error}", 2)
-        return error.status
+        return error.status if isinstance(error, CommandError) else ERROR
     return 0
 
 
@@ -174,5 +173,5 @@ def _from_environment(system: System, given: dict[str, str]) -> dict[str, str]:
             output.log(system, "fatal", "flags/flag.go:86", SHADOWED, {"environment-variable": variable})
             system.exit(ERROR)
         else:
-            found[name] = check_value(name, ETCDCTL.flags[name], value)
+            found[name] = FlagSet(Syntax.PFLAG, ETCDCTL.flags).normalized(name, value)
     return found

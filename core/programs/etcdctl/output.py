@@ -68,12 +68,6 @@ def human_bytes(size: int) -> str:
     return f"{number} {('', *'kMGTPE')[power]}B"
 
 
-def duration(seconds: float) -> str:
-    """Return a duration of less than a minute as Go prints it."""
-    number, unit = (seconds, "s") if seconds >= 1 else (seconds * 1000, "ms")
-    return f"{number:.6f}".rstrip("0").rstrip(".") + unit
-
-
 def log(system: System, level: str, caller: str, message: str, values: Mapping[str, Any] | None = None) -> None:
     """Write a line of JSON to standard error, as etcd's logger does. Strings in `values` are byte strings."""
     time = format_time(system.time(), "%Y-%m-%dT%H:%M:%S.%fZ")

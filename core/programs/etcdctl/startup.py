@@ -7,7 +7,7 @@ from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import SystemCallError
 from core.kernel.filesystem import WRITE
 from core.programs.etcdctl import data_directory
-from core.programs.etcdctl.command_line import INTEGER, CommandError
+from core.programs.etcdctl.command_line import CommandError
 from core.programs.servers.lifecycle import log
 
 PEER_URL = "http://localhost:2380"
@@ -34,8 +34,6 @@ def _start(system: System, flags: Mapping[str, str], directory: str) -> str:
     peer_url = data_directory.check_url(flags.get("initial-advertise-peer-urls", PEER_URL).partition(",")[0])
     if state not in ("new", "existing"):
         return f'invalid value "{state}" for flag -initial-cluster-state: valid values are new and existing'
-    if not INTEGER.fullmatch(quota := flags.get("quota-backend-bytes", "0")):
-        return f'invalid value "{quota}" for flag -quota-backend-bytes: parse error'
     data_directory.make_directories(system, directory)
     if not system.access(directory, WRITE):
         return f"cannot access data directory: open {directory}/.touch: permission denied"
@@ -58,7 +56,7 @@ def _start(system: System, flags: Mapping[str, str], directory: str) -> str:
         client_urls=[data_directory.check_url(url) for url in client_urls],
         initial_cluster=list(initial.values()),
         joins=state == "existing",
-        quota=int(quota),
+        quota=int(flags.get("quota-backend-bytes", "0")),
     )
     if result.get("erase"):
         data_directory.erase(system, directory)

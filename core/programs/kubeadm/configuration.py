@@ -3,7 +3,7 @@
 from typing import Any, NamedTuple
 
 from core.kernel.calls import System
-from core.kube.times import parse_duration
+from core.kube.go.duration import parse_duration
 from core.kubeadm import documents, objects, pki, skew, versions
 from core.kubeadm.config import ClusterConfig
 from core.kubeadm.versions import Version

@@ -6,10 +6,11 @@ from typing import NamedTuple
 
 from core.kernel.calls import System
 from core.kernel.encoding import to_text
+from core.kube.go.flags import FlagError, FlagSet, Syntax, UnknownFlag, declare
 from core.kubeadm import documents, packages, paths
 from core.programs.kubeadm import certs, join, node, reset, shared_certs, tokens, upgrade
 from core.programs.kubeadm.node import KubeadmError
-from core.programs.options import Options, parse
+from core.programs.options import Options
 from core.programs.tool import NOT_FOUND
 
 NOT_INSTALLED = "kubeadm is installed only on the nodes of a cluster that has the kubeadm layout"
@@ -113,15 +114,15 @@ def _run(system: System, words: list[str]) -> None:
 
 def _options(system: System, name: str, words: list[str]) -> Options:
     """Parse the flags of a subcommand. Each is returned under its long name."""
-    command, short, long, long_names = COMMANDS[name], "", {}, {}
-    for flag in command.flags.split():
-        spelling, _, value = flag.partition("=")
-        long_name, _, letter = spelling.partition("/")
-        long[long_name] = long_name + ":" * bool(value)
-        short += letter and letter + ":" * bool(value)
-        long_names[letter] = long_name
-    options = parse(system, short, long, arguments=words)
-    options.given = [(long_names.get(flag, flag), value) for flag, value in options.given]
+    command = COMMANDS[name]
+    flags = FlagSet(Syntax.PFLAG, declare(command.flags), allows_underscores=True)
+    try:
+        parsed = flags.parse(words)
+    except UnknownFlag as error:
+        system.not_simulated(f"the option {error.word} of kubeadm")
+    except FlagError as error:
+        raise KubeadmError(str(error)) from None
+    options = Options(flags.in_effect(parsed), parsed.operands)
     if options.operands[:1] == ["phase"]:
         system.not_simulated(f"kubeadm {name} phase")
     allowed = len(options.operands) if command.operands.endswith("...") else int(bool(command.operands))

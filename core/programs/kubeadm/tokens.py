@@ -5,8 +5,9 @@ import string
 
 from core.kernel.calls import System
 from core.kube.bootstraptokens import GROUP, PREFIX, TOKEN, TYPE, token_in
+from core.kube.go.duration import parse_duration
 from core.kube.objects import Obj
-from core.kube.times import DAY, parse_duration, timestamp
+from core.kube.times import DAY, timestamp
 from core.kubeadm import paths, pki
 from core.programs.kubeadm import node
 from core.programs.kubeadm.api import SYSTEM, Api, RequestError
@@ -30,10 +31,7 @@ def create(system: System, options: Options) -> None:
         raise KubeadmError(f'the bootstrap token "{token}" was not of the form {PATTERN}')
     if "certificate-key" in options and "print-join-command" not in options:
         raise KubeadmError("cannot use --certificate-key without --print-join-command")
-    try:
-        lifetime = parse_duration(options.get("ttl")) if "ttl" in options else DAY
-    except ValueError as error:
-        raise KubeadmError(f'invalid argument "{options.get("ttl")}" for "--ttl" flag: {error}') from None
+    lifetime = parse_duration(options.get("ttl")) if "ttl" in options else DAY
     api = _api(system, options)
     if api.find("secrets", SYSTEM, PREFIX + token[:6]):
         raise KubeadmError(f'a token with id "{token[:6]}" already exists')

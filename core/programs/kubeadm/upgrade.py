@@ -137,7 +137,7 @@ def _check_versions(api: Api, target: Version, cluster: Version, kubelets: dict[
 
 
 def _upgrade_control_plane(api: Api, target: Version, validity: float, options: Options) -> None:
-    renews, with_etcd = _is_on(options, "certificate-renewal"), _is_on(options, "etcd-upgrade")
+    renews, with_etcd = (options.get(flag) != "false" for flag in ("certificate-renewal", "etcd-upgrade"))
     prefix = "[upgrade/control-plane]"
     node.say(
         api.system, f'{prefix} Upgrading your static Pod-hosted control plane to version "{target}" (timeout: 5m0s)...'
@@ -211,10 +211,3 @@ def _target(options: Options) -> Version:
             f'version "{options.operands[0]}" doesn\'t match patterns for neither semantic version nor labels'
         )
     return version
-
-
-def _is_on(options: Options, flag: str) -> bool:
-    value = options.get(flag, "true")
-    if value not in ("true", "false"):
-        raise KubeadmError(f'invalid argument "{value}" for "--{flag}" flag: use true or false')
-    return value == "true"

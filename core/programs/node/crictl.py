@@ -9,24 +9,25 @@ from core.kernel.calls import System
 from core.kernel.calls.descriptors import STDERR
 from core.kernel.errors import HostCallError
 from core.kernel.filesystem import READ
-from core.kube.times import parse_duration
+from core.kube.go.duration import parse_duration
+from core.kube.go.flags import FlagError, FlagSet, Syntax, UnknownFlag, declare
 from core.programs.node import crictl_exec
 from core.programs.node import crictl_output as output
 from core.programs.node.crictl_output import Record
-from core.programs.options import Options, parse
+from core.programs.options import Options
 from core.programs.patterns import PatternError, compile_pattern
 
 SOCKET, CONFIG = "unix:///run/containerd/containerd.sock", "/etc/crictl.yaml"
 NOT_FOUND = 'rpc error: code = NotFound desc = an error occurred when try to find {kind} "{id}": not found'
 FOLLOW_SECONDS = 1.0
-LISTING = {"quiet": "q", "output": "o:", "no-trunc": "no-trunc"}
-FILTERS = {**LISTING, "id": "id:", "name": "name:", "state": "s:", "label": "label:", "namespace": "namespace:"}
-FILTERS |= {"latest": "l", "last": "n:"}
+NUMBER_MAX = 10**9
+LISTING = "quiet/q output/o=FORMAT no-trunc"
+FILTERS = f"{LISTING} id=ID name=PATTERN state/s=STATE label=LABEL namespace=PATTERN latest/l last/n=INT"
 
 
 def main(system: System) -> int:
     """Run a subcommand."""
-    options = parse(system, "r:h", {"runtime-endpoint": "r:", "help": "h"}, permute=False)
+    options = _parse(system, system.argv[1:], "runtime-endpoint/r=URL help/h", interspersed=False)
     name, *arguments = options.operands or ["help"]
     if name == "help" or "h" in options:
         system.print(
@@ -42,17 +43,31 @@ def main(system: System) -> int:
                 f"Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v{version}\nRuntimeApiVersion:  v1"
             )
         else:
-            COMMANDS[name](system, partial(parse, system, arguments=arguments, permute=name != "exec"))
+            COMMANDS[name](system, partial(_parse, system, arguments, interspersed=name != "exec"))
     except HostCallError as error:
         _fatal(system, str(error))
     return 0
 
 
-Parse = Callable[..., Options]
+Parse = Callable[[str], Options]
+
+
+def _parse(system: System, arguments: Sequence[str], synopsis: str, *, interspersed: bool) -> Options:
+    """Return the flags, each under its short name if it has one."""
+    flags = FlagSet(Syntax.CLI, declare(synopsis))
+    try:
+        parsed = flags.parse(arguments, interspersed=interspersed)
+    except UnknownFlag as error:
+        system.not_simulated(f"the option {error.word} of crictl")
+    except FlagError as error:
+        _fatal(system, str(error))
+    return Options(
+        [(flags.flags[name].short or name, value) for name, value in flags.in_effect(parsed)], parsed.operands
+    )
 
 
 def _ps(system: System, parse: Parse) -> None:
-    options = parse("aqo:s:p:ln:", {**FILTERS, "all": "a", "pod": "p:", "image": "image:"})
+    options = parse(f"{FILTERS} all/a pod/p=ID image=IMAGE")
     state = options.get("s", "" if any(letter in options for letter in "aln") else "running")
     found = [
         each
@@ -66,14 +81,14 @@ def _ps(system: System, parse: Parse) -> None:
 
 
 def _pods(system: System, parse: Parse) -> None:
-    options = parse("qo:s:ln:", FILTERS)
+    options = parse(FILTERS)
     found = _selected(system, options, system.host_call("cri/list")["pods"], options.get("s"))
     text = output.pod_table(found, system.time(), is_full="no-trunc" in options)
     _list(system, options, found, text, {"items": list(map(output.pod_object, found))})
 
 
 def _images(system: System, parse: Parse) -> None:
-    options = parse("qo:", LISTING)
+    options = parse(LISTING)
     wanted = "".join([word for word in options.operands if word not in ("ls", "list")][:1])
     found = [each for each in system.host_call("cri/list")["images"] if wanted in each["name"]]
     found.sort(key=lambda each: each["name"])
@@ -88,25 +103,25 @@ def _stats(system: System, parse: Parse) -> None:
 
 
 def _inspect(system: System, parse: Parse) -> None:
-    options = parse("o:", {"output": "o:"})
+    options = parse("output/o=FORMAT")
     for each in _named(system, options.operands, "container"):
         _show(system, options, output.container_status(each, system.host_call("cri/inspect", id=each["id"])))
 
 
 def _inspect_pod(system: System, parse: Parse) -> None:
-    options = parse("o:", {"output": "o:"})
+    options = parse("output/o=FORMAT")
     for each in _named(system, options.operands, "sandbox"):
         _show(system, options, output.pod_status(each))
 
 
 def _logs(system: System, parse: Parse) -> None:
-    options = parse("ft", {"follow": "f", "timestamps": "t", "tail": "tail:", "since": "since:"})
+    options = parse("follow/f timestamps/t tail=INT since=TIME")
     (container,) = _named(system, options.operands[:1], "container")
     try:
         since = system.time() - parse_duration(options.get("since")) if "since" in options else 0.0
     except ValueError:
         _fatal(system, f'invalid value "{options.get("since")}" for flag -since')
-    tail = _number(system, options, "tail", -1)
+    tail = _number(options, "tail", -1)
     wanted = {"tail": None if tail < 0 else tail, "since": since, "timestamps": "t" in options}
     for state in system.loop(cursor=None):
         text, cursor, has_exited = system.host_call("cri/log", id=container["id"], after=state["cursor"], **wanted)
@@ -118,14 +133,14 @@ def _logs(system: System, parse: Parse) -> None:
 
 
 def _stop(system: System, parse: Parse) -> None:
-    options = parse("t:", {"timeout": "t:"})
+    options = parse("timeout/t=INT")
     for word, each in zip(options.operands, _named(system, options.operands, "container"), strict=True):
-        system.host_call("cri/stop", id=each["id"], grace=_number(system, options, "t", 0))
+        system.host_call("cri/stop", id=each["id"], grace=_number(options, "t", 0))
         system.print(word)
 
 
 def _remove(system: System, parse: Parse) -> None:
-    options = parse("fa", {"force": "f", "all": "a"})
+    options = parse("force/f all/a")
     found = _named(system, options.operands, "container", is_all="a" in options)
     kept = [each for each in found if each["state"] == "running" and "f" not in options]
     for index, each in enumerate(found):
@@ -146,7 +161,7 @@ def _stop_pod(system: System, parse: Parse) -> None:
 
 
 def _remove_pod(system: System, parse: Parse) -> None:
-    options = parse("fa", {"force": "f", "all": "a"})
+    options = parse("force/f all/a")
     for each in _named(system, options.operands, "sandbox", is_all="a" in options):
         if each["state"] == "ready" and "f" not in options:
             _fatal(system, f'pod sandbox "{each["id"]}" is running, please stop it first')
@@ -161,7 +176,7 @@ def _pull(system: System, parse: Parse) -> None:
 
 
 def _remove_image(system: System, parse: Parse) -> None:
-    options = parse("q", {"prune": "q"})
+    options = parse("prune/q")
     names = options.operands
     if "q" in options:
         listed = system.host_call("cri/list")
@@ -174,7 +189,7 @@ def _remove_image(system: System, parse: Parse) -> None:
 
 
 def _exec(system: System, parse: Parse) -> None:
-    options = parse("it", {"interactive": "i", "tty": "t"})
+    options = parse("interactive/i tty/t")
     (container,) = _named(system, options.operands[:1], "container")
     if not (argv := options.operands[1 + (options.operands[1:2] == ["--"]) :]):
         _fatal(system, "exec needs a container and a command")
@@ -206,7 +221,7 @@ def _selected(system: System, options: Options, records: list[Record], state: st
         and all(pattern.search(each[name]) for name, pattern in patterns.items())
         and all(label in output.labels_of(each).items() for label in labels)
     ]
-    return found[: 1 if "l" in options else _number(system, options, "n", 0) or None]
+    return found[: 1 if "l" in options else _number(options, "n", 0) or None]
 
 
 def _named(system: System, prefixes: Sequence[str], kind: str, *, is_all: bool = False) -> list[Record]:
@@ -236,11 +251,8 @@ def _show(system: System, options: Options, value: Record) -> None:
     system.write(output.document(value, form))
 
 
-def _number(system: System, options: Options, name: str, default: int) -> int:
-    try:
-        return int(options.get(name, str(default))[:9])
-    except ValueError:
-        _fatal(system, f'invalid value "{options.get(name)}" for flag -{name}: parse error')
+def _number(options: Options, name: str, default: int) -> int:
+    return min(int(options.get(name, str(default))), NUMBER_MAX)
 
 
 def _fatal(system: System, message: str) -> NoReturn:

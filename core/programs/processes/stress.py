@@ -1,12 +1,13 @@
 """stress: uses CPU and memory, as the program of polinux/stress or of vish/stress."""
 
-import re
 from contextlib import suppress
 
 from core.kernel.calls import System
 from core.kernel.errors import SIGNALED, Signal, SystemCallError
 from core.kernel.state import CATCH
 from core.kernel.usage import ONE_CORE
+from core.kube.go.duration import format_duration, parse_duration
+from core.kube.go.flags import BOOL, DURATION, INT, STRING, Flag, FlagError, FlagSet, Syntax
 from core.kube.quantities import whole
 from core.programs.options import Options, parse
 from core.programs.processes.sleep import seconds_of
@@ -31,9 +32,13 @@ LONG_OPTIONS = {
     "vm-hang": "vm-hang:",
     "vm-keep": "vm-keep",
 }
-GO_FLAGS = {"cpus": "0", "mem-total": "0", "mem-alloc-size": "4Ki", "mem-alloc-sleep": "1ms", "logtostderr": ""}
-GO_DURATION = re.compile(r"([0-9]{1,9}(?:\.[0-9]{1,9})?)(us|ms|s|m|h)|0")
-GO_UNITS = {"us": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
+GO_FLAGS = {
+    "cpus": Flag(INT, "0"),
+    "mem-total": Flag(STRING, "0"),
+    "mem-alloc-size": Flag(STRING, "4Ki"),
+    "mem-alloc-sleep": Flag(DURATION, "1ms"),
+    "logtostderr": Flag(BOOL, "false"),
+}
 
 
 def main(system: System) -> int:
@@ -95,12 +100,13 @@ def _log(system: System, options: Options, level: str, message: str) -> int:
 
 def _allocate(system: System) -> int:
     """Keep cores busy, and take memory chunk by chunk."""
-    flags = _go_flags(system)
-    pause = GO_DURATION.fullmatch(flags["mem-alloc-sleep"])
-    if pause is None or not INTEGER.fullmatch(flags["cpus"]):
-        name = "cpus" if pause else "mem-alloc-sleep"
-        system.print(f'invalid value "{flags[name]}" for flag -{name}: parse error', 2)
+    try:
+        given = FlagSet(Syntax.FLAG, GO_FLAGS).parse(system.argv[1:]).values
+    except FlagError as error:
+        system.print(str(error), 2)
         return 2
+    flags = {name: flag.default for name, flag in GO_FLAGS.items()} | given
+    pause = parse_duration(flags["mem-alloc-sleep"])
     try:
         total, chunk = (min(whole(flags[name]), 1 << 60) for name in ("mem-total", "mem-alloc-size"))
     except ValueError:
@@ -111,10 +117,10 @@ def _allocate(system: System) -> int:
         system.signal(Signal.INT, CATCH)
     cores, chunks = min(max(int(flags["cpus"]), 0), WORKERS_MAX), max(total, 0) // max(chunk, 1)
     sizes = f'"{flags["mem-total"]}" memory, in "{flags["mem-alloc-size"]}" chunks'
-    _glog(system, 26, f"Allocating {sizes}, with a {pause[0]} sleep between allocations")
+    _glog(system, 26, f"Allocating {sizes}, with a {format_duration(pause)} sleep between allocations")
     _glog(system, 39, "Spawning a thread to consume CPU", min(cores, STEPS_MAX))
     system.use(cpu_millis=ONE_CORE * cores)
-    seconds = chunks * float(pause[1] or 0) * GO_UNITS[pause[2] or "s"]
+    seconds = chunks * max(pause, 0)
     steps = min(chunks, STEPS_MAX, int(seconds) + 1)
     for state in system.loop(done=0):
         if state["done"] == steps:
@@ -126,17 +132,6 @@ def _allocate(system: System) -> int:
     _glog(system, 29, f'Allocated "{flags["mem-total"]}" memory')
     system.sleep(None, interruptible=True)
     return 2
-
-
-def _go_flags(system: System) -> dict[str, str]:
-    flags, words = dict(GO_FLAGS), list(system.argv[:0:-1])
-    while words and words[-1].startswith("-"):
-        name, has_value, value = words.pop().lstrip("-").partition("=")
-        if name not in flags or not (has_value or words or name == "logtostderr"):
-            system.print(f"flag {'needs an argument' if name in flags else 'provided but not defined'}: -{name}", 2)
-            system.exit(2)
-        flags[name] = value if has_value or name == "logtostderr" else words.pop()
-    return flags
 
 
 def _glog(system: System, line: int, message: str, times: int = 1) -> None:

@@ -1,6 +1,7 @@
 """The tools with which probes and tests check a server: podcli, grpc_health_probe, pg_isready and the SQL clients."""
 
 from core.kernel.calls import System
+from core.kube.go.flags import Syntax
 from core.programs.options import parse
 from core.programs.servers import golang, standin, web
 from core.programs.servers.lifecycle import log, port_of
@@ -13,7 +14,7 @@ POSTGRES_OPTIONS = {"host": "h:", "port": "p:", "username": "U:", "dbname": "d:"
 def podcli(system: System) -> int:
     """`podcli check http|tcp|grpc ADDRESS`."""
     defaults = {"retry": 0, "delay": 1.0, "timeout": 5.0, "method": "GET", "body": "", "service": ""}
-    flags = golang.parse_flags(system, defaults, operands=3)
+    flags = golang.parse_flags(system, defaults, syntax=Syntax.PFLAG, operands=3)
     if flags[""][:2] not in (["check", "http"], ["check", "tcp"], ["check", "grpc"]) or len(flags[""]) != 3:
         system.not_simulated(f"podcli {' '.join(flags[''])}")
     _, kind, address = flags[""]

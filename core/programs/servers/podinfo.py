@@ -8,6 +8,7 @@ from html import escape
 from core.kernel.calls import System
 from core.kernel.encoding import from_bytes, to_bytes
 from core.kernel.errors import Signal
+from core.kube.go.flags import Syntax
 from core.programs.http import Request, Response
 from core.programs.servers import golang, web
 from core.programs.servers.lifecycle import (
@@ -56,7 +57,7 @@ def connection(system: System) -> None:
 
 
 def _start(system: System) -> None:
-    flags = golang.parse_flags(system, FLAGS | WITHOUT_EFFECT)
+    flags = golang.parse_flags(system, FLAGS | WITHOUT_EFFECT, syntax=Syntax.PFLAG)
     for name in ("ui-message", "ui-color"):
         flags[name] = system.env.get(f"PODINFO_{name.upper().replace('-', '_')}", flags[name])
     flags["backend-url"] = flags["backend-url"] or list(filter(None, [system.env.get("PODINFO_BACKEND_URL")]))

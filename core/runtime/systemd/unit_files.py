@@ -7,7 +7,7 @@ from contextlib import suppress
 from hashlib import sha256
 
 from core.kernel.inodes import DEVICE, SYMLINK, Inode
-from core.kube.times import parse_duration
+from core.kube.go.duration import parse_duration
 from core.runtime.node_files import FileTree
 from core.runtime.systemd.records import WANTS, Definition
 

@@ -89,7 +89,7 @@ def _netexec(system: System, request: Request) -> Response:
     code = max(number_of(given.get("code", ""), 999) or 0, 0)
     golang.say(system, f"GET /echo?msg={given.get('msg', '')}" if path == "/echo" else f"GET {request.target}")
     if path in ("/exit", "/shutdown"):
-        system.sleep(golang.seconds_of(given.get("wait", "")) or 0)
+        system.sleep(golang.seconds_of(given.get("wait", "")))
         publish(system, exit=code)
         system.kill(system.process.parent, Signal.USR1)
         system.sleep(None)

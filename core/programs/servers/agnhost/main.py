@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from core.kernel.calls import System
 from core.kernel.errors import Errno, Signal, SystemCallError
+from core.kube.go.flags import Syntax
 from core.programs.resolver import read_config
 from core.programs.servers import golang, web
 from core.programs.servers.agnhost import mounttest, servers
@@ -26,8 +27,10 @@ def _pause(system: System) -> int:
 
 
 def _generate_logs(system: System) -> int:
-    flags = golang.parse_flags(system, {"log-lines-total": 0, "t": 0, "run-duration": 0.0, "d": 0.0}, system.argv[2:])
-    total, duration = flags["log-lines-total"] or flags["t"], flags["run-duration"] or flags["d"]
+    flags = golang.parse_flags(
+        system, {"log-lines-total/t": 0, "run-duration/d": 0.0}, system.argv[2:], syntax=Syntax.PFLAG
+    )
+    total, duration = flags["log-lines-total"], flags["run-duration"]
     if total <= 0 or duration <= 0:
         log(system, f"Invalid total number of lines: {total}" if total <= 0 else "Invalid duration: 0s")
         return 255
@@ -44,7 +47,9 @@ def _generate_logs(system: System) -> int:
 
 
 def _connect(system: System) -> int:
-    flags = golang.parse_flags(system, {"timeout": 0.0, "protocol": "tcp"}, system.argv[2:], operands=1)
+    flags = golang.parse_flags(
+        system, {"timeout": 0.0, "protocol": "tcp"}, system.argv[2:], syntax=Syntax.PFLAG, operands=1
+    )
     if flags["protocol"] != "tcp":
         system.not_simulated(f"agnhost connect with {flags['protocol']}")
     try:

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from core.kernel.calls import System
 from core.kernel.errors import SystemCallError
 from core.kernel.inodes import DIRECTORY
+from core.kube.go.flags import Syntax
 from core.programs.servers import golang
 
 NEW_CONTENT, RETRY_PAUSE = "mount-tester new file\n", 2
@@ -20,7 +21,7 @@ def main(system: System) -> int:
         "retry_time": 180,
         "break_on_expected_content": True,
     }
-    flags, status = golang.parse_flags(system, defaults, system.argv[2:]), 0
+    flags, status = golang.parse_flags(system, defaults, system.argv[2:], syntax=Syntax.PFLAG), 0
     system.umask(0)
     for name, (step, failure) in STEPS.items():
         try:

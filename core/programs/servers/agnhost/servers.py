@@ -8,6 +8,7 @@ from core.kernel.calls import System
 from core.kernel.encoding import to_bytes
 from core.kernel.errors import Signal
 from core.kernel.interfaces import TCP, UDP
+from core.kube.go.flags import Syntax
 from core.programs.servers import golang, standin, web
 from core.programs.servers.lifecycle import is_running, next_signal, port_of, publish, published, start_running
 
@@ -21,7 +22,7 @@ FLAGS: dict[str, golang.Flags] = {
     "guestbook": {"http-port": 80, "backend-port": 6379, "replicaof": ""},
     "grpc-health-checking": {"port": 5000, "http-port": 8080, "delay-unhealthy-sec": -1, "service": ""},
     "webhook": {"port": 443, "tls-cert-file": "", "tls-private-key-file": "", "sidecar-image": ""}
-    | {"v": 0, "alsologtostderr": False, "logtostderr": True},
+    | {"v/v": 0, "alsologtostderr": False, "logtostderr": True},
 }
 HTTP, RAW = "agnhost/http", "agnhost/raw"
 SERVED_PORT = re.compile(r"SERVE_(|TCP_|UDP_|TLS_)PORT_([0-9]{1,5})")
@@ -31,7 +32,10 @@ HEALTHY_SECONDS, REGISTER_ATTEMPTS = 10, 15
 def main(system: System, name: str = "") -> int:
     """Listen, turn unhealthy when the subcommand says so, and stop."""
     if not is_running(system):
-        flags = golang.parse_flags(system, FLAGS[name or system.argv[1]], system.argv[1 if name else 2 :])
+        syntax = Syntax.FLAG if name else Syntax.PFLAG  # only agnhost has subcommands
+        flags = golang.parse_flags(
+            system, FLAGS[name or system.argv[1]], system.argv[1 if name else 2 :], syntax=syntax
+        )
         _start(system, name or system.argv[1], flags)
     name, flags = published(system, "name"), published(system, "flags")
     healthy_for = HEALTHY_SECONDS if name == "liveness" else flags.get("delay-unhealthy-sec", -1)
