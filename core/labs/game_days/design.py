@@ -5,8 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any, NamedTuple
 
-import yaml
-
+from core.kube.go import yaml
 from core.kube.objects import Obj, is_deleting
 from core.kube.pods import node_of
 from core.kube.selectors import matches
@@ -73,4 +72,4 @@ def _workload(deployment: Obj, objects: Objects) -> Iterator[tuple[str, Any]]:
 
 
 def _text(value: Any) -> str:
-    return yaml.safe_dump(value).removesuffix("...\n").strip()[:VALUE_MAX]
+    return yaml.dump(value, width=80).removesuffix("...\n").strip()[:VALUE_MAX]

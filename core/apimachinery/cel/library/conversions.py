@@ -22,9 +22,7 @@ from core.apimachinery.cel.values import (
     type_name,
 )
 from core.kube.go.duration import SECOND
-
-BOOLS = dict.fromkeys(("1", "t", "T", "true", "TRUE", "True"), True)
-BOOLS |= dict.fromkeys(("0", "f", "F", "false", "FALSE", "False"), False)
+from core.kube.go.strconv import BOOLEANS
 
 _INTEGER = re.compile(r"[-+]?[0-9]{1,100}")
 _DOUBLE = re.compile(r"[-+]?(?:(?:[0-9]++\.?[0-9]*+|\.[0-9]++)(?:e[-+]?[0-9]++)?|inf|infinity|nan)", re.I | re.ASCII)
@@ -78,9 +76,9 @@ def _parse_double(text: str) -> float:
 
 
 def _parse_bool(text: str) -> bool:
-    if text not in BOOLS:
+    if text not in BOOLEANS:
         raise EvaluationError(NOT_CONVERTIBLE.format("bool"))
-    return BOOLS[text]
+    return BOOLEANS[text]
 
 
 def _truncate(value: float) -> int:
