@@ -8,7 +8,7 @@ from core.etcd.raft import Role, Type
 from core.impairments import IMPAIRMENTS
 from core.journal import describing
 from core.journal.events import DERIVED, JOURNALED
-from core.journal.fault_verbs import FAULT_VERBS
+from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.journal.terms import TERMS
 from core.models import State
 from core.scheduler.queue import Where
@@ -24,7 +24,8 @@ WORDS: dict[str, Iterable[str]] = {
     "TERMS": describing.Said(dict(sorted(TERMS.items()))),
     "EFFECTS": {verb: deed.effect for verb, deed in FAULT_VERBS.items()},
     "IMPAIRED": describing.Said({kind: each.state for kind, each in IMPAIRMENTS.items()}),
-    "IMPAIRS": {each.verb: kind for kind, each in IMPAIRMENTS.items()},
+    "UNDO_VERBS": {kind: verb.undo for kind, verb in UNDO.items()},
+    "UNDO_ARGUMENTS": {kind: verb.undo_argument for kind, verb in UNDO.items()},
     "BY_REVISION": [event.kind for event in DERIVED],
 }
 

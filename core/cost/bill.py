@@ -13,14 +13,13 @@ from core.cost.noticing import Sign, noticed
 from core.cost.reach import Reach, Share
 from core.cost.span import PODS, Span, Write
 from core.cost.standing import ClusterState
-from core.impairments import BY_VERB
+from core.journal.effects import Decoder, key_of
 from core.journal.events import Intervened, RequestAnswered, RequestCount
-from core.journal.fault_verbs import FAULT_VERBS, HEALS
+from core.journal.fault_verbs import BREAKS, FAULT_VERBS, HEALS
 from core.journal.reading import Entry
 from core.journal.traffic import by_service
 from core.kube.objects import Key
 from core.kube.requests import READING
-from core.models import HOLD
 
 FAILED = 500  # the first HTTP status that says that the server could not
 CALM = 30.0  # virtual seconds without anything missing after which all is back
@@ -106,7 +105,7 @@ def reckon(span: Span) -> Cost:
     return Cost(
         fault=span.fault,
         until=span.until,
-        healed=next((one.time for one in later if heals(one.event, span.fault.event)), None),
+        healed=healed_at(span.fault.event, later),
         noticed=noticed(span),
         away=away(course, span.until),
         moves=moves(span),
@@ -211,13 +210,14 @@ def requests(span: Span) -> Requests:
     )
 
 
-def heals(one: Intervened, fault: Intervened) -> bool:
-    """Whether it undoes the fault."""
-    if FAULT_VERBS[one.verb].effect != HEALS:
-        return False
-    if impairment := BY_VERB.get(fault.verb):
-        peer, _ = impairment.parse(fault.peer)
-        cures = {"heal": ("", peer), "clear": ("", impairment.kind, impairment.clear_argument(fault.peer))}
-        cures["release"] = ("",) * (impairment.kind == HOLD)
-        return one.target == fault.target and one.peer in cures.get(one.verb, ())
-    return one.verb != "clear" and one.target == fault.target and one.peer in ("", fault.peer)
+def healed_at(fault: Intervened, later: Iterable[Entry[Intervened]]) -> float | None:
+    """Return the time at which a repair ended the last effect of a fault, or None if one is still active."""
+    decoder = Decoder()
+    active = {key_of(effect) for effect in decoder.effects(fault) if effect.is_active}
+    for entry in later if active else ():
+        ended = {key_of(effect) for effect in decoder.effects(entry.event) if not effect.is_active}
+        if FAULT_VERBS[entry.event.verb].effect != BREAKS:
+            active -= ended
+        if not active:
+            return entry.time
+    return None

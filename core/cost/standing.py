@@ -4,8 +4,10 @@ from functools import partial
 from typing import Any
 
 from core.cost.span import Span
-from core.impairments import Links
-from core.journal.events import ComponentTurned, Intervened, RoleChanged
+from core.impairments import PARTITION, Links
+from core.journal.effects import Decoder
+from core.journal.events import ComponentTurned, Effect, Intervened, RoleChanged
+from core.journal.fault_verbs import KILLED, NOSPACE, REMOVED
 from core.journal.reading import Entry
 from core.kube.controlplane import node_of
 from core.models import HOLD, State
@@ -24,31 +26,35 @@ class ClusterState:
         self.links = Links()
         self.is_held = self.is_full = False
         self._members, self._needed, self._faults = span.members, span.needed, span.faults
+        self._decoder = Decoder(Effect(PARTITION, min(ends), max(ends)) for ends in span.cuts)
 
     def follow(self, entry: Entry[Any]) -> bool:
         """Whether what runs or hears may have changed by it."""
-        if isinstance(entry.event, Intervened):
-            self._read_faults(entry.time)
         match entry.event:
             case ComponentTurned(target=target, state=state):
                 (self.down.discard if state == State.RUNNING else self.down.add)(target)
             case RoleChanged(role=role, member=member) if role == LEADER:
                 self.leader = member
-            case Intervened(verb="partition", target=target, peer=peer):
-                self.cuts.add(frozenset((target, peer)))
-            case Intervened(verb="heal", target="etcd"):
-                self.cuts = {wire for wire in self.cuts if wire.isdisjoint(self._members)}
-            case Intervened(verb="fill" | "disarm" | "reclaim" as verb):
-                self.is_full = verb == "fill"
-            case Intervened(verb="heal", target=target, peer=peer):
-                self.cuts = {wire for wire in self.cuts if not {target, peer or target} <= wire}
-            case Intervened(verb="terminate" | "remove", target=target):
-                self.down.add(target)
-            case Intervened(verb="kill", target=target) if target.startswith("pod/"):
-                self.killed.add(target)
+            case Intervened() as fault:
+                self._read_faults(entry.time)
+                effects = self._decoder.effects(fault)
+                for effect in effects:
+                    self._apply(effect)
+                return bool(effects)
             case _:
                 return False
         return True
+
+    def _apply(self, effect: Effect) -> None:
+        if effect.kind == PARTITION:
+            change = self.cuts.add if effect.is_active else self.cuts.discard
+            change(frozenset((effect.target, effect.peer)))
+        elif effect.kind == NOSPACE:
+            self.is_full = effect.is_active
+        elif effect.kind == REMOVED:
+            self.down.add(effect.target)
+        elif effect.kind == KILLED:
+            self.killed.add(effect.target)
 
     def has_node(self, node: str) -> bool:
         """Whether a node's machine runs, and the containers on it with it."""

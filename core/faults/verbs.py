@@ -15,6 +15,7 @@ from core.etcd import Group
 from core.etcd.meeting import belonging
 from core.etcd.raft import needed
 from core.faults import burdens, impairing, joining, links, raft, space, stacked_etcd, static_pods, wordings
+from core.faults.active import active_faults, effects_of
 from core.faults.acts import Act, NothingToDo
 from core.faults.target_kinds import ELECTED, POD, SERVICE, kind_of
 from core.faults.watches import forget, list_anew, lose_event
@@ -89,7 +90,7 @@ def act(
                     verbs=", ".join(TABLE[kind]),
                 )
             )
-        before = rows_about(section.cluster, target)
+        before, faults = rows_about(section.cluster, target), active_faults(section)
         try:
             with stacked_etcd.following_nodes(wanted := Act(section, verb, target, peer, by)):
                 message = handler(wanted)
@@ -100,7 +101,8 @@ def act(
         section.cluster.topology += 1
         Cluster.objects.filter(pk=cluster.pk).update(topology=section.cluster.topology)
         if handler is not kill_pod:
-            section.record(Intervened(verb, target, peer, by, message))
+            effects = effects_of(verb, target, peer, faults, active_faults(section))
+            section.record(Intervened(verb, target, peer, by, message, effects))
     announce(section, topology=True)
     cluster.refresh_from_db()
     return Done(message)

@@ -1,6 +1,6 @@
 // The health menu in the top bar: injected faults first, each with the button that ends it, then what the cluster's objects report.
 import { setText } from './dom.js';
-import { IMPAIRED, STATES } from './events.gen.js';
+import { IMPAIRED, STATES, UNDO_ARGUMENTS, UNDO_VERBS } from './events.gen.js';
 import { tr, trc } from './language.js';
 import { virtualNow } from './model/clock.js';
 import { cuts } from './model/components.js';
@@ -91,28 +91,30 @@ const CURES = {
   resume: trc('a button', 'Resume'), restart: trc('a button', 'Restart'), heal: trc('a button', 'Reconnect'),
   relieve: trc('a button', 'Free'), relist: trc('a button', 'Relist'), clear: tr('Clear'), reclaim: tr('Reclaim space'), prevote: tr('Enable PreVote'),
 };
-// kind of fault → what is wrong with etcd as a whole, and what ends it
-const OF_ETCD = {
-  nospace: { how: tr('NOSPACE alarm'), verb: 'reclaim', peer: '' },
-  'no-prevote': { how: tr('PreVote disabled'), verb: 'prevote', peer: 'on' },
-};
+// kind of fault → what is wrong with etcd as a whole
+const OF_ETCD = { nospace: tr('NOSPACE alarm'), 'no-prevote': tr('PreVote disabled') };
+
+/** A fault as the menu lists it: `how` describes it, and `verb` with the argument `peer` ends it. */
+function listed({ kind, target, peer = '' }, how) {
+  return { target, how, verb: UNDO_VERBS[kind], peer: UNDO_ARGUMENTS[kind].replace('{peer}', peer).trim() };
+}
 
 /** Everything that is not as it should be: stopped or paused parts, cut wires, nodes that lack something, each with what heals it. Pure. */
 export function brokenThings(state) {
   const isOff = (machine) => state.components.get(`node/${machine}`)?.state === STATES.STOPPED; // then the machine is the fault
   const parts = [...state.members, ...state.components.values()].filter(({ machine }) => !isOff(machine)).map((row) => [row.name, row.state]);
-  const list = parts.filter(([, how]) => how !== STATES.RUNNING).map(([target, how]) => ({ target, how: worded(how), verb: how === STATES.PAUSED ? 'resume' : 'restart', peer: '' }));
-  const wires = cuts(state).map(({ target, peer }) => ({ target, how: tr('partitioned from {peer}', { peer }), verb: 'heal', peer }));
-  const short = state.faults.filter(({ kind }) => kind === 'exhaust').map(({ target, peer }) => ({ target, how: SHORTAGES[peer], verb: 'relieve', peer }));
-  const lapses = state.faults.filter(({ kind }) => LAPSES[kind]).map(({ target, kind }) => ({ target, how: LAPSES[kind], verb: 'relist', peer: '' }));
+  const list = parts.filter(([, how]) => how !== STATES.RUNNING).map(([target, how]) => listed({ kind: how === STATES.PAUSED ? how : STATES.STOPPED, target }, worded(how)));
+  const wires = cuts(state).map((fault) => listed(fault, tr('partitioned from {peer}', { peer: fault.peer })));
+  const short = state.faults.filter(({ kind }) => kind === 'exhaust').map((fault) => listed(fault, SHORTAGES[fault.peer]));
+  const lapses = state.faults.filter(({ kind }) => LAPSES[kind]).map(({ target, kind }) => listed({ kind: 'drop', target }, LAPSES[kind]));
   const impaired = state.faults.filter(({ kind }) => IMPAIRED[kind]).map(impairedThing);
-  const ofEtcd = state.faults.filter(({ kind }) => OF_ETCD[kind]).map(({ target, kind }) => ({ target, ...OF_ETCD[kind] }));
+  const ofEtcd = state.faults.filter(({ kind }) => OF_ETCD[kind]).map((fault) => listed(fault, OF_ETCD[fault.kind]));
   return [...list, ...wires, ...impaired, ...ofEtcd, ...short, ...lapses, ...state.failures.map(failedThing)];
 }
 
 function impairedThing({ kind, target, peer, value }) {
   const link = peer && `${kind === 'one-way' ? '→' : '↔'} ${peer}`;
-  return { target, how: [IMPAIRED[kind], value, link].filter(Boolean).join(' '), verb: 'clear', peer: `${kind} ${peer}`.trim() };
+  return listed({ kind, target, peer }, [IMPAIRED[kind], value, link].filter(Boolean).join(' '));
 }
 
 /** A control loop of ours that fails: nothing heals it but itself, so it has no button. */

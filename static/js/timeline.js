@@ -1,6 +1,6 @@
 // What is kept of a cluster's life, for the time bar: how much changed when, what is marked, what was broken from when to when,
 // and the requests to Services. It follows the live feed whichever moment the picture shows. Pure: each function gives a new timeline.
-import { COMPONENT, DEEDS, EFFECTS, ETCD_QUORUM, FAULT, IMPAIRS, RAFT_ROLE, ROLES, STATES } from './events.gen.js';
+import { COMPONENT, DEEDS, EFFECTS, ETCD_QUORUM, FAULT, RAFT_ROLE, ROLES, STATES, UNDO_VERBS } from './events.gen.js';
 import { virtualNow } from './model/clock.js';
 import { tr } from './language.js';
 import * as series from './series.js';
@@ -19,24 +19,25 @@ export function markOf(entry) {
   return mark ? { at: entry.at, s: entry.s, full: entry.say, ...mark } : null;
 }
 
-const ENDS = { release: 'hold', disarm: 'fill', reclaim: 'fill' }; // verb → the fault of etcd that it ends
+// Component events report these states. A missed watch event can end without a fault event, and traffic is not a failure.
+const NOT_IN_LANE = [STATES.STOPPED, STATES.PAUSED, 'drop', 'load'];
 
-/** Lane → what an entry does to it: [what, whether that begins or ends]; nothing named ends all of the lane. */
+/** What an effect of a fault event does to the lane of faults. */
+function changesOf([kind, target, peer, isActive]) {
+  if (kind === 'removed') return [[target, false]];
+  if (!UNDO_VERBS[kind] || NOT_IN_LANE.includes(kind)) return [];
+  const words = kind === 'partition' ? [target, peer].sort() : [target, kind, peer];
+  return [[words.filter(Boolean).join(' '), isActive]];
+}
+
+/** Lane → what an entry does to it, as a list of [what, whether that begins]. */
 const LANES = {
   broken(entry) {
-    if (entry.k === COMPONENT) return [entry.target, entry.state !== STATES.RUNNING];
-    if (entry.k !== FAULT) return null;
-    const words = (entry.peer ?? '').split(' ');
-    const wire = [entry.target, entry.peer].sort().join(' ');
-    const impairment = (kind, peer = '') => [entry.target, kind, /^[a-z]/.test(peer) && peer].filter(Boolean).join(' ');
-    if (IMPAIRS[entry.verb]) return [impairment(IMPAIRS[entry.verb], words[0]), true];
-    if (entry.verb === 'clear') return [impairment(...words), false];
-    if (['split', 'fill'].includes(entry.verb)) return [`${entry.target} ${entry.verb}`, true];
-    if (entry.verb in ENDS) return [`${entry.target} ${ENDS[entry.verb]}`, false];
-    return { partition: [wire, true], heal: entry.peer ? [wire, false] : [entry.target, false], terminate: [entry.target, false] }[entry.verb] ?? null;
+    if (entry.k === COMPONENT) return [[entry.target, entry.state !== STATES.RUNNING]];
+    return entry.k === FAULT ? (entry.effects ?? []).flatMap(changesOf) : [];
   },
-  electing: ({ k, role }) => (k === RAFT_ROLE && role !== ROLES.FOLLOWER ? ['', role !== ROLES.LEADER] : null),
-  'no quorum': ({ k, has }) => (k === ETCD_QUORUM ? ['', !has] : null),
+  electing: ({ k, role }) => (k === RAFT_ROLE && role !== ROLES.FOLLOWER ? [['', role !== ROLES.LEADER]] : []),
+  'no quorum': ({ k, has }) => (k === ETCD_QUORUM ? [['', !has]] : []),
 };
 
 const TURNS = Object.entries(LANES);
@@ -74,12 +75,12 @@ function tell(timeline, journal) {
 function follow(lanes, entry) {
   let next = lanes;
   for (const [lane, turn] of TURNS) {
-    const [what, begins] = turn(entry) ?? [];
-    if (what === undefined) continue;
-    const ends = (one) => one.to === undefined && (one.what === what || one.what.split(' ').includes(what));
-    if (begins && lanes[lane].some(ends)) continue;
-    const list = begins ? [...lanes[lane], { what, from: entry.at, to: undefined }] : lanes[lane].map((one) => (ends(one) ? { ...one, to: entry.at } : one));
-    next = { ...next, [lane]: list };
+    for (const [what, begins] of turn(entry)) {
+      const isOpen = (one) => one.to === undefined && one.what === what;
+      if (begins === next[lane].some(isOpen)) continue;
+      const list = begins ? [...next[lane], { what, from: entry.at, to: undefined }] : next[lane].map((one) => (isOpen(one) ? { ...one, to: entry.at } : one));
+      next = { ...next, [lane]: list };
+    }
   }
   return next;
 }

@@ -10,7 +10,7 @@ from core.dashboard.feed.reading import read_batch
 from core.dashboard.feed.snapshot import snapshot
 from core.faults import act
 from core.faults.wordings import KILLS
-from core.journal.events import Dropped, Intervened, RequestAnswered, RoleChanged, WatchDelivered
+from core.journal.events import Dropped, Effect, Intervened, RequestAnswered, RoleChanged, WatchDelivered
 from core.journal.happening import Happening
 from core.journal.reading import newest
 from core.kube.errors import ApiError
@@ -167,4 +167,6 @@ def test_processes_are_told_to_be_killed_when_they_are() -> None:
     assert len(told(world, Intervened)) == before
     world.run(1)
     message = KILLS.format(pod="default/web")
-    assert told(world, Intervened)[before:] == [Intervened("kill", "pod/default/web", by="admin", message=message)]
+    assert told(world, Intervened)[before:] == [
+        Intervened("kill", "pod/default/web", "", "admin", message, (Effect("killed", "pod/default/web"),))
+    ]

@@ -17,6 +17,7 @@ from core.dashboard.feed.traffic import series
 from core.dashboard.moments import seconds_on_clock
 from core.engine.clock import WallClock
 from core.engine.history.past import earliest
+from core.journal.effects import with_effects
 from core.journal.events import ComponentTurned, Intervened, QuorumChanged, RoleChanged
 from core.journal.reading import newest
 from core.journal.sentences import sentence
@@ -61,7 +62,7 @@ def timeline(cluster: Cluster) -> dict[str, Any]:
         "journal": [
             {"k": entry.event.kind, "s": entry.seq, "at": entry.time, "say": sentence(entry.event)}
             | entry.event.to_wire()
-            for entry in reversed(marks)
+            for entry in with_effects(reversed(marks))
             if is_told(entry.event, hidden)
         ],
         "counts": _counted(cluster, first),

@@ -7,7 +7,8 @@ from collections.abc import Callable, Mapping
 
 from core.client import Informers
 from core.faults.wordings import KILLS
-from core.journal.events import Intervened
+from core.journal.events import Effect, Intervened
+from core.journal.fault_verbs import KILLED
 from core.journal.happening import Happening
 from core.kube.objects import Key
 from core.kube.pods import runtime_uid
@@ -35,5 +36,6 @@ def carry_out(
         pod = informers("pods").get(*key)
         disk = disks.get(pod["spec"].get("nodeName", "")) if pod else None
         if pod is not None and disk is not None and kill_pod(tasks, disk, str(key), runtime_uid(pod), now):
-            record(Intervened(KILL_POD, fault.target, by=fault.peer, message=KILLS.format(pod=str(key))))
+            message, effects = KILLS.format(pod=str(key)), (Effect(KILLED, fault.target),)
+            record(Intervened(KILL_POD, fault.target, by=fault.peer, message=message, effects=effects))
         Fault.objects.filter(pk=fault.pk).update(healed=now)

@@ -17,6 +17,7 @@ from itertools import takewhile
 from core.faults.programmes.choosing import CHOICES, CHOSEN
 from core.faults.verbs import VERBS
 from core.impairments import BY_VERB, BadArgument
+from core.journal.fault_verbs import FAULT_VERBS
 from core.language import marked, noted
 
 TEXT_MAX, LINES_MAX, LINE_MAX = 16_384, 300, 300
@@ -24,18 +25,8 @@ ACTS_MAX, ROUNDS_MAX = 100, 1000
 DAY = 86_400.0  # seconds; nothing lasts longer
 EVERY_MIN = 1.0
 
-UNDONE = {
-    # what can end again → the verb that ends it
-    "kill": "restart",
-    "pause": "resume",
-    "partition": "heal",
-    "load": "unload",
-    "exhaust": "relieve",
-    "drop": "relist",
-    "split": "heal",
-    "fill": "reclaim",
-    **dict.fromkeys(BY_VERB, "clear"),
-}
+UNDONE = {name: verb.undo for name, verb in FAULT_VERBS.items() if verb.undo}
+"""The verbs that can have a duration, each with the verb that ends it."""
 SEVERAL_WORDS = frozenset({*BY_VERB, "split", "clear"})  # verbs whose argument can have several words
 API_VERBS = {"drain": marked("drain {target}"), "rollout": marked("roll out to {target}:")}
 """The verbs that send requests to the API server, with the text of their upcoming step."""

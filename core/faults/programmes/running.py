@@ -4,8 +4,8 @@ from random import Random
 from typing import Any, NamedTuple
 
 from core.faults.programmes.choosing import CHOICES, Draw, Field, in_words
-from core.faults.programmes.parsing import API_VERBS, UNDONE, ChaosStep, Plan, Range
-from core.impairments import BY_VERB
+from core.faults.programmes.parsing import API_VERBS, ChaosStep, Plan, Range
+from core.journal.effects import started_by, undo_of
 from core.journal.fault_verbs import FAULT_VERBS
 from core.language import tr, trc
 
@@ -60,10 +60,10 @@ def end_of(plan: Plan, step: Step, target: str, now: float) -> Step | None:
     if step.ends or act is None or act.lasts is None:
         return None
     lasts = _drawn(act.lasts, _chance(plan, act, step.turn + plan.rounds))
-    peer = step.peer if step.verb in ("partition", "exhaust") else ""
-    if impairment := BY_VERB.get(step.verb):
-        peer = impairment.clear_argument(step.peer)
-    return Step(now + lasts, UNDONE[step.verb], target, peer, step.line, step.turn, ends=True)
+    effect = started_by(step.verb, target, step.peer)
+    if effect is None or (undo := undo_of(effect)) is None:
+        return None
+    return Step(now + lasts, *undo, step.line, step.turn, ends=True)
 
 
 def _chance(plan: Plan, act: ChaosStep, turn: int) -> Random:

@@ -1,14 +1,31 @@
 """Journal events of the simulation: faults, chaos experiments, the clock and resets."""
 
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
 
-from core.journal.happening import Happening, each
+from core.journal.happening import EACH, Happening, each
+
+
+class Effect(NamedTuple):
+    """A fault that an action started or ended.
+
+    kind       such as `stopped`, `partition` or `delay` (`core.journal.fault_verbs`)
+    peer       the other end of a link, the exhausted or watched resource, or the requests per second
+    is_active  False if the action ended the fault
+    amount     of an impairment: seconds, or a probability
+    """
+
+    kind: str
+    target: str
+    peer: str = ""
+    is_active: bool = True
+    amount: float = 0.0
 
 
 @dataclass(frozen=True, slots=True)
 class Intervened(Happening):
-    """A user or a chaos experiment injected or undid a fault."""
+    """A user or a chaos experiment injected or undid a fault. `effects` lists each fault that this started or ended, as
+    `[kind, target, peer, is_active, amount]`. Entries from earlier releases have no `effects`."""
 
     kind = "fault"
     author = "by"
@@ -17,6 +34,7 @@ class Intervened(Happening):
     peer: str = ""
     by: str = ""
     message: str = ""
+    effects: tuple[Effect, ...] | None = field(default=None, metadata={EACH: lambda row: Effect(*row)})
 
 
 @dataclass(frozen=True, slots=True)

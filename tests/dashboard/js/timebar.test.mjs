@@ -25,7 +25,7 @@ test('batches go on where the timeline began, and what was known is not told twi
 test('lanes say from when to when', () => {
   const journal = [
     turned(1, 10, 'etcd-0', 'stopped'), role(2, 11, 'etcd-1', 'pre-candidate'), role(3, 11.2, 'etcd-1', 'candidate'), role(4, 12, 'etcd-1', 'leader', 3),
-    fault(5, 20, 'partition', 'etcd-1', 'etcd-2'), { k: 'etcd.quorum', s: 6, at: START + 20, has: false }, fault(7, 30, 'heal', 'etcd-2'), { k: 'etcd.quorum', s: 8, at: START + 30, has: true },
+    { ...fault(5, 20, 'split', 'etcd', 'etcd-2'), effects: [['partition', 'etcd-2', 'etcd-1', true, 0]] }, { k: 'etcd.quorum', s: 6, at: START + 20, has: false }, { ...fault(7, 30, 'heal', 'etcd-2'), effects: [['partition', 'etcd-2', 'etcd-1', false, 0]] }, { k: 'etcd.quorum', s: 8, at: START + 30, has: true },
   ];
   const { lanes } = timeline(journal);
   const told = Object.fromEntries(Object.entries(lanes).map(([lane, list]) => [lane, list.map(({ from, to }) => [from, to].map((at) => at && Math.round((at - START) * 10) / 10))]));

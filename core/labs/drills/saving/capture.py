@@ -13,6 +13,7 @@ from typing import Any
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.faults.stacked_etcd import implied
 from core.impairments import IMPAIRMENTS
+from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.kube.controlplane import with_static_pods
 from core.kube.objects import Obj, controller_of, is_deleting
 from core.kube.resources import REGISTRY
@@ -23,11 +24,13 @@ from core.labs.drills.saving.manifests import manifest_of, merge_patch, template
 from core.labs.drills.setup import DERIVED, IN_EVERY_NAMESPACE, NODES_READY
 from core.labs.model.lab import Beginning
 from core.labs.runner.virtual_cluster import VirtualCluster
-from core.models import LOAD, PARTITION, SHORTAGE, Fault, State
+from core.models import LOAD, PARTITION, SHORTAGE, Fault
 
 WORKER = re.compile(r"node/worker-(\d+)")
-STOPS: dict[str, tuple[str, str]] = {State.STOPPED: ("kill", "restart"), State.PAUSED: ("pause", "resume")}
-FAULTS = {PARTITION: "heal", SHORTAGE: "relieve", LOAD: "unload"}
+STOPS: dict[str, tuple[str, str]] = {
+    FAULT_VERBS[verb].starts: (verb, FAULT_VERBS[verb].undo) for verb in ("kill", "pause")
+}
+FAULTS = {kind: UNDO[kind].undo for kind in (PARTITION, SHORTAGE, LOAD)}
 """The kind of a fault, which is also its verb, and the verb that ends it."""
 STOPS_API = re.compile(r"\w+ (etcd|apiserver|node/control-plane)\b")
 LAST_KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod")

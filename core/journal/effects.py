@@ -1,0 +1,117 @@
+"""The effects of fault events. `core.faults.act` records them, and `Decoder` derives them for events that have none."""
+
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from core.impairments import BY_VERB, ETCD, IMPAIRMENTS, NODES, PARTITION, BadArgument
+from core.journal.events import Effect, Intervened
+from core.journal.fault_verbs import FAULT_VERBS, KILLED, NOSPACE, PAUSED, SPLIT, STOPPED, UNDO
+from core.journal.reading import Entry
+from core.models import DROP, HOLD, LOAD, NO_PREVOTE, SHORTAGE
+
+Key = tuple[str, str, str]
+
+ENDED_KINDS = {
+    "kill": (PAUSED,),
+    "restart": (STOPPED, PAUSED),
+    "resume": (PAUSED,),
+    "heal": (PARTITION, SPLIT, *IMPAIRMENTS),
+    "terminate": (STOPPED, PAUSED, PARTITION, *IMPAIRMENTS),
+    "clear": tuple(IMPAIRMENTS),
+    "release": (HOLD,),
+    "relieve": (SHORTAGE,),
+    "relist": (DROP,),
+    "load": (LOAD,),
+    "unload": (LOAD,),
+    "disarm": (NOSPACE,),
+    "reclaim": (NOSPACE,),
+    "prevote": (NO_PREVOTE,),
+}
+"""For events without effects: the kinds of fault that each verb could end."""
+
+
+def key_of(effect: Effect) -> Key:
+    """Return what identifies a fault. A partition has the same key whichever end is its target."""
+    if effect.kind == PARTITION:
+        return effect.kind, min(effect.target, effect.peer), max(effect.target, effect.peer)
+    return effect.kind, effect.target, effect.peer
+
+
+def undo_of(effect: Effect) -> tuple[str, str, str] | None:
+    """Return the verb, target and argument that end a fault, or None if no verb does."""
+    if (verb := UNDO.get(effect.kind)) is None:
+        return None
+    return verb.undo, effect.target, verb.undo_argument.format(peer=effect.peer).strip()
+
+
+def started_by(verb: str, target: str, argument: str) -> Effect | None:
+    """Return the effect that a verb declares. The links that `split` cuts are unknown here, so it has only one."""
+    kind = FAULT_VERBS[verb].starts if verb in FAULT_VERBS else ""
+    if not kind or (kind == NO_PREVOTE and argument != "off"):
+        return None
+    if kind == STOPPED and target.startswith("pod/"):
+        return Effect(KILLED, target)
+    if verb in BY_VERB:
+        with suppress(BadArgument):
+            peer, amount = BY_VERB[verb].parse(argument)
+            return Effect(kind, target, peer, amount=amount)
+        return None
+    return Effect(kind, target, argument if kind in (PARTITION, SHORTAGE, LOAD, DROP) else "")
+
+
+class Decoder:
+    """Returns the effects of a cluster's fault events, which you pass oldest first.
+
+    `active` are the faults from before the first event.
+    """
+
+    def __init__(self, active: Iterable[Effect] = ()) -> None:
+        self._active = {key_of(effect): effect for effect in active}
+
+    def effects(self, event: Intervened) -> tuple[Effect, ...]:
+        """Return the recorded effects, or derive them from the verb if the event has none."""
+        effects = self._derive(event) if event.effects is None else event.effects
+        for effect in effects:
+            if effect.is_active:
+                self._active[key_of(effect)] = effect
+            else:
+                self._active.pop(key_of(effect), None)
+        return effects
+
+    def _derive(self, event: Intervened) -> tuple[Effect, ...]:
+        kinds, peer = ENDED_KINDS.get(event.verb, ()), ""
+        if event.verb in ("heal", "relieve"):
+            peer = event.peer
+        elif event.verb == "clear" and event.peer:
+            name, _, peer = event.peer.partition(" ")
+            kinds = (BY_VERB[name].kind if name in BY_VERB else name,)
+        ended = [
+            effect._replace(is_active=False)
+            for effect in self._active.values()
+            if effect.kind in kinds and _is_at(effect, event.target, peer)
+        ]
+        started = started_by(event.verb, event.target, event.peer)
+        return (*ended, started) if started else tuple(ended)
+
+
+def with_effects(entries: Iterable[Entry[Any]]) -> list[Entry[Any]]:
+    """Return the entries, which are oldest first, with the effects of each fault event."""
+    decoder = Decoder()
+    return [
+        entry._replace(event=replace(entry.event, effects=decoder.effects(entry.event)))
+        if isinstance(entry.event, Intervened)
+        else entry
+        for entry in entries
+    ]
+
+
+def _is_at(effect: Effect, target: str, peer: str) -> bool:
+    ends = {effect.target, effect.peer}
+    if peer:
+        return ends == {target, peer}
+    if target in (ETCD, NODES):
+        prefix = ETCD if target == ETCD else "node"
+        return any(end.startswith(prefix) for end in ends)
+    return target in ends
