@@ -11,7 +11,6 @@ from django.http import HttpRequest
 
 from core.apiserver.admission.switching import switch
 from core.dashboard import hooks
-from core.dashboard.access.authors import fault_author
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.errors import BadRequest, BadSpeed, NotNow, UnknownAction
 from core.dashboard.forms import ExperimentForm, FaultForm, NewClusterForm
@@ -24,6 +23,7 @@ from core.engine.lifecycle.servers import forget
 from core.engine.loop import control
 from core.faults import NothingToDo, UnknownTarget, targets
 from core.faults.programmes import text_of
+from core.journal.actors import author
 from core.journal.sentences import RUNS_AT
 from core.language import retold, tr
 from core.models import Cluster
@@ -68,7 +68,7 @@ def break_or_heal(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
         raise UnknownTarget(target, targets(cluster))
     if verb == "partition" and not peer:
         raise BadRequest(tr("partition requires both `target` and `peer`"))
-    return retold(dispatch.do(cluster, verb, target, peer, by=fault_author(cluster, by)))
+    return retold(dispatch.do(cluster, verb, target, peer, by=author(cluster, by)))
 
 
 def fault_in(cluster: Cluster, body: Mapping[str, Any]) -> tuple[str, str, str]:
@@ -89,13 +89,13 @@ def switch_plugin(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
     plugin, on = body.get("plugin"), body.get("on")
     if not isinstance(plugin, str) or not isinstance(on, bool):
         raise BadRequest(tr("`plugin` must be a name, and `on` must be true or false"))
-    return retold(switch(cluster, plugin, on, by=by, now=WallClock().now))
+    return retold(switch(cluster, plugin, on, by=author(cluster, by), now=WallClock().now))
 
 
 def put_back(cluster: Cluster, to: int | None, *, by: str) -> str:
     """Restore the checkpoint with the ID `to`, or the first checkpoint."""
     hooks.before_reset(cluster.name)
-    kept = forks.go_back(cluster, to, by=by)
+    kept = forks.go_back(cluster, to, by=author(cluster, by))
     return tr(
         "{cluster} was reset to {time}; the previous state was saved as a checkpoint",
         cluster=cluster.name,
@@ -111,6 +111,7 @@ def virtual_time(cluster: Cluster, at: float | None) -> float | None:
 def turn_programme(cluster: Cluster, body: Mapping[str, Any], *, by: str) -> str:
     """Start or stop a chaos experiment, or check the answer to a blind drill."""
     verb, target, text = ExperimentForm.read(body).values()
+    by = author(cluster, by)
     if verb == "stop":
         return retold(chaos.stop(cluster, by=by))
     if verb == "guess":
@@ -128,7 +129,7 @@ def turn_clock(cluster: Cluster, action: str, body: Mapping[str, Any], *, by: st
                 actions=", ".join(CLOCK_ACTIONS),
             )
         )
-    return CLOCK_ACTIONS[action](cluster, body, by)
+    return CLOCK_ACTIONS[action](cluster, body, author(cluster, by))
 
 
 def _pause(cluster: Cluster, body: Mapping[str, Any], by: str) -> str:

@@ -46,6 +46,15 @@ def undo_of(effect: Effect) -> tuple[str, str, str] | None:
     return verb.undo, effect.target, verb.undo_argument.format(peer=effect.peer).strip()
 
 
+def action_of(effect: Effect) -> tuple[str, str, str] | None:
+    """Return the verb, target and argument that start a fault, or None if no verb ends it."""
+    verb = next((name for name, each in FAULT_VERBS.items() if each.undo and each.starts == effect.kind), None)
+    if verb is None:
+        return None
+    amount = BY_VERB[verb].format(effect.amount) if verb in BY_VERB else ""
+    return verb, effect.target, "off" if effect.kind == NO_PREVOTE else f"{effect.peer} {amount}".strip()
+
+
 def started_by(verb: str, target: str, argument: str) -> Effect | None:
     """Return the effect that a verb declares. The links that `split` cuts are unknown here, so it has only one."""
     kind = FAULT_VERBS[verb].starts if verb in FAULT_VERBS else ""

@@ -24,12 +24,13 @@ class Credential(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class User:
-    """Who asks, as an authenticator says it (`user.Info`)."""
+    """Who asks, as an authenticator says it (`user.Info`). `is_instructor` marks an instructor in a student's cluster."""
 
     name: str
     groups: tuple[str, ...] = ()
     uid: str = ""
     extra: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    is_instructor: bool = False
 
     @property
     def info(self) -> dict[str, Any]:
@@ -47,6 +48,18 @@ ANONYMOUS = User("system:anonymous", (UNAUTHENTICATED,))
 ADMIN = User("kubernetes-admin", (MASTERS, AUTHENTICATED))
 APISERVER = User("system:apiserver", (MASTERS, AUTHENTICATED))
 """As whom the API server does what nobody asked for: first objects, upkeep, its own probes."""
+
+BY_CLIENT, BY_INSTRUCTOR = -1, -2
+"""Causes that say who sent a request where the user name cannot: a person under a component's name, and an instructor in
+a student's cluster. A client can choose its user name, but not its cause.
+"""
+
+
+def client_cause(user: User) -> int:
+    """Return the cause of a request that a person sends as `user`."""
+    if user.is_instructor:
+        return BY_INSTRUCTOR
+    return BY_CLIENT if user.name.startswith("system:") else 0
 
 
 def component(name: str) -> User:
@@ -109,7 +122,7 @@ class Request:
     options     query options under their wire names: dryRun, fieldManager, fieldValidation, force, propagationPolicy,
                 gracePeriodSeconds, preconditions, labelSelector, fieldSelector, limit, continue, resourceVersion,
                 resourceVersionMatch. Values as in the wire format, already parsed (int, bool, dict).
-    cause       the revision that was being handled when this was sent; 0 when a person sent it
+    cause       the revision that was being handled when this was sent; `client_cause` if a person sent it
     waiting     how long it may wait for an answer, when it may
     can_wait    its sender follows up on a write that takes time to commit; other writes skip etcd's delays
     duplicates  what was wrong with the body's text though it could be read: `duplicate field "spec.replicas"`

@@ -14,11 +14,12 @@ from core.apiserver.clientclock import ClockReading
 from core.apiserver.http.directory import Directory, Entry
 from core.apiserver.http.resources import deprecation_warnings
 from core.engine.lifecycle.servers import server_by_name
+from core.journal.actors import TEACHER, author
 from core.kube.customresources import CustomResource
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.registry import Registry
-from core.kube.requests import ADMIN, AUTHENTICATED, MASTERS, Request, User
+from core.kube.requests import ADMIN, AUTHENTICATED, MASTERS, Request, User, client_cause
 from core.kube.resources import Resource
 from core.models import Cluster
 
@@ -28,9 +29,10 @@ AGENT = "kubectl"
 _directory = Directory(server_by_name)
 
 
-def user_of(login: str) -> User:
-    """Whom a login stands for in a cluster; '' is nobody's."""
-    return User(login, (MASTERS, AUTHENTICATED)) if login else ADMIN
+def user_of(login: str, cluster: Cluster | None = None) -> User:
+    """Return the Kubernetes user of a login, which is empty for an anonymous visitor. Pass the cluster to send requests."""
+    user = User(login, (MASTERS, AUTHENTICATED)) if login else ADMIN
+    return replace(user, is_instructor=True) if cluster and author(cluster, login) == TEACHER else user
 
 
 def request_to(verb: str, row: Resource, namespace: str = "", name: str = "", **more: Any) -> Request:
@@ -61,7 +63,7 @@ class Client:
         if entry.cluster.pk != cluster.pk:  # deleted, and another made of that name, a moment ago
             _directory.forget(cluster.name)
             entry = _directory.find(cluster.name)
-        return cls(entry, user_of(login), offset=entry.server.offset(entry.cluster))
+        return cls(entry, user_of(login, cluster), offset=entry.server.offset(entry.cluster))
 
     @property
     def clock(self) -> ClockReading:
@@ -89,7 +91,7 @@ class Client:
         user."""
         asked, authorizer = attributes_of(request), self.entry.server.authorizer
         request.user = impersonate(authorizer, self.user, asked, self.acting, self.groups)
-        request.user_agent = AGENT
+        request.user_agent, request.cause = AGENT, client_cause(request.user)
         return request
 
     def send(self, request: Request) -> Obj:

@@ -13,7 +13,7 @@ from django.db import DatabaseError, close_old_connections
 from core.kubectl.threads import in_thread
 from core.language import language, marked, speaking, tr
 from core.models import Cluster, Component, Home
-from core.processes.streams import client as streams
+from core.processes.streams.attributed import open_stream_as
 from core.workstation import network
 from core.workstation.buckets import TokenBucket
 from core.workstation.command_log import record_command
@@ -47,7 +47,7 @@ class Workstation:
         self._home = HomeDirectory(home_id)
         self._kernel = WorkstationKernel(spec_of(self._home.mount(), PROGRAMS, nodes))
         self.runner = Runner(self._kernel, self._end_slice, self._dispatch)
-        slots, open_stream = asyncio.Semaphore(CLIENTS_MAX), partial(streams.open_stream, cluster.pk)
+        slots, open_stream = asyncio.Semaphore(CLIENTS_MAX), partial(open_stream_as, cluster, login)
         self._host = Host(cluster, login, self._kernel, self.runner, slots, self.client_starts, open_stream, run_client)
         self._clients: dict[ClientProcess, asyncio.Task[None]] = {}
         self._tasks: set[asyncio.Task[None]] = set()

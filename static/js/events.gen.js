@@ -27,6 +27,7 @@ export const ETCD = 'etcd';
 export const ADMISSION = 'admission';
 export const CLOCK = 'clock';
 export const CONTINUED = 'continued';
+export const SHELL = 'shell';
 export const BEFORE = 'before';
 export const DROPPED = 'dropped';
 export const TRAFFIC = 'traffic';

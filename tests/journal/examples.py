@@ -35,6 +35,7 @@ from core.journal.events import (
     RequestsCounted,
     RoleChanged,
     RuntimeCalled,
+    ShellUsed,
     VoteCast,
     Waited,
     WatchDelivered,
@@ -76,6 +77,7 @@ EXAMPLES = [
     AdmissionSwitched("AlwaysPullImages", on=True, by="alice"),
     ClockSet(paused=True, speed=1.0),
     Continued("fork", "demo", by="alice"),
+    ShellUsed("node/worker-1", "student"),
     Before("component", {"scheduler": {"state": "running"}, "scheduler-2": None}),
     Dropped("raft.message", 7),
     RequestsCounted(

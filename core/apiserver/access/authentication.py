@@ -11,8 +11,10 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from core.apiserver.access import clientcertificates
+from core.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
 from core.apiserver.access.tokens import ISSUER, BadToken, verify
 from core.apiserver.store.watchcache import WatchCache
+from core.journal.actors import TEACHER, author
 from core.kube.bootstraptokens import NAMESPACE, PREFIX, TOKEN, USER, token_in
 from core.kube.errors import Unauthorized
 from core.kube.objects import Obj
@@ -43,7 +45,10 @@ def static_token(credentials: Credentials) -> User | None:
     if row is None or row.expires <= credentials.wall:
         return None
     groups = tuple(str(group) for group in row.groups)
-    return User(row.username, groups if AUTHENTICATED in groups else (*groups, AUTHENTICATED))
+    is_instructor = credentials.token.startswith(INSTRUCTOR_PREFIX) and author(credentials.cluster, "") == TEACHER
+    return User(
+        row.username, groups if AUTHENTICATED in groups else (*groups, AUTHENTICATED), is_instructor=is_instructor
+    )
 
 
 def home_of(authorization: str, certificate: str = "") -> str:

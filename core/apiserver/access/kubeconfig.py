@@ -18,6 +18,8 @@ from core.models.turns import turn
 
 TOKEN_BYTES = 32
 LIFETIME = 12 * 3600  # wall seconds
+INSTRUCTOR_PREFIX = "staff-"
+"""Starts each token that is not for a student. The stored digest covers it, so a client cannot add or remove it."""
 
 # Users with a name of their own in every cluster: name on the command line → (username, groups).
 KNOWN_USERS = {"admin": (ADMIN.name, (MASTERS,))}
@@ -30,9 +32,17 @@ def new_token() -> str:
     return token
 
 
-def issue_token(cluster: Cluster, username: str, groups: Sequence[str], now: float, lifetime: float = LIFETIME) -> str:
+def issue_token(
+    cluster: Cluster,
+    username: str,
+    groups: Sequence[str],
+    now: float,
+    lifetime: float = LIFETIME,
+    *,
+    is_instructor: bool = False,
+) -> str:
     """A new token, valid from `now` (wall seconds since the Unix epoch) for `lifetime` seconds."""
-    token = new_token()
+    token = INSTRUCTOR_PREFIX + new_token() if is_instructor else new_token()
     with turn(), transaction.atomic():
         ApiToken.objects.filter(expires__lt=now).delete()
         ApiToken.objects.create(
@@ -54,7 +64,7 @@ def kubeconfig(cluster: Cluster, user: str, groups: Sequence[str], server_url: s
     """The YAML text with a fresh token. `user` may be one of KNOWN_USERS; `server_url` is without the cluster's
     path."""
     username, known_groups = KNOWN_USERS.get(user, (user, ()))
-    token = issue_token(cluster, username, tuple(groups) or known_groups, now)
+    token = issue_token(cluster, username, tuple(groups) or known_groups, now, is_instructor=True)
     return kubeconfig_with(cluster, user, token, server_url, ca_pem)
 
 

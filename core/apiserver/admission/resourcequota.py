@@ -14,7 +14,7 @@ from core.kube.objects import Obj, clone
 from core.kube.pods import containers_of, resources_of
 from core.kube.quantities import Amounts, parse, write_like
 from core.kube.quota import counted_by, in_scope, total, usage
-from core.kube.requests import Request
+from core.kube.requests import BY_INSTRUCTOR, Request
 from core.kube.resources import REGISTRY
 from core.language import noted
 
@@ -76,7 +76,12 @@ class ResourceQuota(Plugin):
                 "hard": dict(hard),
                 "used": {name: write_like(value, hard[name]) for name, value in after.items()},
             }
-            batch.put(REGISTRY[QUOTAS], new, quota, Request("update", QUOTAS, user=attempt.user))
+            batch.put(
+                REGISTRY[QUOTAS],
+                new,
+                quota,
+                Request("update", QUOTAS, user=attempt.user, cause=BY_INSTRUCTOR if attempt.user.is_instructor else 0),
+            )
         return True
 
 

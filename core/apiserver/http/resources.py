@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 from core.apiserver.access.authorization import Attributes, authorize
+from core.apiserver.access.shells import record_shell
 from core.apiserver.http import bodies, nodestats, podlogs, query
 from core.apiserver.http.directory import Entry
 from core.apiserver.http.incoming import Incoming
@@ -19,10 +20,11 @@ from core.apiserver.http.watching import WatchStream, check_room
 from core.apiserver.section.batcher import Submission
 from core.apiserver.section.trace import Stage
 from core.apiserver.server import ApiServer
+from core.journal.actors import STUDENT, TEACHER
 from core.kube.customresources import CustomResource
 from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotAcceptable, NotFound, not_found, qualified
 from core.kube.objects import Obj
-from core.kube.requests import Credential, Request, User
+from core.kube.requests import Credential, Request, User, client_cause
 from core.kube.resources import REGISTRY, Resource, find_by_path
 
 NOT_SERVED = "the server does not support {resource}/{subresource}"
@@ -143,7 +145,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
     if not is_summary:
         check_scope(row, path, verb, user, asked)
     request = request_of(asked.incoming, path, verb)
-    request.user, request.options = user, asked.options
+    request.user, request.cause, request.options = user, client_cause(user), asked.options
     server, cluster = asked.entry.server, asked.entry.cluster
     if is_summary:
         return passed_on(asked, request, lambda server: of_object(nodestats.answer(server, cluster, request), Form()))
@@ -153,6 +155,9 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         return passed_on(asked, request, lambda server: podlogs.answer(server, cluster, request, readers))
     if path.subresource in STREAMING and path.subresource in row.subresources:
         verbs = subresources.verbs_needed(asked.incoming, path.subresource, verb)
+        if path.subresource in ("exec", "attach"):
+            sender = TEACHER if user.is_instructor else STUDENT
+            record_shell(cluster, sender, f"pod/{path.namespace}/{path.name}", server.now)
         return passed_on(asked, request, lambda server: subresources.answer(server, asked.incoming, path), verbs)
     try:
         told = bodies.decode_into(request, row, asked.incoming)

@@ -1,8 +1,8 @@
 """Identity and roles: who sent a request, and which permissions that visitor has.
 
 `visitor.py` turns a login, a student session (`student_sessions.py`) or a share link (`links.py`) into a role, either
-site-wide or in one cluster. `rights.py` maps roles to permissions. `authors.py` chooses the name under which a fault is
-journaled. `core.dashboard.guards` enforces the permissions.
+site-wide or in one cluster. `rights.py` maps roles to permissions.
+`core.dashboard.guards` enforces the permissions.
 
 Start with: `rights.py`.
 """

@@ -12,15 +12,11 @@ from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 
 from core.dashboard.access.rights import MAY, Permission, Role
-from core.language import noted, trc
+from core.journal.actors import STUDENT, TEACHER
+from core.language import trc
 from core.models import Cluster, Enrollment, Student, ViewLink
 
-STUDENT = "student"
-"""The name that the journal and the dashboard use for every student. Journals are copied into cluster files and forks,
-and dashboards are shown on projectors, so only the class console links a cluster to a person.
-"""
-TEACHER = noted("the teacher")
-"""The author of a fault that anyone but the student injects into a student's cluster. Labs do not count such faults."""
+__all__ = ["STUDENT", "TEACHER", "Visitor", "visitor_of"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +36,8 @@ class Visitor:
         """The visitor's name for the journal and the API server. Empty for anonymous visitors and viewers."""
         if self.enrollment is not None:
             return STUDENT
-        return self.user.get_username() if self.user is not None else ""
+        name = self.user.get_username() if self.user is not None else ""
+        return f"user:{name}" if name == STUDENT else name
 
     @property
     def is_host(self) -> bool:

@@ -41,4 +41,5 @@ def start(request: HttpRequest, name: str) -> JsonResponse:
 
 def stop(request: HttpRequest, name: str) -> JsonResponse:
     """The one that runs."""
-    return JsonResponse({"message": retold(chaos.stop(cluster_named(name), by=person(request))), "changed": True})
+    message = turn_programme(cluster_named(name), {"verb": "stop"}, by=person(request))
+    return JsonResponse({"message": message, "changed": True})

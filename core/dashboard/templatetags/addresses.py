@@ -5,6 +5,7 @@ from html import escape
 from django import template
 from django.http import HttpRequest
 
+from core.dashboard.access.visitor import STUDENT, visitor_of
 from core.dashboard.moments import moment_address
 from core.dashboard.origins import absolute_url, remote_host
 from core.engine.lifecycle import kubeconfigs
@@ -16,8 +17,9 @@ register.simple_tag(absolute_url)
 
 @register.simple_tag
 def export_line(name: str, request: HttpRequest) -> str:
-    """Return the command that points kubectl at the cluster. On another machine, it names the downloaded file."""
-    return f"export KUBECONFIG=~/Downloads/{name}.yaml" if remote_host(request) else kubeconfigs.export_line(name)
+    """Return the command that points kubectl at the cluster. For a student or a remote user, it names the downloaded file."""
+    is_downloaded = remote_host(request) or visitor_of(request).name == STUDENT
+    return f"export KUBECONFIG=~/Downloads/{name}.yaml" if is_downloaded else kubeconfigs.export_line(name)
 
 
 @register.simple_tag

@@ -21,7 +21,7 @@ from core.kube.streams import End, Exec
 from core.kubectl.client import Client
 from core.language import retold
 from core.models import Cluster
-from core.processes.streams import client as streams
+from core.processes.streams.attributed import open_stream_as
 from core.workstation.screen import printable
 
 SHELL = ("sh",)
@@ -66,8 +66,8 @@ class ContainerShellConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
         """Run the shell, report how it ended, and close the socket."""
         login = self.scope.get("visitor", Visitor()).name
         try:
-            cluster_id = await in_thread(partial(_reach, name, login, namespace, pod))
-            end = await self.relay(cluster_id, Exec(namespace, pod, container, SHELL, stdin=True, tty=True))
+            cluster = await in_thread(partial(_reach, name, login, namespace, pod))
+            end = await self.relay(cluster, login, Exec(namespace, pod, container, SHELL, stdin=True, tty=True))
         except Cluster.DoesNotExist:
             await self.close(UNKNOWN_CLUSTER)
             return
@@ -76,9 +76,9 @@ class ContainerShellConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
         await self.tell(t="end", code=end.code, error=printable(retold(end.error)))
         await self.close()
 
-    async def relay(self, cluster_id: int, command: Exec) -> End:
+    async def relay(self, cluster: Cluster, login: str, command: Exec) -> End:
         """Pass input and output until the shell ends. Raises ApiError."""
-        stream = await streams.open_stream(cluster_id, command)
+        stream = await open_stream_as(cluster, login, command)
         decoder = codecs.getincrementaldecoder("utf-8")("replace")
 
         async def pass_input() -> None:
@@ -99,8 +99,8 @@ class ContainerShellConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
         await self.send(text_data=orjson.dumps(message).decode())
 
 
-def _reach(name: str, login: str, namespace: str, pod: str) -> int:
-    """Get the Pod from the API server, as kubectl does first, and return the cluster's id. Raises ApiError."""
+def _reach(name: str, login: str, namespace: str, pod: str) -> Cluster:
+    """Get the Pod from the API server, as kubectl does first, and return the cluster. Raises ApiError."""
     cluster = Cluster.objects.get(name=name)
     Client.of(cluster, login).ask("get", "pods", namespace, pod)
-    return cluster.pk
+    return cluster

@@ -5,6 +5,7 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
+from core.dashboard.access.visitor import STUDENT, visitor_of
 from core.dashboard.found import cluster_named
 from core.dashboard.origins import is_loopback, remote_host
 from core.engine.lifecycle import kubeconfigs
@@ -25,7 +26,13 @@ def kubeconfig(request: HttpRequest, name: str) -> HttpResponse:
     if not (settings.IS_SHARED or is_loopback(request.META.get("REMOTE_ADDR", ""))) or is_from_elsewhere(request):
         raise PermissionDenied(tr(NOT_HERE))
     cluster, host = cluster_named(name), remote_host(request)
-    text = kubeconfigs.for_remote_host(cluster, host) if host else kubeconfigs.keep(cluster).read_text()
+    is_student = visitor_of(request).name == STUDENT
+    if host:
+        text = kubeconfigs.for_remote_host(cluster, host, is_instructor=not is_student)
+    elif is_student:
+        text = kubeconfigs.for_local_student(cluster)
+    else:
+        text = kubeconfigs.keep(cluster).read_text()
     headers = {"Content-Disposition": f'attachment; filename="{name}.yaml"', "Cache-Control": "no-store"}
     return HttpResponse(text, "application/yaml", headers=headers)
 

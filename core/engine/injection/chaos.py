@@ -14,7 +14,7 @@ from core.apiserver.server import ApiServer
 from core.client import Agenda, Reconciler
 from core.engine.clock import WallClock
 from core.engine.files import normalize_text
-from core.engine.injection.node_drain import drain
+from core.engine.injection.node_drain import drain, sent_by
 from core.engine.lifecycle.status import Status
 from core.etcd import Group, group_status
 from core.faults import NothingToDo, UnknownTarget, act
@@ -23,6 +23,7 @@ from core.faults.programmes.choosing import Field
 from core.faults.programmes.parsing import API_VERBS
 from core.faults.programmes.running import ROUND, Step, begun, end_of, steps_of, targets
 from core.journal import announce
+from core.journal.actors import TEACHER
 from core.journal.events import ProgrammeTurned
 from core.kube.errors import ApiError
 from core.kube.objects import labels_of
@@ -56,8 +57,9 @@ def start(cluster: Cluster, text: str, *, by: str = "", now: Now | None = None) 
     cluster.refresh_from_db()
     now = now or WallClock().now
     at = now(cluster)
+    agenda = [step._replace(is_instructors=by == TEACHER) for step in begun(plan, 0, at)]
     with turn():
-        Programme.objects.create(cluster=cluster, title=plan.title, text=text, began=at, agenda=begun(plan, 0, at))
+        Programme.objects.create(cluster=cluster, title=plan.title, text=text, began=at, agenda=agenda)
     _tell(cluster, ProgrammeTurned(plan.title, runs=True, by=by), now)
     return noted("“{title}” was started", title=plan.title)
 
@@ -74,6 +76,11 @@ def stop(cluster: Cluster, *, by: str = "") -> str:
         _do(cluster, step, step.target, by, WallClock().now)
     said = (STOPPED_AND_HEALED if ends else STOPPED).format(title=row.title, count=len(ends))
     return f"{said}; {HAD_BROKEN.format(targets=hidden)}" if hidden else said
+
+
+def cancel(cluster: Cluster, row: Programme, now: Now) -> None:
+    """End an experiment without undoing its faults."""
+    _over(cluster, row, now)
 
 
 def guess(cluster: Cluster, target: str) -> str:
@@ -141,11 +148,13 @@ def carry_out(server: ApiServer, cluster: Cluster, row: Programme, now: Now) -> 
             _save(row, "hides")  # before anybody can see it
         for target in chosen:
             by = "" if plan.is_blind else noted("“{title}”", title=row.title)
+            if step.is_instructors:
+                by = TEACHER
             if step.verb in API_VERBS:
                 _request(server, step, target, by)
             elif _do(cluster, step, target, by, now) and (end := end_of(plan, step, target, step.at)):
                 agenda.append(end)
-        agenda.sort()
+        agenda = sorted(each._replace(is_instructors=step.is_instructors) for each in agenda)
         row.agenda = agenda
         _save(row, "agenda")
     if not agenda and not row.hides:
@@ -183,9 +192,8 @@ def _request(server: ApiServer, step: Step, target: str, by: str) -> None:
         return
     _, namespace, name = target.split("/")
     patch = [{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": step.peer}]
-    server.execute(
-        [Request("patch", "deployments.apps", namespace, name, body=patch, patch_type=PatchType.JSON, user=ADMIN)]
-    )
+    request = Request("patch", "deployments.apps", namespace, name, body=patch, patch_type=PatchType.JSON, user=ADMIN)
+    sent_by(by, server.execute)([request])
 
 
 def _over(cluster: Cluster, row: Programme, now: Now, *, by: str = "") -> None:

@@ -9,6 +9,7 @@ Unlike kubectl, this module records the drain in an annotation on the Node, so i
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any, NamedTuple, Self
 
 import orjson
@@ -17,12 +18,14 @@ from core.apiserver.server import ApiServer
 from core.client import Agenda, Informers, Reconciler
 from core.client.transport import WatchEvent
 from core.etcd import Section
+from core.journal.actors import TEACHER
 from core.journal.events import DrainTurned
 from core.journal.happening import Happening
+from core.journal.reading import newest
 from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of
 from core.kube.pods import is_finished, is_mirror, node_of
-from core.kube.requests import ADMIN, PatchType, Request
+from core.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
 from core.language import noted, noted_n
 from core.models import Cluster
 
@@ -56,20 +59,39 @@ class Drain(NamedTuple):
             return None
 
 
+def sent_by(by: str, execute: Execute) -> Execute:
+    """Return a function that sends requests on behalf of `by`."""
+    if by != TEACHER:
+        return execute
+    return lambda requests: execute([replace(request, cause=BY_INSTRUCTOR) for request in requests])
+
+
+def _signature(cluster_id: int, node: str, wish: Drain) -> str:
+    """Return TEACHER if the drain is an instructor's. A student can write the annotation, so the journal must agree."""
+    if wish.by != TEACHER:
+        return ""
+    return next((TEACHER for entry in newest(cluster_id, [DrainTurned], 1, node=node) if _is_teachers(entry.event)), "")
+
+
+def _is_teachers(event: DrainTurned) -> bool:
+    return event.by == TEACHER and event.how in ("begun", "held up")
+
+
 def drain(server: ApiServer, node: str, by: str = "") -> str:
     """Start a drain, and return a message. Raises ApiError if the node cannot be cordoned."""
     wish = Drain(server.now(Cluster.read(server.cluster_id)), by)
-    _note(server.execute, node, wish, unschedulable=True)
+    execute, signature = sent_by(by, server.execute), by if by == TEACHER else ""
+    _note(execute, node, wish, unschedulable=True)
     server.cache.catch_up()
     pods = [pod for pod in server.cache.all("pods") if node_of(pod) == node]
-    wanted, stays = [pod for pod in pods if is_evictable(pod)], evict_pods(server.execute, pods)
+    wanted, stays = [pod for pod in pods if is_evictable(pod)], evict_pods(execute, pods)
     turned = [DrainTurned(node, "begun", by=by)]
     if not any(map(is_awaited, pods)):
-        _note(server.execute, node, None)
-        turned.append(DrainTurned(node, "done"))
+        _note(execute, node, None)
+        turned.append(DrainTurned(node, "done", signature))
     elif stays:
-        _note(server.execute, node, wish._replace(stays=stays))
-        turned.append(held_up(node, stays))
+        _note(execute, node, wish._replace(stays=stays))
+        turned.append(held_up(node, stays, signature))
     _tell(server, *turned)
     gone = len(wanted) - len(stays)
     asked = noted_n("{count} Pod is being evicted", "{count} Pods are being evicted", gone)
@@ -82,7 +104,7 @@ def stop_drain(server: ApiServer, node: str, by: str = "") -> str:
     found = server.cache.get("nodes", "", node)
     if found is None or Drain.of(found) is None:
         raise NotFound(NOT_DRAINED.format(node=node))
-    _note(server.execute, node, None)
+    _note(sent_by(by, server.execute), node, None)
     _tell(server, DrainTurned(node, "given up", by=by))
     return GIVEN_UP.format(node=node)
 
@@ -91,8 +113,14 @@ class Drains:
     """Those of one cluster, as its driver has them. Who takes over finds them in the Nodes."""
 
     def __init__(
-        self, informers: Informers, agenda: Agenda[Reconciler], execute: Execute, record: Callable[[Happening], None]
+        self,
+        informers: Informers,
+        agenda: Agenda[Reconciler],
+        execute: Execute,
+        record: Callable[[Happening], None],
+        cluster_id: int,
     ) -> None:
+        self._cluster_id = cluster_id
         self._nodes, self._pods = informers("nodes"), informers("pods")
         self._agenda = agenda
         self._execute = execute
@@ -122,18 +150,15 @@ class Drains:
     def _ask_again(self, node: str, wish: Drain, *, is_closed: bool) -> None:
         """Raises ApiError."""
         pods = [pod for pod in self._pods if node_of(pod) == node]
-        if not is_closed:
-            self._end(node, "given up")
-        elif not any(map(is_awaited, pods)):
-            self._end(node, "done")
-        elif (stays := evict_pods(self._execute, pods)) != wish.stays:
-            _note(self._execute, node, wish._replace(stays=stays))
+        by = _signature(self._cluster_id, node, wish)
+        execute = sent_by(by, self._execute)
+        if not is_closed or not any(map(is_awaited, pods)):
+            _note(execute, node, None)
+            self._record(DrainTurned(node, "done" if is_closed else "given up", by))
+        elif (stays := evict_pods(execute, pods)) != wish.stays:
+            _note(execute, node, wish._replace(stays=stays))
             if stays:
-                self._record(held_up(node, stays))
-
-    def _end(self, node: str, how: str) -> None:
-        _note(self._execute, node, None)
-        self._record(DrainTurned(node, how))
+                self._record(held_up(node, stays, by))
 
 
 def evict_pods(execute: Execute, pods: Sequence[Obj]) -> dict[str, str]:
@@ -166,9 +191,9 @@ def eviction(pod: Obj) -> Request:
     return Request("create", "pods", key.namespace, key.name, subresource="eviction", body=body, user=ADMIN)
 
 
-def held_up(node: str, stays: Mapping[str, str]) -> DrainTurned:
+def held_up(node: str, stays: Mapping[str, str], by: str = "") -> DrainTurned:
     """Some pods are not to go yet."""
-    return DrainTurned(node, "held up", pods=tuple(stays), why="; ".join(dict.fromkeys(stays.values())))
+    return DrainTurned(node, "held up", by, pods=tuple(stays), why="; ".join(dict.fromkeys(stays.values())))
 
 
 def _tell(server: ApiServer, *turned: DrainTurned) -> None:

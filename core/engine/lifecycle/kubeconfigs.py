@@ -15,7 +15,7 @@ from urllib.parse import quote
 import yaml
 from django.conf import settings
 
-from core.apiserver.access.kubeconfig import KNOWN_USERS, issue_token, kubeconfig_with
+from core.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX, KNOWN_USERS, issue_token, kubeconfig_with
 from core.apiserver.http.certificates import authority_pem
 from core.engine.clock import WallClock
 from core.engine.files import write_file
@@ -46,21 +46,27 @@ def keep(cluster: Cluster) -> Path:
     token = next((token for token in _tokens(found) if _holds(cluster, token)), "")
     if not token or (f"{url}/clusters/{cluster.name}", authority) not in _doors(found):
         username, groups = KNOWN_USERS[USER]
-        token = token or issue_token(cluster, username, groups, WallClock().wall(), LIFETIME)
+        token = token or issue_token(cluster, username, groups, WallClock().wall(), LIFETIME, is_instructor=True)
         path.parent.mkdir(mode=0o700, exist_ok=True)
         write_file(path, kubeconfig_with(cluster, USER, token, url, authority).encode(), mode=0o600)
     return path
 
 
-def for_remote_host(cluster: Cluster, host: str) -> str:
+def for_remote_host(cluster: Cluster, host: str, *, is_instructor: bool = False) -> str:
     """A kubeconfig for a day's work on another machine, from which this one is reached as `host`.
 
     The server's certificate has the host of the public URL. It cannot have every address of a laptop, so without a public
     URL the client expects a name that the certificate always has.
     """
-    token = issue_token(cluster, *KNOWN_USERS[USER], WallClock().wall())
+    token = issue_token(cluster, *KNOWN_USERS[USER], WallClock().wall(), is_instructor=is_instructor)
     url, server_name = (public_api_url(), "") if settings.PUBLIC.origin else (api_url(host), "kubernetes")
     return kubeconfig_with(cluster, USER, token, url, authority_pem(settings.DATA_DIR), server_name)
+
+
+def for_local_student(cluster: Cluster) -> str:
+    """Return a kubeconfig for a student on this machine. The token in the cluster's own file is an instructor's."""
+    token = issue_token(cluster, *KNOWN_USERS[USER], WallClock().wall())
+    return kubeconfig_with(cluster, USER, token, api_url(), authority_pem(settings.DATA_DIR))
 
 
 def keep_quietly(cluster: Cluster) -> None:
@@ -121,5 +127,7 @@ def _decoded(text: str) -> bytes:
 
 
 def _holds(cluster: Cluster, token: str) -> bool:
+    if cluster.guest and not token.startswith(INSTRUCTOR_PREFIX):
+        return False
     digest = hashlib.sha256(token.encode()).hexdigest()
     return ApiToken.objects.filter(cluster=cluster, digest=digest, expires__gt=WallClock().wall() + RENEW).exists()

@@ -160,7 +160,9 @@ class Host:
         if NODES in roles and isinstance(clock, WallClock):
             self.control_plane.on_change = checkpoints.after_changes(self.agenda, self.cluster_id)
         if CONTROL_PLANE in roles:
-            self.drains = Drains(self.informers, self.agenda, self.transport.execute, self.notes.record)
+            self.drains = Drains(
+                self.informers, self.agenda, self.transport.execute, self.notes.record, self.cluster_id
+            )
             self.agenda.at(self.agenda.now, lambda: retention.repair_bootstrap(self.server))
             self.agenda.every(retention.EVERY, lambda: retention.run_retention(self.cluster, self.server, self.now()))
             retention.schedule_expiry(

@@ -17,7 +17,7 @@ from itertools import takewhile
 from core.faults.programmes.choosing import CHOICES, CHOSEN
 from core.faults.verbs import VERBS
 from core.impairments import BY_VERB, BadArgument
-from core.journal.fault_verbs import FAULT_VERBS
+from core.journal.fault_verbs import FAULT_VERBS, HEALS
 from core.language import marked, noted
 
 TEXT_MAX, LINES_MAX, LINE_MAX = 16_384, 300, 300
@@ -25,7 +25,7 @@ ACTS_MAX, ROUNDS_MAX = 100, 1000
 DAY = 86_400.0  # seconds; nothing lasts longer
 EVERY_MIN = 1.0
 
-UNDONE = {name: verb.undo for name, verb in FAULT_VERBS.items() if verb.undo}
+UNDONE = {name: verb.undo for name, verb in FAULT_VERBS.items() if verb.undo and FAULT_VERBS[verb.undo].effect == HEALS}
 """The verbs that can have a duration, each with the verb that ends it."""
 SEVERAL_WORDS = frozenset({*BY_VERB, "split", "clear"})  # verbs whose argument can have several words
 API_VERBS = {"drain": marked("drain {target}"), "rollout": marked("roll out to {target}:")}

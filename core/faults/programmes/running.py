@@ -22,6 +22,7 @@ class Step(NamedTuple):
     line: int = 0
     turn: int = 0
     ends: bool = False  # it undoes what the act of that line did
+    is_instructors: bool = False  # an instructor started the experiment in a student's cluster
 
     def __str__(self) -> str:
         if self.verb == ROUND:

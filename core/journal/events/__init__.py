@@ -20,6 +20,7 @@ from core.journal.events.cluster import (
     Intervened,
     LeaseLost,
     ProgrammeTurned,
+    ShellUsed,
 )
 from core.journal.events.components import (
     BackedOff,
@@ -81,6 +82,7 @@ __all__ = [
     "RequestsCounted",
     "RoleChanged",
     "RuntimeCalled",
+    "ShellUsed",
     "VoteCast",
     "Waited",
     "WatchDelivered",
@@ -92,7 +94,7 @@ JOURNALED: tuple[type[Happening], ...] = (
     RequestAnswered, WatchDelivered, Relisted, EventLost, CopyMended,
     Reconciled, QueuesStood, LoopTurned, LeaseLost, Decided, BackedOff, RuntimeCalled,
     Intervened, ComponentTurned, ProgrammeTurned, DrainTurned, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
-    Before, Dropped, RequestsCounted,
+    ShellUsed, Before, Dropped, RequestsCounted,
 )  # fmt: skip
 """The events that the journal stores and numbers."""
 

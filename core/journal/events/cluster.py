@@ -48,6 +48,18 @@ class ComponentTurned(Happening):
 
 
 @dataclass(frozen=True, slots=True)
+class ShellUsed(Happening):
+    """A user ran a command in a Pod or on a node of a student's cluster in which an instructor has acted. Grading uses
+    these entries, and the server does not send them to the browser."""
+
+    kind = "shell"
+    author = "by"
+    untold = True
+    target: str
+    by: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class LeaseLost(Happening):
     """A controller manager or scheduler could not renew its Lease, exited, and was restarted."""
 

@@ -19,7 +19,7 @@ from core.kubectl.cli.verbs.table import perform
 from core.kubectl.client import Client
 from core.kubectl.process import Process
 from core.kubectl.threads import POOL, in_thread
-from core.processes.streams.client import open_stream
+from core.processes.streams.attributed import open_stream_as
 
 T = TypeVar("T")
 
@@ -40,7 +40,7 @@ class Backend:
 
     async def open(self, target: Target) -> Connection:
         """Open a stream to a container. Raises ApiError."""
-        return await open_stream(self.process.cluster.pk, target)
+        return await open_stream_as(self.process.cluster, self.process.login, target)
 
     @asynccontextmanager
     async def changes(self, client: Client) -> AsyncIterator[Callable[[], Awaitable[None]]]:
@@ -62,7 +62,8 @@ async def run(process: Process, command: Command, backend: Backend | None = None
     """Return the exit status. A `user` takes the place of the person at the terminal. Raises Refused, Failed, ApiError."""
     backend = backend or Backend(process)
     client = await backend.call(backend.client)
-    client = replace(client, user=user or client.user)
+    if user is not None:
+        client = replace(client, user=replace(user, is_instructor=client.user.is_instructor))
     if verb := process_verb(command):
         client = replace(client, acting=command.value("as"), groups=command.flags.get("as-group", ()))
         return await verb(process, Invocation(client, command))

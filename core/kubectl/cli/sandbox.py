@@ -27,6 +27,7 @@ from core.apiserver.access.kubeconfig import issue_token, kubeconfig_with, revok
 from core.apiserver.http.certificates import authority_pem
 from core.engine.clock import WallClock
 from core.engine.lifecycle.addresses import api_url
+from core.journal.actors import STUDENT
 from core.kube.requests import User
 from core.kubectl.cli.line import Refused
 from core.kubectl.client import user_of
@@ -67,7 +68,9 @@ class Sandbox:
         self.home = Path(self.folder.name).resolve()
         self.cache = cache_directory(cluster.pk)
         self.shown = {f"{self.home}/": "/", self.cache.name: "/tmp/cache"}
-        self.token = issue_token(cluster, user.name, user.groups, WallClock().wall())
+        self.token = issue_token(
+            cluster, user.name, user.groups, WallClock().wall(), is_instructor=user.name != STUDENT
+        )
         config = yaml.safe_load(
             kubeconfig_with(cluster, user.name, self.token, api_url(), authority_pem(settings.DATA_DIR))
         )

@@ -11,6 +11,7 @@ from core.engine.injection import chaos
 from core.faults import NothingToDo
 from core.faults.programmes import SHIPPED, shipped, text_of
 from core.faults.programmes.parsing import BadProgramme
+from core.journal.actors import author
 from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
 from core.models import Cluster
 from core.processes.wakeups import line
@@ -43,9 +44,9 @@ class Command(ClusterCommand):
         cluster, verb = outside_drill(options["name"]), options["verb"]
         try:
             if verb == "stop":
-                said = chaos.stop(cluster, by=WHO)
+                said = chaos.stop(cluster, by=author(cluster, WHO))
             elif verb == "start":
-                said = chaos.start(cluster, self.text(options["experiment"]), by=WHO)
+                said = chaos.start(cluster, self.text(options["experiment"]), by=author(cluster, WHO))
             else:
                 said = self.overview(cluster)
         except (BadProgramme, NothingToDo) as error:

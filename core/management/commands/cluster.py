@@ -15,6 +15,7 @@ from core.engine.lifecycle import suspension
 from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import export_line
 from core.engine.loop import control
+from core.journal.actors import author
 from core.management.commands._command import NAME_HELP, ClusterCommand, named, outside_drill, save
 from core.models import Cluster
 from core.processes.wakeups import line
@@ -186,4 +187,4 @@ class Command(ClusterCommand):
             return "\n".join(f"{one.name:24} {word:4} {switching.purpose(one)}" for one, word in states)
         if state is None:
             raise CommandError(f"specify on or off after {plugin}")
-        return switching.switch(cluster, plugin, state == "on", by="command line", now=WallClock().now)
+        return switching.switch(cluster, plugin, state == "on", by=author(cluster, "command line"), now=WallClock().now)

@@ -6,11 +6,11 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.cost.aspects import caveat, in_words
-from core.dashboard.access.authors import fault_author
 from core.engine.analysis.forecast import Wish
 from core.engine.injection.dispatch import VERBS, do
 from core.faults import NothingToDo, UnknownTarget
 from core.impairments import IMPAIRMENTS
+from core.journal.actors import author
 from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
 from core.processes.prediction_client import NoForecast, ask
 from core.processes.wakeups import line
@@ -58,7 +58,7 @@ class Command(ClusterCommand):
             self.stdout.write(f"{in_words(bill)}\n{caveat(bill)}")
             return
         try:
-            done = do(cluster, options["verb"], options["target"], peer, by=fault_author(cluster, "command line"))
+            done = do(cluster, options["verb"], options["target"], peer, by=author(cluster, "command line"))
         except (UnknownTarget, NothingToDo) as error:
             raise CommandError(str(error)) from None
         self.stdout.write(done)
