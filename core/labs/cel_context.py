@@ -14,11 +14,10 @@ from django.db.models import QuerySet
 
 from core.journal.reading import after, of_kinds
 from core.kube.resources import CHATTER
-from core.labs import attribution
-from core.labs.expressions import Expression, stored_name
+from core.labs.attribution import Attribution
+from core.labs.expressions import Expression, NotYet, stored_name
 from core.labs.inputs import Inputs
 from core.labs.query_filters import only, passes
-from core.labs.teacher_faults import TeacherFaults
 from core.models import Revision
 from core.models.prepared import prepared
 from core.network.topology import WalkResult
@@ -47,7 +46,7 @@ class CelContext:
     since         where the step started
     answers       the student's answers, by question name
     sent          the results of `connect`, by sender and receiver; they are stored, because the history does not have them
-    teacher       the instructor's faults, whose effects are left out
+    teacher       the instructor's actions, whose effects are left out
     is_invariant  whether the expression is a `never` goal
     draw          which fault of a diagnose step this is, from 0
     inputs        collects what the expressions read
@@ -57,7 +56,7 @@ class CelContext:
     since: Mark
     answers: Mapping[str, Any] = field(default_factory=dict)
     sent: dict[str, list[str]] = field(default_factory=dict)
-    teacher: TeacherFaults = field(default_factory=TeacherFaults)
+    teacher: Attribution = field(default_factory=Attribution)
     is_invariant: bool = False
     draw: int = 0
     inputs: Inputs = field(default_factory=Inputs)
@@ -71,6 +70,8 @@ class CelContext:
         """Return the receiver of each of ten connections, or "" for one that fails."""
         self.inputs.is_volatile = True
         ends = f"{sender} {receiver}"
+        if ends not in self.sent and self.teacher.has_last_change:
+            raise NotYet("the instructor made the last change")
         if ends not in self.sent and not self.moment.is_past:
             self.sent[ends] = self._send(sender, receiver)
         return self.sent.get(ends, [])
@@ -90,7 +91,7 @@ def mark(moment: ClusterView) -> Mark:
 
 
 def _objects(view: CelContext, expression: Expression) -> dict[str, Any]:
-    return {name: attribution.objects(view.moment, view.teacher, stored_name(name)) for name in expression.resources}
+    return {name: view.teacher.objects(view.moment, stored_name(name)) for name in expression.resources}
 
 
 def _history(view: CelContext, expression: Expression) -> list[dict[str, Any]]:
@@ -101,7 +102,7 @@ def _history(view: CelContext, expression: Expression) -> list[dict[str, Any]]:
             rows = list(_written(*span)[:HISTORY_MAX])
         case resources:
             rows = sorted((row for one in resources for row in _written_of(*span, one)), key=attrgetter("revision"))
-    rows = [row for row in rows if not attribution.is_teachers_write(row, view.teacher, is_invariant=view.is_invariant)]
+    rows = [row for row in rows if not view.teacher.explains_write(row, is_invariant=view.is_invariant)]
     gone = [row.prev_revision for row in rows if row.value is None]
     last = _values(cluster.pk, gone) if gone else {}
     return [
@@ -142,7 +143,7 @@ def _journal(view: CelContext, expression: Expression) -> list[dict[str, Any]]:
     entries = after(*since) if kinds is None else of_kinds(*since, kinds)
     if view.moment.is_past:
         entries = [entry for entry in entries if entry.seq <= view.moment.cluster.journal_seq]
-    if view.teacher.faults:
+    if view.teacher.view is not None:
         entries = [entry for entry in entries if not view.teacher.explains_event(entry, is_invariant=view.is_invariant)]
     told = ({**entry.event.to_wire(), "kind": entry.event.kind, "at": view.clock(entry.time)} for entry in entries)
     return [one for one in told if passes(one, filters)]
@@ -150,13 +151,13 @@ def _journal(view: CelContext, expression: Expression) -> list[dict[str, Any]]:
 
 def _parts(view: CelContext, expression: Expression) -> dict[str, str]:
     members = {member["name"]: member["state"] for member in view.moment.status["etcd"]["members"]}
-    return view.teacher.states(members | {part.target: part.state for part in view.moment.parts.values()})
+    return view.teacher.faults.states(members | {part.target: part.state for part in view.moment.parts.values()})
 
 
 def _roles(view: CelContext, expression: Expression) -> dict[str, str]:
     members = view.moment.status["etcd"]["members"]
-    roles = {member["name"]: view.teacher.roles.get(member["name"], member["role"] or "") for member in members}
-    return {name: role for name, role in roles.items() if role is not None}
+    roles = {member["name"]: view.teacher.faults.roles.get(member["name"], member["role"] or "") for member in members}
+    return {name: role for name, role in (roles | view.teacher.faults.roles).items() if role is not None}
 
 
 READ: dict[str, Callable[[CelContext, Expression], Any]] = {
@@ -168,8 +169,10 @@ READ: dict[str, Callable[[CelContext, Expression], Any]] = {
     "parts": _parts,
     "members": lambda view, expression: list(_roles(view, expression)),
     "roles": _roles,
-    "cuts": lambda view, _: view.teacher.cuts(" ".join(sorted(ends)) for ends in view.moment.cuts),
-    "fsync": lambda view, _: {row["name"]: row["fsync"] for row in view.moment.status["etcd"]["members"]},
+    "cuts": lambda view, _: view.teacher.faults.cuts(" ".join(sorted(ends)) for ends in view.moment.cuts),
+    "fsync": lambda view, _: view.teacher.faults.fsync(
+        {row["name"]: row["fsync"] for row in view.moment.status["etcd"]["members"]}
+    ),
     "answers": lambda view, _: dict(view.answers),
 }
 """The function that reads each of `expressions.VARIABLES`."""

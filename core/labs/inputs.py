@@ -22,12 +22,14 @@ class Inputs:
     resources    the resources whose objects or history were read
     kinds        the kinds of journal entry that were read
     has_actions  whether it matters if a person writes an object or injects a fault
+    has_instructor  whether an instructor has acted in the cluster, so that any write by a person matters
     is_volatile  whether something else was read, such as the time, the status or the network
     """
 
     resources: set[str] = field(default_factory=set)
     kinds: set[str] = field(default_factory=set)
     has_actions: bool = False
+    has_instructor: bool = False
     is_volatile: bool = False
 
     def add(self, expression: Expression) -> None:
@@ -47,6 +49,7 @@ class Inputs:
             (has_writes and any(_first_write(cluster.pk, revision, resource) for resource in self.resources))
             or (has_entries and bool(of_kinds(cluster.pk, seq, self.kinds)))
             or (self.has_actions and (has_writes or has_entries) and attribution.has_acted(cluster, revision, seq))
+            or (self.has_instructor and has_writes and attribution.has_client_write(cluster, revision))
         )
 
 

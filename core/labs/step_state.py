@@ -22,7 +22,6 @@ from core.labs.records import Fact
 from core.labs.runs.lab_run import LabSession, is_revealed
 from core.labs.steps import Predict
 from core.models import LabRun
-from core.readmodel.hidden_components import is_told
 
 ANNOUNCED_MAX = 5  # faults, the newest
 RUNS_MAX = 1024  # in the cache
@@ -48,14 +47,12 @@ def judge(session: LabSession) -> StepState:
 
 
 def announced_faults(session: LabSession) -> list[str]:
-    """Return the instructor's faults during this step, and earlier ones that still last, unless they are hidden."""
+    """Return the instructor's actions during this step, and earlier ones that still last, unless they are hidden."""
     if not session.run.has_teacher_faults:
         return []
     teacher, record = session.teacher_faults(session.moment), session.record(session.step)
-    starts = [override.seq for override in teacher.active.values()]
-    since = min([record.began.seq + 1 if record else 0, *starts])
-    faults = [entry.event for entry in teacher.faults if entry.seq >= since and is_told(entry.event, session.run.fog)]
-    return [fault.message for fault in faults[-ANNOUNCED_MAX:]]
+    seq, revision = (record.began.seq, record.began.revision) if record else (0, 0)
+    return teacher.announcements(seq, revision, session.run.fog)[-ANNOUNCED_MAX:]
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from functools import cached_property, partial
 
 from django.db import transaction
@@ -24,6 +24,7 @@ from core.labs.runner import checks
 from core.labs.runner.virtual_cluster import state_of
 from core.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
 from core.labs.steps import Broken
+from core.labs.teacher_undo import without_instructor
 from core.language import phrase, tr
 from core.models import Cluster, DrillEvent, ExamTask, LabRun
 from core.models.turns import turn
@@ -128,7 +129,12 @@ class DrillSession:
     def judge(self, state: Checkpoint, *, counts: bool) -> str:
         """Check a copy of the cluster, and store the verdict. Return PASSED, NOT_EVALUATED or the stage that failed."""
         try:
-            stage, problems = jobs.judge(state, self.drill.expectations(self.record(Repair.kind).began.time))
+            own, restored = without_instructor(self.run, state, jobs.call)
+            expectations = self.drill.expectations(self.record(Repair.kind).began.time)
+            allow = (*expectations.criteria.allow, *(f"data {name}" for name in restored))
+            stage, problems = jobs.judge(
+                own, replace(expectations, criteria=replace(expectations.criteria, allow=allow))
+            )
         except jobs.JobFailed as error:
             logger.warning("cannot check the drill %s: %s", self.run.lab, error)
             stage, problems = NOT_EVALUATED, ()

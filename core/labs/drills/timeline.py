@@ -11,7 +11,7 @@ from core.journal.sentences import sentence
 from core.kube.events import about, first_seen
 from core.kube.resources import CHATTER
 from core.kube.times import parse_timestamp
-from core.labs.attribution import SYSTEM
+from core.labs.attribution import OF_CLIENTS
 from core.labs.cel_context import Mark
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.setup import BEFORE, NODES_READY
@@ -101,7 +101,7 @@ def _history(run: LabRun, opened: Mark, ended: Mark) -> Iterator[tuple[int, str,
     """Yield the writes of people, from any client, the fault buttons that they used, and the last reset."""
     during = {"cluster_id": run.cluster_id, "revision__gt": opened.revision, "revision__lte": ended.revision}
     writes = Revision.objects.filter(**during).exclude(resource__in=CHATTER).exclude(actor="")
-    rows = writes.exclude(actor__startswith=SYSTEM).annotate(ends=Q(value__contains='"deletionTimestamp"'))
+    rows = writes.filter(OF_CLIENTS).annotate(ends=Q(value__contains='"deletionTimestamp"'))
     columns = "revision", "time", "actor", "resource", "key", "version", "ends"
     for revision, time, *write in rows.order_by("revision").values_list(*columns)[:WRITES_MAX]:
         yield revision, "write", time, sentence(written(*write))

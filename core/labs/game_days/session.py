@@ -25,6 +25,7 @@ from core.labs.game_days.measuring import chaos_experiment, faults_of, measure
 from core.labs.game_days.step import Experiment
 from core.labs.runner import checks
 from core.labs.runs.lab_run import LabSession
+from core.labs.teacher_undo import without_instructor
 from core.language import noted, phrase
 from core.models import ExperimentRun, Programme, SavedCheckpoint
 from core.models.turns import turn
@@ -152,6 +153,7 @@ class GameDaySession:
         objective = self.step.objective
         try:
             state = checkpoints.opened(SavedCheckpoint.objects.get(pk=checkpoint_id))
+            state, _ = without_instructor(self.session.run, state, jobs.call)
             result = jobs.call(measure, state, self.session.lab.beginning, self.step)
         except (jobs.JobFailed, SavedCheckpoint.DoesNotExist) as error:
             logger.warning("cannot measure the game day %s: %s", self.session.lab.name, error)

@@ -28,7 +28,6 @@ from core.labs.records import Fact, Record, has_passed, hidden_parts, record_of
 from core.labs.runs import setup_runner
 from core.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
 from core.labs.steps.broken import broken_result
-from core.labs.teacher_faults import TeacherFaults
 from core.language import marked, phrase, tr
 from core.models import Classroom, Cluster, LabRun, SavedCheckpoint
 from core.models.prepared import prepared
@@ -246,11 +245,11 @@ class LabSession:
         self.inputs.has_actions = True
         return attribution.has_acted(self.run.cluster, record.began.revision, record.began.seq)
 
-    def teacher_faults(self, moment: ClusterView) -> TeacherFaults:
-        """Return the instructor's faults in this cluster up to `moment`."""
+    def teacher_faults(self, moment: ClusterView) -> attribution.Attribution:
+        """Return the instructor's actions in this cluster up to `moment`."""
         if not self.run.has_teacher_faults:
-            return TeacherFaults()
-        self.inputs.has_actions = True
+            return attribution.Attribution()
+        self.inputs.has_actions = self.inputs.has_instructor = True
         self.inputs.kinds.update(attribution.FAULT_KINDS)
         return attribution.teacher_faults(moment)
 

@@ -67,7 +67,7 @@ class Diagnose(Step):
         if given != target:
             return (Finding(NOT_IT.format(target=given), StepStatus.WRONG),)
         part = view.moment.parts.get(target)
-        runs = part is not None and part.state == State.RUNNING and target not in view.teacher.active
+        runs = part is not None and part.state == State.RUNNING and not view.teacher.faults.has_repaired(target)
         said = MENDED if runs else BROKEN
         if self.peer:
             runs = runs and not self._lasts(view, target)
@@ -78,7 +78,7 @@ class Diagnose(Step):
         )
 
     def _lasts(self, view: CelContext, target: str) -> bool:
-        """Whether the partition or shortage is still there, or only the instructor has ended the partition."""
+        """Whether the partition or shortage is still there."""
         kind = PARTITION if self.verb == "partition" else SHORTAGE
         faults = {(row["kind"], row["target"], row["peer"]) for row in view.moment.status["faults"]}
-        return (kind, target, self.peer) in faults or f"{self.peer} {target}" in view.teacher.cuts([])
+        return (kind, target, self.peer) in faults

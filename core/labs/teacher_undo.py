@@ -1,0 +1,112 @@
+"""Undoes an instructor's actions in the copy of a cluster on which a drill, an exam or a game day is judged."""
+
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from typing import NamedTuple
+
+from core.apiserver.admission.switching import switch
+from core.engine.history.past import Then
+from core.engine.injection import chaos
+from core.engine.lifecycle.checkpoint import Checkpoint
+from core.faults import NothingToDo, UnknownTarget, act
+from core.faults.programmes.running import steps_of
+from core.journal.effects import action_of, undo_of
+from core.journal.fault_verbs import ADDED, REMOVED
+from core.kube.objects import Obj, is_deleting
+from core.kube.requests import PatchType, Request
+from core.labs import attribution
+from core.labs.runner.virtual_cluster import VirtualCluster
+from core.labs.teacher_faults import NODE_RECOVERY, TeacherFaults
+from core.labs.teacher_writes import Name
+from core.models import Cluster, LabRun, Programme
+from core.readmodel.cluster_view import ClusterView
+
+Action = tuple[str, str, str]
+"""A fault verb, its target and its argument."""
+Undone = tuple[Checkpoint, list[str]]
+"""A state, and the objects in it that had to be created again, such as `deployment/web`."""
+
+SETTLE = 10.0  # virtual seconds for an election, or for the garbage collector
+KEPT_METADATA = ("name", "namespace", "labels", "annotations", "finalizers", "ownerReferences")
+
+
+class Undo(NamedTuple):
+    """What restores the student's own state: fault actions, admission plugins, and objects (None to delete one)."""
+
+    actions: list[Action]
+    plugins: dict[str, bool]
+    objects: dict[Name, Obj | None]
+
+
+def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undone]) -> Undone:
+    """Return a checkpoint of the run's cluster as it would be without the instructor.
+
+    `call` runs a function in a child process, and its errors pass through.
+    """
+    if not LabRun.objects.filter(pk=run.pk, has_teacher_faults=True).exists():
+        return state, []
+    (row,) = state.cluster
+    view = ClusterView.then(Cluster.read(run.cluster_id), Then(state.time, row["revision"], row["journal_seq"]))
+    teacher = attribution.teacher_faults(view)
+    objects = {name: teacher.writes.own[name] for name in sorted(teacher.writes.edited)}
+    undo = Undo(list(_actions(teacher.faults)), teacher.faults.plugins, objects)
+    has_experiment = any(each["ended"] is None for each in state.parts[Programme])
+    return call(apply_undo, state, undo) if any(undo) or has_experiment else (state, [])
+
+
+def apply_undo(state: Checkpoint, undo: Undo) -> Undone:
+    """Undo the actions in a copy, and let it recover. This runs in a child process."""
+    with VirtualCluster.restore(state) as copy:
+        experiment = Programme.running(copy.cluster.pk)
+        if experiment is not None and any(step.is_instructors for step in steps_of(experiment.agenda)):
+            chaos.cancel(copy.cluster, experiment, copy.clock.now)
+        for action in undo.actions:
+            with suppress(NothingToDo, UnknownTarget):  # one action can end several faults
+                act(copy.cluster, *action, now=copy.clock.now)
+        for plugin, is_enabled in undo.plugins.items():
+            with suppress(ValueError):  # the instructor has switched it back
+                switch(copy.cluster, plugin, is_enabled, now=copy.clock.now)
+        copy.run(SETTLE)
+        names = sorted(undo.objects, key=lambda name: name[0] != "namespaces")
+        created = [own for name in names if (own := _restore(copy, name, undo.objects[name]))]
+        copy.run(NODE_RECOVERY)
+        return copy.state(), [f"{obj['kind'].lower()}/{obj['metadata']['name']}" for obj in created]
+
+
+def _actions(faults: TeacherFaults) -> Iterator[Action]:
+    """Yield the repairs first, because the student's own fault may need a running target."""
+    overrides = list(faults.active.values())
+    for override in overrides:
+        kind, target = override.effect.kind, override.effect.target
+        if kind == REMOVED:
+            yield "add", target, ""
+        elif kind == ADDED:
+            yield "terminate" if target.startswith("node/") else "remove", target, ""
+        elif override.own is None and (undo := undo_of(override.effect)):
+            yield undo
+    yield from filter(None, (action_of(override.own) for override in overrides if override.own))
+
+
+def _restore(copy: VirtualCluster, name: Name, own: Obj | None) -> Obj | None:
+    """Give an object the student's version, and return that version if the object had to be created again."""
+    resource, namespace, object_name = name
+    real = copy.look().objects.get(*name)
+    if own is not None and real is not None and not is_deleting(real):
+        body = _manifest(own)
+        body["metadata"]["resourceVersion"] = real["metadata"]["resourceVersion"]
+        if not copy.send([Request("update", *name, body=body)]):
+            return own if real["metadata"]["uid"] != own["metadata"]["uid"] else None
+    if real is not None:  # the instructor created it, or replaced it and changed an immutable field
+        finalizers = {"metadata": {"finalizers": None}}
+        copy.send([Request("delete", *name, options={"gracePeriodSeconds": 0})])
+        if resource != "namespaces":
+            copy.send([Request("patch", *name, body=finalizers, patch_type=PatchType.MERGE)])
+        copy.run(SETTLE)
+    if own is not None:
+        copy.send([Request("create", resource, namespace, object_name, body=_manifest(own))])
+    return own
+
+
+def _manifest(obj: Obj) -> Obj:
+    metadata = {key: obj["metadata"][key] for key in KEPT_METADATA if key in obj["metadata"]}
+    return {key: value for key, value in obj.items() if key != "status"} | {"metadata": metadata}
