@@ -45,5 +45,5 @@ def scripts_held(page: Page) -> Iterator[None]:
 
 def wait_for_the_demos_plot(page: Page) -> None:
     """The demo's first requests add a plot to the time bar, which moves the diagram below a resting pointer."""
-    expect(page.locator("#timeline")).to_contain_text("success")
+    expect(page.locator("#plots")).to_be_visible()
     page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
