@@ -21,7 +21,7 @@ def main() -> None:
 
 
 def _execute(arguments: list[str]) -> None:
-    from cluster_viz import dataclass_cache, instances, paths  # the last two need POSIX
+    from cluster_viz import instances, paths  # they need POSIX
 
     if os.path.basename(arguments[0]) == paths.SCRIPT:
         os.environ[paths.SCRIPT_PATH] = os.path.abspath(arguments[0])
@@ -29,8 +29,6 @@ def _execute(arguments: list[str]) -> None:
         arguments[0] = paths.COMMAND  # for usage messages
     if arguments[1:2] == ["up"]:
         gc.disable()  # until a role starts
-        if paths.IS_CHECKOUT:  # an installation never writes to its own folder
-            dataclass_cache.start()  # until the command is imported
     elif instances.OWN.intersection(arguments[1:2]):
         gc.set_threshold(START_GC_THRESHOLD)
     instances.join(arguments)

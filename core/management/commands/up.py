@@ -16,7 +16,7 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 
-from cluster_viz import dataclass_cache, instances, paths, public
+from cluster_viz import instances, paths, public
 from cluster_viz.environment import count, port, unusable
 from core.classroom.retention import forget_the_old
 from core.classroom.scores import record_missing
@@ -78,7 +78,6 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        dataclass_cache.stop()
         if options["role"] and (options["web_processes"] or options["worker_processes"]):
             raise CommandError("--role starts one process; leave out --web-processes and --worker-processes")
         self.adopt(options)
