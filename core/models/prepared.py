@@ -16,8 +16,7 @@ from functools import cache, wraps
 from typing import Any, TypeVar, TypeVarTuple
 
 from django.db import DEFAULT_DB_ALIAS, connections
-from django.db.models import Model, QuerySet
-from django.db.models.base import ModelState
+from django.db.models import QuerySet
 from django.db.models.query import ModelIterable, ValuesListIterable
 
 Row = TypeVar("Row")
@@ -68,12 +67,6 @@ class Statement:
             found: list[Any] = cursor.fetchall()
         if self.converters:
             found = [tuple(row) for row in self.compiler.apply_converters(found, self.converters)]
-        return found if self.model is None else [instance_of(self.model, self.names, row) for row in found]
-
-
-def instance_of(model: type[Model], names: list[str], row: tuple[Any, ...]) -> Model:
-    """Build a model as `Model.from_db` does, but without `__init__`, which takes longer than the query."""
-    instance, state = model.__new__(model), ModelState()
-    state.adding, state.db = False, DEFAULT_DB_ALIAS
-    vars(instance).update(zip(names, row, strict=True), _state=state)
-    return instance
+        if self.model is None:
+            return found
+        return [self.model.from_db(DEFAULT_DB_ALIAS, self.names, row) for row in found]
