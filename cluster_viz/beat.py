@@ -15,16 +15,16 @@ from celery.beat import PersistentScheduler, ScheduleEntry
 from redis.commands.core import Script
 
 from cluster_viz import paths, settings, titles
-from cluster_viz.broker import SWEEP, SWEEP_EVERY, SWEEP_MARK, task_message, verified
+from cluster_viz.broker import SWEEP, SWEEP_EVERY, SWEEP_MARK, verified
+from cluster_viz.task_sender import TaskSender
 
 QUEUE = "control-plane"
 SENDER = "sweep:sender"  # the key that names the beat that sent the last sweep, for one period
 MARK_SECONDS = 8  # the longest that the mark of a lost sweep holds back the next one
-SEND = f"""
-local sender, mark, queue, me, period, message = KEYS[1], KEYS[2], KEYS[3], ARGV[1], ARGV[2], ARGV[3]
+CLAIM = f"""
+local sender, mark, me, period = KEYS[1], KEYS[2], ARGV[1], ARGV[2]
 if (redis.call('GET', sender) or me) == me and redis.call('SET', mark, 1, 'NX', 'EX', {MARK_SECONDS}) then
-  redis.call('SET', sender, me, 'PX', period)
-  redis.call('LPUSH', queue, message)
+  return redis.call('SET', sender, me, 'PX', period)
 end
 """
 
@@ -35,7 +35,7 @@ class SweepScheduler(PersistentScheduler):
     Celery's `expires` would compare the clocks of two machines instead.
     """
 
-    producer: Any = None  # `apply_entry` needs none of Celery's connections
+    producer: Any = None  # `apply_entry` uses its own connection, which does not wait for Redis
 
     @cached_property
     def sender(self) -> str:
@@ -48,8 +48,12 @@ class SweepScheduler(PersistentScheduler):
         return redis.Redis.from_url(settings.REDIS_URL, socket_timeout=2, socket_connect_timeout=1)
 
     @cached_property
-    def _send(self) -> Script:
-        return self.server.register_script(SEND)
+    def _claim(self) -> Script:
+        return self.server.register_script(CLAIM)
+
+    @cached_property
+    def _tasks(self) -> TaskSender:
+        return TaskSender(settings.REDIS_URL)
 
     def adjust(self, n: float, drift: float = 0.0) -> float:
         """Sleep until the sweep is due. Celery would wake up 10 ms early, and spend that time in a busy loop."""
@@ -57,9 +61,9 @@ class SweepScheduler(PersistentScheduler):
 
     def apply_entry(self, entry: ScheduleEntry, producer: Any = None) -> None:
         """Send the sweep if its mark is new. While Redis is away, there is no queue to send it to either."""
-        message = task_message(SWEEP, [], QUEUE)
         with suppress(redis.RedisError):
-            self._send([SENDER, SWEEP_MARK, QUEUE], [self.sender, int(SWEEP_EVERY * 1000), message])
+            if self._claim([SENDER, SWEEP_MARK], [self.sender, int(SWEEP_EVERY * 1000)]):
+                self._tasks.send(SWEEP, [], QUEUE)
 
 
 app = Celery("cluster_viz", broker=verified(settings.CELERY_BROKER_URL), fixups=[], set_as_current=False)

@@ -1,8 +1,5 @@
 """What Celery's workers and beat share about the broker. Imports neither Django nor Celery."""
 
-import base64
-import json
-import os
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
 SWEEP = "core.processes.tasks.sweep"
@@ -24,19 +21,6 @@ def verified(url: str) -> str:
     return parts._replace(query=urlencode(options)).geturl()
 
 
-def task_message(task: str, arguments: list[int | str], queue: str) -> str:
-    """Return a task as it is stored in a queue in Redis: Celery's message protocol 2, in kombu's envelope.
-
-    A script can push this text in the round trip that deduplicates the task. `send_task` needs three more round trips,
-    and takes longer than a small task does. A worker that stops before it runs the task returns it to `queue`.
-    """
-    id, route = os.urandom(16).hex(), {"exchange": "", "routing_key": queue}
-    return json.dumps(
-        {
-            "body": base64.b64encode(json.dumps([arguments, {}, {}]).encode()).decode(),
-            "content-encoding": "utf-8",
-            "content-type": "application/json",
-            "headers": {"lang": "py", "task": task, "id": id, "ignore_result": True},
-            "properties": {"body_encoding": "base64", "delivery_tag": id, "delivery_info": route},
-        }
-    )
+def broker_url(redis_url: str) -> str:
+    """Return the URL of a Redis server as Celery spells it."""
+    return redis_url.replace("unix://", "redis+socket://", 1)

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from cluster_viz import environment, instances, paths, public
+from cluster_viz.broker import broker_url
 from cluster_viz.secrets import secret_key
 from core.language import speech
 
@@ -149,7 +150,7 @@ WORKER_PROCESSES = environment.count_of("CLUSTER_VIZ_WORKER_PROCESSES")
 WORKER_NAME = os.environ.get("CLUSTER_VIZ_WORKER") or socket.gethostname()
 
 REDIS_URL = environment.redis_url(DATA_DIR)
-CELERY_BROKER_URL = REDIS_URL.replace("unix://", "redis+socket://", 1)
+CELERY_BROKER_URL = broker_url(REDIS_URL)
 # Connections live as long as CONN_MAX_AGE says; left alone, Celery would close them before and after each task.
 CELERY_DB_REUSE_MAX = 2**31
 
@@ -159,7 +160,7 @@ CELERY_DB_REUSE_MAX = 2**31
 CHANNEL_PREFIX = "cluster-viz:"
 CHANNEL_LAYERS = {
     "announcements": {
-        "BACKEND": "cluster_viz.channel_layer.ChannelLayer",
+        "BACKEND": "channels_redis.pubsub.RedisPubSubChannelLayer",
         "CONFIG": {"hosts": [REDIS_URL], "prefix": CHANNEL_PREFIX},
     }
 }

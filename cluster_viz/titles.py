@@ -12,6 +12,6 @@ def set_title(command: list[str]) -> None:
 
 def disable_celery_titles() -> None:
     """Keep Celery from setting its own titles, which name neither the instance nor the role."""
-    from celery import platforms  # the web process does not need Celery
+    from celery import platforms  # short commands do not need Celery
 
     platforms.set_process_title = lambda *args, **options: None

@@ -7,11 +7,12 @@ bare daphne), hears from its first connection on; a worker only tells.
 
 import asyncio
 import logging
+import socket
 from typing import Any
 from weakref import WeakKeyDictionary
 
+import redis
 from channels.layers import get_channel_layer  # type: ignore[import-untyped]
-from django.conf import settings
 
 from core.journal import Announcement, heard
 
@@ -20,16 +21,39 @@ logger = logging.getLogger(__name__)
 LAYER = GROUP = "announcements"
 MOVED = "clusters.changed"  # the type of the only message
 AGAIN_SECONDS = 0.5  # between two attempts to join the group
+SEND_SECONDS = 2.0  # the longest that an announcement waits for Redis
 
 
-def publication(announcements: list[Announcement], sender: str) -> tuple[str, bytes]:
-    """Return the Redis channel and the payload that `group_send` would publish.
+class SendingLoop(asyncio.SelectorEventLoop):
+    """An event loop that starts no threads, so that a command can still use it while Python exits."""
 
-    The sender publishes them together with its wake-ups, and so needs neither an event loop nor a second connection.
+    async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:
+        """Resolve a name in the calling thread."""
+        return socket.getaddrinfo(host, port, **options)
+
+
+class Announcer:
+    """Sends announcements from synchronous code, for one thread at a time.
+
+    The layer has one connection for each event loop, so `async_to_sync` would connect again for every message.
     """
-    return f"{settings.CHANNEL_PREFIX}__group__{GROUP}", get_channel_layer(LAYER).serialize(
-        to_message(announcements, sender)
-    )
+
+    def __init__(self, sender: str) -> None:
+        self._sender = sender
+        self._loop: SendingLoop | None = None
+
+    def send(self, announcements: list[Announcement]) -> None:
+        """Send one message to the group. Raises RedisError or TimeoutError."""
+        self._loop = self._loop or SendingLoop()
+        self._loop.run_until_complete(self._send(to_message(announcements, self._sender)))
+
+    async def _send(self, message: dict[str, Any]) -> None:
+        layer = get_channel_layer(LAYER)
+        async with asyncio.timeout(SEND_SECONDS):
+            try:
+                await layer.group_send(GROUP, message)
+            except redis.ConnectionError:  # Redis may have restarted since the last message
+                await layer.group_send(GROUP, message)
 
 
 def to_message(announcements: list[Announcement], sender: str) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 import redis
 from django.conf import settings
 
-from cluster_viz.broker import SWEEP, task_message
+from cluster_viz.broker import SWEEP
 
 HEARTBEAT_EVERY = 2.0  # wall seconds, like the other times here
 ALIVE_SECONDS = 7  # without a heartbeat, after which a worker's clusters move
@@ -60,16 +60,15 @@ local function wake(KEYS, ARGV)
   {RULES}
   local queue = live_home() or role
   if redis.call('GET', mark) == queue then return '' end
-  local ahead = redis.call('LPUSH', queue, ARGV[3]) - 1
+  local ahead = redis.call('LLEN', queue)
   redis.call('SET', mark, queue, 'EX', math.ceil({MARK_SECONDS} + {TURN_SECONDS} * ahead))
   return queue
 end
 
 local queues = {{}}
 for n = 1, #KEYS / 2 do
-  queues[n] = wake({{unpack(KEYS, 2 * n - 1, 2 * n)}}, {{unpack(ARGV, 3 * n, 3 * n + 2)}})
+  queues[n] = wake({{unpack(KEYS, 2 * n - 1, 2 * n)}}, {{unpack(ARGV, 2 * n - 1, 2 * n)}})
 end
-if ARGV[1] ~= '' then redis.call('PUBLISH', ARGV[1], ARGV[2]) end
 return queues
 """
 BEGIN = f"""{RULES}
@@ -102,22 +101,34 @@ return string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
 class Placement:
     """Runs the placement rules in a Redis server. The methods raise RedisError."""
 
-    def __init__(self, server: redis.Redis) -> None:
+    def __init__(self, server: redis.Redis, url: str = "") -> None:
+        """`url` is that of `server`, and defaults to the instance's."""
+        from cluster_viz.task_sender import TaskSender  # importing this module must not import Celery
+
         self._server = server
+        self._tasks = TaskSender(url or settings.REDIS_URL)
         self._wake, self._begin, self._heartbeat = map(server.register_script, (WAKE, BEGIN, HEARTBEAT))
 
-    def wake(self, roles: Iterable[tuple[int, str]], publish: tuple[str, bytes] = ("", b"")) -> list[str]:
-        """Send a task for each cluster ID and role, and `publish` a message to a channel, all in one round trip.
+    def wake(self, roles: Iterable[tuple[int, str]]) -> list[str]:
+        """Send a task for each cluster ID and role, unless one already waits.
 
         Return the queue that got each task, or an empty string if one already waits there. While no worker is alive, a
-        task goes to the queue that all workers of the role share.
+        task goes to the queue that all workers of the role share. If this process dies after it has set a mark, the
+        mark expires and the sweep sends the task.
         """
+        roles = list(roles)
+        if not roles:
+            return []
         keys: list[str] = []
-        arguments: list[int | str | bytes] = [*publish]
+        arguments: list[int | str] = []
         for cluster_id, role in roles:
             keys += mark(cluster_id, role), home(cluster_id, role)
-            arguments += cluster_id, role, task_message(DRIVE_TASK, [cluster_id, role], role)
-        return [queue.decode() for queue in self._wake(keys, arguments)]
+            arguments += cluster_id, role
+        queues = [queue.decode() for queue in self._wake(keys, arguments)]
+        for (cluster_id, role), queue in zip(roles, queues, strict=True):
+            if queue:
+                self._tasks.send(DRIVE_TASK, [cluster_id, role], queue)
+        return queues
 
     def begin(
         self, cluster_id: int, role: str, *, may_move: bool = True, inbox: str = "", items_max: int = 0
@@ -137,7 +148,7 @@ class Placement:
     def leave(self, role: str) -> None:
         """Give up this worker's clusters at once, and send it a sweep, which ends its wait for a task."""
         self._server.delete(ALIVE + own_queue(role))
-        self._server.lpush(own_queue(role), task_message(SWEEP, [], own_queue(role)))
+        self._tasks.send(SWEEP, [], own_queue(role))
 
 
 def mark(cluster_id: int, role: str) -> str:

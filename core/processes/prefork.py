@@ -29,23 +29,24 @@ WORKER_MODULES = (
     "cluster_viz.beat",
     "core.processes.tasks",
     "core.processes.worker",
-    "celery.app.amqp",
     "celery.app.log",
     "celery.apps.worker",
-    "celery.backends.base",
     "celery.concurrency.solo",
     "celery.worker.components",
     "celery.worker.consumer",
     "celery.worker.strategy",
     "celery.worker.worker",
-    "kombu.transport.redis",
 )
 WEB_MODULES = (
+    "celery.app.amqp",
+    "celery.backends.base",
+    "channels_redis.pubsub",
     "cluster_viz.asgi",
-    "cluster_viz.channel_layer",
+    "cluster_viz.task_sender",
     "cluster_viz.urls",
     "core.processes.web",
     "django.db.models.sql.compiler",
+    "kombu.transport.redis",
 )
 COMMON_RESOURCES = (  # that more than one role writes in almost every cluster
     "pods",

@@ -19,7 +19,7 @@ from django.conf import settings
 from cluster_viz.broker import SWEEP_MARK
 from core.engine.roles import NODES, ROLES, is_woken
 from core.journal import Announcement, on_commit
-from core.processes.announcements import listen_on_this_loop, publication
+from core.processes.announcements import Announcer, listen_on_this_loop
 from core.processes.placement import Placement
 from core.processes.publisher import Commits, Publisher
 from core.processes.streams.frames import LIST_SECONDS, Frame, client_list, worker_list
@@ -37,10 +37,11 @@ class Wakeups:
     def __init__(self, url: str) -> None:
         self.redis = redis.Redis.from_url(url, socket_timeout=2, socket_connect_timeout=1)
         self.url = url
-        self.placement = Placement(self.redis)
+        self.placement = Placement(self.redis, url)
         self._away_until = 0.0
         self._quiet: tuple[int, str] | None = None
         self.name = f"{os.getpid()}:{monotonic()}"  # of this process, in its announcements
+        self._announcer = Announcer(self.name)
         self._publisher = Publisher(self._send)
 
     def publish(self, announcement: Announcement) -> None:
@@ -54,7 +55,8 @@ class Wakeups:
             return
         roles = [(said.cluster_id, role) for said, woken in commits for role in sorted(woken)]
         try:
-            self.placement.wake(roles, publication([said for said, _ in commits], self.name))
+            self.placement.wake(roles)
+            self._announcer.send([said for said, _ in commits])
         except Exception as error:  # the publisher's thread has to survive it
             self._away(error)
 

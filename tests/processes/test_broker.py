@@ -11,6 +11,7 @@ from celery.beat import ScheduleEntry
 
 from cluster_viz import beat
 from cluster_viz.celery import verify_broker
+from cluster_viz.task_sender import TaskSender
 from core.processes.wakeups import Wakeups
 from tests.machine import eventually
 from tests.processes.test_wakeups import answers
@@ -62,7 +63,7 @@ def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monk
             scheduler.apply_entry(entry)
         (message,) = scheduler.server.lrange("control-plane", 0, -1)
         assert json.loads(message)["headers"]["task"] == beat.SWEEP
-        assert b"expires" not in message
+        assert json.loads(message)["headers"]["expires"] is None
         line.note_sweep(0.0)
         scheduler.apply_entry(entry)
         assert scheduler.server.llen("control-plane") == 2
@@ -82,3 +83,8 @@ def test_beat_sleeps_until_the_sweep_is_due(tmp_path):
         scheduler = beat.SweepScheduler(app, schedule_filename=str(tmp_path / "beat"), max_interval=600)
         assert scheduler.adjust(0.005) == 0.005, "Celery's scheduler would poll in a busy loop"
         scheduler.close()
+
+
+def test_a_task_for_a_missing_redis_fails_instead_of_waiting(tmp_path):
+    with pytest.raises(redis.ConnectionError):
+        TaskSender(f"unix://{tmp_path}/missing").send(beat.SWEEP, [], "control-plane")

@@ -78,13 +78,15 @@ def test_a_lost_task_is_sent_again(line: Wakeups) -> None:
     assert waiting(line) == (1, 0)
 
 
-def test_celery_reads_the_task_that_the_script_pushed(line: Wakeups) -> None:
+def test_a_wakeup_is_a_celery_task(line: Wakeups) -> None:
     with Celery(broker=line.url, set_as_current=False, fixups=[]) as app, app.connection_for_read() as broker:
         message = broker.default_channel.basic_get(own_queue(ROLE), no_ack=True)
-    assert (message.headers["task"], message.decode()) == (placement.DRIVE_TASK, [[CLUSTERS[0], ROLE], {}, {}])
+    assert message.headers["task"] == placement.DRIVE_TASK
+    assert message.decode()[0] == [CLUSTERS[0], ROLE]
+    assert message.headers["origin"], "only Celery's own sender sets it"
 
 
-async def test_the_channel_layer_receives_what_the_script_published(line: Wakeups, settings) -> None:
+async def test_the_channel_layer_receives_an_announcement(line: Wakeups, settings) -> None:
     configured = settings.CHANNEL_LAYERS[LAYER]
     settings.CHANNEL_LAYERS = {LAYER: configured | {"CONFIG": configured["CONFIG"] | {"hosts": [line.url]}}}
     channel_layers.backends.clear()
@@ -97,10 +99,12 @@ async def test_the_channel_layer_receives_what_the_script_published(line: Wakeup
     await layer.flush()
 
 
-def test_a_worker_that_stops_can_return_its_task_to_the_shared_queue(line: Wakeups) -> None:
+def test_a_task_that_a_stopping_worker_returns_is_sent_again_to_the_shared_queue(line: Wakeups) -> None:
     with Celery(broker=line.url, set_as_current=False, fixups=[]) as app:
         app.conf.broker_transport_options = {"ack_emulation": False}
         with app.connection_for_read() as broker:
             broker.default_channel.basic_get(own_queue(ROLE))
             assert broker.default_channel.qos.restore_unacked() == []
-    assert waiting(line) == (len(CLUSTERS) - 1, 1)
+    line.redis.delete(placement.ALIVE + own_queue(ROLE))
+    line.wake(CLUSTERS[0], ROLE)
+    assert waiting(line) == (len(CLUSTERS), 1)

@@ -18,9 +18,14 @@ print(*sys.modules)
 
 
 @pytest.mark.slow
-def test_web_process_imports_neither_celery_nor_panels_nor_terminals():
+def test_web_process_imports_neither_tasks_nor_panels_nor_terminals():
     done = subprocess.run([sys.executable, "-c", SCRIPT], cwd=ROOT, capture_output=True, text=True, check=True)
     modules = set(done.stdout.split())
     assert "core.dashboard.inspect.registry" in modules
-    assert not modules & {"celery", "jsonschema", "core.dashboard.inspect.scheduler.panel", "core.why.questions"}
+    assert not modules & {
+        "core.processes.tasks",
+        "jsonschema",
+        "core.dashboard.inspect.scheduler.panel",
+        "core.why.questions",
+    }
     assert not modules & {"core.kubectl.cli.verbs.table", "core.workstation.workstation"}

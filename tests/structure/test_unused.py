@@ -32,7 +32,6 @@ ENTRIES = {
     "core/labs/urls.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
-    "cluster_viz/channel_layer.py",
     "cluster_viz/postgresql/base.py",
     "cluster_viz/sqlite/base.py",
     "cluster_viz/urls.py",

@@ -191,7 +191,7 @@ class Command(BaseCommand):
 
 
 def run_role(role: str) -> None:
-    """Run one role in this process. Only the web role imports the servers, and only the others import Celery."""
+    """Run one role in this process. Only the web role imports the servers, and only the others import the tasks."""
     if role == "web":
         from core.labs.exams.ending import start_timer
         from core.processes import load_monitor, prediction_client, web
