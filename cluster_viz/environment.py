@@ -88,6 +88,8 @@ def database_url(url: str) -> dict[str, Any]:
         raise refuse("DATABASE_URL is invalid; use the form postgres://USER:PASSWORD@HOST:PORT/NAME") from None
     if parsed["ENGINE"] == "django.db.backends.postgresql":
         parsed["ENGINE"] = "cluster_viz.postgresql"
+    elif parsed["ENGINE"] == "django.db.backends.sqlite3":
+        parsed["ENGINE"] = "cluster_viz.sqlite"
     return parsed
 
 

@@ -1,77 +1,58 @@
-"""Django's SQLite backend, with a cursor that adds less to each statement.
+"""Django's SQLite backend, which also takes the writer's turn (`turns.py`) for every transaction and every other write.
 
-Django's two cursor wrappers take several times as long as SQLite needs for a lookup by primary key. This cursor does
-the two things that callers rely on: it converts `%s` placeholders, and it raises Django's exception classes. Django's
-own cursor still opens the connection, logs queries, runs `execute_wrapper`s and refuses work in a broken transaction.
+An automatic checkpoint is part of a commit, so it has the turn too. The checkpoint at close needs none: SQLite runs it only
+for the last connection, under an exclusive lock on the database.
 """
 
-import sqlite3
-from collections.abc import Iterable
-from typing import Any, Self
+import re
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, ExitStack, nullcontext
+from itertools import islice
+from typing import Any
 
-from django.conf import settings
 from django.db.backends.sqlite3 import base
-from django.db.transaction import TransactionManagementError
 
-BROKEN_TRANSACTION = "an error occurred in the current transaction, so it takes no more statements"
+from cluster_viz.sqlite.turns import turn_at
+
+READ = re.compile(r"[\s(]*(SELECT|EXPLAIN|PRAGMA (?!wal_checkpoint|incremental_vacuum|optimize))", re.IGNORECASE)
 
 
-class Cursor(sqlite3.Cursor):
-    """A cursor of `db` that is also a context manager."""
+class Cursor(base.SQLiteCursorWrapper):
+    """Takes the turn for a write outside a transaction."""
 
     db: "DatabaseWrapper"
+    returned: Iterator[Any] | None = None  # the rows of such a write
 
-    def __enter__(self) -> Self:
+    def execute(self, query: str, params: Any = None) -> Any:  # type: ignore[override,unused-ignore]
+        """Run one statement. A write with RETURNING commits after its last row, so its rows are read within the turn."""
+        self.returned = None
+        if self.connection.in_transaction or READ.match(query):
+            return super().execute(query, params)
+        with self.db.turn():
+            super().execute(query, params)
+            self.returned = iter(super().fetchall())
         return self
 
-    def __exit__(self, *exception: object) -> None:
-        if self.db.connection is self.connection and not self.db.closed_in_transaction:
-            self.close()
+    def executemany(self, query: str, param_list: Any) -> Any:  # type: ignore[override,unused-ignore]
+        """Run one statement for each set of parameters."""
+        self.returned = None
+        with self.db.turn():
+            return super().executemany(query, param_list)
 
-    def execute(self, sql: str, parameters: Any = None, /) -> Self:
-        """Run one statement. Without parameters, a percent sign stands for itself."""
-        if self.db.needs_rollback:
-            raise TransactionManagementError(BROKEN_TRANSACTION)
-        try:
-            if parameters is None:
-                return super().execute(sql)
-            return super().execute(with_question_marks(sql), parameters)
-        except sqlite3.Error:
-            with self.db.wrap_database_errors:
-                raise
-
-    def executemany(self, sql: str, parameters: Iterable[Any], /) -> Self:
-        """Run one statement for each sequence of parameters."""
-        if self.db.needs_rollback:
-            raise TransactionManagementError(BROKEN_TRANSACTION)
-        try:
-            return super().executemany(with_question_marks(sql), parameters)
-        except sqlite3.Error:
-            with self.db.wrap_database_errors:
-                raise
+    def __iter__(self) -> Any:
+        return self if self.returned is None else self.returned
 
     def fetchone(self) -> Any:
         """Return the next row, or None."""
-        return next(iter(self.fetchmany(1)), None)
+        return super().fetchone() if self.returned is None else next(self.returned, None)
 
     def fetchmany(self, size: int | None = 1) -> list[Any]:
-        """Return the next `size` rows, or all that are left if it is None."""
-        try:
-            return super().fetchall() if size is None else super().fetchmany(size)
-        except sqlite3.Error:
-            with self.db.wrap_database_errors:
-                raise
+        """Return the next `size` rows."""
+        return list(islice(self, size))
 
     def fetchall(self) -> list[Any]:
         """Return the rows that are left."""
-        return self.fetchmany(None)
-
-
-def with_question_marks(sql: str) -> str:
-    """Convert `%s` and `%%` to SQLite's style. Named placeholders are not supported."""
-    if "%%" in sql:
-        return base.FORMAT_QMARK_REGEX.sub("?", sql).replace("%%", "%")
-    return sql.replace("%s", "?")
+        return super().fetchall() if self.returned is None else list(self.returned)
 
 
 class DatabaseWrapper(base.DatabaseWrapper):
@@ -79,13 +60,33 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, **options)
-        self._is_debugging = settings.DEBUG  # reading a setting takes as long as the rest of `cursor`
+        self._transaction_turn = ExitStack()
 
-    def cursor(self) -> Any:
-        """Return the light cursor if none of the features of Django's is needed."""
-        is_logged = self._is_debugging or self.force_debug_cursor
-        if self.connection is None or is_logged or self.execute_wrappers or self.closed_in_transaction:
-            return super().cursor()
-        cursor = self.connection.cursor(Cursor)
+    def turn(self) -> AbstractContextManager[None]:
+        """Return the turn to write. A transaction already has it."""
+        if self.in_atomic_block or self.is_in_memory_db():
+            return nullcontext()
+        return turn_at(str(self.settings_dict["NAME"]))
+
+    def create_cursor(self, name: str | None = None) -> Cursor:
+        """Return a cursor that takes the turn."""
+        cursor: Cursor = self.connection.cursor(factory=Cursor)
         cursor.db = self
         return cursor
+
+    def set_autocommit(self, autocommit: bool, force_begin_transaction_with_broken_autocommit: bool = False) -> None:
+        """Hold the turn from the start of a transaction, when Django turns autocommit off, to its end."""
+        if autocommit:
+            with self._transaction_turn.pop_all():
+                super().set_autocommit(autocommit, force_begin_transaction_with_broken_autocommit)
+            return
+        self.ensure_connection()
+        with ExitStack() as stack:
+            stack.enter_context(self.turn())
+            super().set_autocommit(autocommit, force_begin_transaction_with_broken_autocommit)
+            self._transaction_turn.push(stack.pop_all())
+
+    def close(self) -> None:
+        """Close the connection, which also ends its transaction."""
+        with self._transaction_turn.pop_all():
+            super().close()

@@ -64,7 +64,7 @@ def _reclaim() -> None:
         _is_queued.clear()
         try:
             while _pragma("freelist_count"):
-                with turn():
+                with turn():  # the wait for it does not count
                     started = time.monotonic()
                     _run(f"PRAGMA incremental_vacuum({STEP_PAGES})")
                 time.sleep(time.monotonic() - started)  # noqa: TID251  leaves half of the time to other writers
@@ -79,9 +79,7 @@ def _truncate_log() -> None:
     """The database file shrinks at a checkpoint. Truncating waits for readers and blocks writers, so each try is brief."""
     _run(f"PRAGMA busy_timeout={TRUNCATE_WAIT_MS}")
     for _ in range(TRUNCATE_TRIES):
-        _run("PRAGMA wal_checkpoint(PASSIVE)")
-        with turn():
-            is_busy = _pragma("wal_checkpoint(TRUNCATE)")
+        is_busy = _pragma("wal_checkpoint(TRUNCATE)")
         if not is_busy:
             return
         time.sleep(0.25)  # noqa: TID251  not a component
@@ -94,4 +92,5 @@ def _pragma(name: str) -> int:
 
 def _run(script: str) -> None:
     """Unlike `execute`, `executescript` runs a pragma to its end."""
-    connection.connection.executescript(script)
+    with turn():
+        connection.connection.executescript(script)

@@ -5,8 +5,8 @@ from threading import Thread
 
 import pytest
 
-from core.models import turns
-from core.models.turns import Line
+from cluster_viz.sqlite import turns
+from cluster_viz.sqlite.turns import Line
 from tests.machine import eventually
 
 

@@ -33,7 +33,6 @@ ENTRIES = {
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
     "cluster_viz/postgresql/base.py",
-    "cluster_viz/sqlite/base.py",
     "cluster_viz/urls.py",
     "docs/__main__.py",
     "docs/messages.py",

@@ -1,0 +1,89 @@
+"""The queue in which the writers of one SQLite file take turns.
+
+SQLite has one writer for each database and makes the others poll with growing sleeps, which is unfair and slow to wake. So
+they first queue on an advisory file lock, where the kernel wakes the next one at once.
+
+The turn also keeps checkpoints and writes apart. Before version 3.51.3, SQLite can lose a commit if a checkpoint runs
+during another connection's write (sqlite.org/wal.html, "The WAL-Reset Bug").
+
+Processes take turns, and within a process's turn those of its threads that wait. A worker has one thread that writes, the
+web process one for each person: were each to wait for both workers, the last of a class would wait for eighty sections.
+"""
+
+import errno
+import fcntl
+import os
+import threading
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from time import monotonic
+
+TOGETHER = 0.25  # wall seconds for which the threads of a process hand a turn on among themselves
+
+
+class Line:
+    """This process's place in the line before one database. flock is per open file, so its threads queue here."""
+
+    def __init__(self, name: str) -> None:
+        self._next, self._turn = (os.open(f"{name}.{end}", os.O_RDWR | os.O_CREAT, 0o600) for end in ("next", "turn"))
+        self._threads = threading.Lock()
+        self._waiting: set[int] = set()
+        self._writer: int | None = None
+        self._until: float | None = None  # None: it is not this process's turn
+
+    @contextmanager
+    def turn(self) -> Iterator[None]:
+        """Wait for it, and have it. Who has it already keeps it."""
+        me = threading.get_ident()
+        if self._writer == me:
+            yield
+            return
+        self._waiting.add(me)
+        with self._threads:
+            self._waiting.remove(me)
+            self._until = self._until or self._queue()
+            self._writer = me
+            try:
+                yield
+            finally:
+                self._writer = None
+                if not self._waiting or monotonic() > self._until:
+                    self._until = None
+                    fcntl.flock(self._turn, fcntl.LOCK_UN)
+
+    def close(self) -> None:
+        """Close this process's descriptors of the lock files."""
+        os.close(self._next)
+        os.close(self._turn)
+
+    def _queue(self) -> float:
+        """Who waits holds the place of the next, so that whoever ends and wants another turn at once finds it taken."""
+        fcntl.flock(self._next, fcntl.LOCK_EX)
+        try:
+            fcntl.flock(self._turn, fcntl.LOCK_EX)
+        finally:
+            fcntl.flock(self._next, fcntl.LOCK_UN)
+        return monotonic() + TOGETHER
+
+
+_lines: dict[str, Line] = {}
+
+
+def turn_at(path: str) -> AbstractContextManager[None]:
+    """Return the turn to write to the database at `path`."""
+    try:
+        line = _lines.get(path) or _lines.setdefault(path, Line(path))
+    except OSError as error:
+        if error.errno in (errno.EROFS, errno.EACCES):  # SQLite refuses the write, and says why
+            return nullcontext()
+        raise
+    return line.turn()
+
+
+def _forget_lines() -> None:
+    """Make a fork open its own lock files. With its parent's descriptors, both would hold the lock at once."""
+    while _lines:
+        _lines.popitem()[1].close()
+
+
+os.register_at_fork(after_in_child=_forget_lines)
