@@ -127,6 +127,7 @@ SQLITE = {
         "timeout": 20,
         "init_command": (
             "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=20000;"
+            " PRAGMA fullfsync=ON;"  # on macOS, a plain fsync leaves the data in the drive's cache
             " PRAGMA journal_size_limit=16777216;"  # the log shrinks back to 16 MiB after a burst of writes
             " PRAGMA secure_delete=FAST;"  # free pages are not overwritten; core.models.space removes them from the file
         ),

@@ -66,3 +66,8 @@ def test_a_write_that_returns_rows_commits_within_its_turn():
 def test_a_read_takes_no_turn(statements):
     Group.objects.count()
     assert [is_taken for _, is_taken in statements] == [False]
+
+
+def test_commits_flush_the_drive_on_macos():
+    with connection.cursor() as cursor:
+        assert cursor.execute("PRAGMA fullfsync").fetchone() == (1,)
