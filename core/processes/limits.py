@@ -14,7 +14,8 @@ from contextlib import suppress
 Limits = dict[int, int]
 """`resource.RLIMIT_*` → the soft and hard limit."""
 
-FEW_FILES, OPEN_FILES = 1024, 10_240  # the second is OPEN_MAX of macOS
+OPEN_FILES = (65_536, 10_240)  # soft limits to try; macOS may refuse more than its OPEN_MAX, the second
+FEW_FILES = 4096  # a student's tab with a terminal holds about a dozen descriptors
 
 
 def limit_self(limits: Limits) -> None:
@@ -39,13 +40,23 @@ def limit_process(pid: int, limits: Limits) -> None:
                 resource.prlimit(pid, kind, (most, most))
 
 
-def allow_open_files() -> None:
-    """Raise a low soft limit on open files. The default of macOS, 256, is too few for the connections of a class."""
+def allow_open_files() -> str:
+    """Raise the soft limit on open files, which children inherit. Return a warning if it is still too low for a class."""
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    if 0 <= soft < FEW_FILES:
-        wanted = OPEN_FILES if hard == resource.RLIM_INFINITY else min(hard, OPEN_FILES)
-        with suppress(ValueError, OSError):
-            resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
+    if soft == resource.RLIM_INFINITY:
+        return ""
+    for files in OPEN_FILES:
+        wanted = files if hard == resource.RLIM_INFINITY else min(hard, files)
+        if wanted > soft:
+            with suppress(ValueError, OSError):
+                resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
+                soft = wanted
+    if soft >= FEW_FILES:
+        return ""
+    return (
+        f"warning: each process can open only {soft} files, which is too few for a large class; raise the hard limit to"
+        f" at least {FEW_FILES} (`ulimit -Hn`, or LimitNOFILE in a systemd unit)"
+    )
 
 
 if __name__ == "__main__":

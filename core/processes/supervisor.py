@@ -99,6 +99,8 @@ class Supervisor:
         for number in STOP_SIGNALS:
             signal.signal(number, self._note_signal)
         signals, wakeup = os.pipe()
+        poll = select.poll()  # `select` fails on descriptors above 1,023
+        poll.register(signals, select.POLLIN)
         os.set_blocking(wakeup, False)
         signal.set_wakeup_fd(wakeup, warn_on_full_buffer=False)
         signal.signal(signal.SIGCHLD, lambda *_: None)  # only a signal with a handler is written to the pipe
@@ -118,7 +120,7 @@ class Supervisor:
                 self.look_after(child)
             now = time.monotonic()
             restarts_in = [child.due - now for child in self.children if child.process is None and not child.done]
-            if select.select([signals], [], [], max(0.0, min([POLL, *restarts_in])))[0]:
+            if poll.poll(1000 * max(0.0, min([POLL, *restarts_in]))):
                 os.read(signals, 1024)
         say("up", "stopping")
         self.end_all()

@@ -80,3 +80,27 @@ def test_windows_is_sent_to_wsl(monkeypatch):
         patch.setattr(sys, "platform", "win32")
         with pytest.raises(SystemExit, match="inside WSL 2"):
             cli.main()
+
+
+@pytest.mark.parametrize(
+    ("before", "system_cap", "after"),
+    [
+        ((1024, 524_288), 524_288, 65_536),
+        ((256, resource.RLIM_INFINITY), 10_240, 10_240),
+        ((1024, 2048), 2048, 2048),
+        ((100_000, 524_288), 524_288, 100_000),
+    ],
+)
+def test_the_limit_on_open_files_rises_as_far_as_the_system_allows(monkeypatch, before, system_cap, after):
+    applied = [before]
+
+    def set_limit(_kind, pair):
+        if pair[0] > system_cap:
+            raise ValueError
+        applied.append(pair)
+
+    monkeypatch.setattr(resource, "getrlimit", lambda _kind: before)
+    monkeypatch.setattr(resource, "setrlimit", set_limit)
+    warning = limits.allow_open_files()
+    assert applied[-1] == (after, before[1])
+    assert bool(warning) == (after < limits.FEW_FILES)

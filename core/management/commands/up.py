@@ -81,7 +81,8 @@ class Command(BaseCommand):
         if options["role"] and (options["web_processes"] or options["worker_processes"]):
             raise CommandError("--role starts one process; leave out --web-processes and --worker-processes")
         self.adopt(options)
-        allow_open_files()
+        if warning := allow_open_files():
+            self.say(warning)
         paths.prepare_for_children()
         if options["role"]:
             if options["role"] == "web":
