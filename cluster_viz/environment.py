@@ -11,6 +11,8 @@ from urllib.parse import quote, urlsplit
 
 import dj_database_url
 
+from cluster_viz.sockets import redis_socket
+
 UNITS = {"minutes": 60, "days": 86_400}
 DATABASE = "cluster-viz.sqlite3"  # in the data folder
 COUNT_MAX = 256
@@ -94,10 +96,13 @@ def database_url(url: str) -> dict[str, Any]:
 
 
 def redis_url(folder: Path) -> str:
-    """The server named by REDIS_URL, or the embedded one's socket in the data folder."""
+    """The server named by REDIS_URL, or the socket of the data folder's embedded server."""
     url = os.environ.get("REDIS_URL")
     if not url:
-        return f"unix://{quote(str(folder / 'redis.sock'))}"
+        try:
+            return f"unix://{quote(str(redis_socket(folder)))}"
+        except OSError as error:
+            raise refuse(f"cannot create a directory for the Redis socket ({error}); make /tmp writable") from None
     if urlsplit(url).scheme not in REDIS_SCHEMES:
         raise refuse("REDIS_URL is invalid; use the form redis://HOST:PORT/0 or unix:///PATH")
     return url

@@ -11,18 +11,18 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import redis
 
-SOCKET_BYTES_MAX = 107 if sys.platform == "linux" else 103  # of a Unix socket's path
+from cluster_viz import sockets
+
 PROGRAMS = ("redis-server", "valkey-server")
 OLDEST = 6  # the client speaks RESP3
 
 CONFIGURATION = """\
 port 0
-unixsocket {data}/redis.sock"
+unixsocket {socket}"
 unixsocketperm 700
 dir {data}"
 dbfilename redis.rdb
@@ -44,16 +44,11 @@ class NoRedis(Exception):
 
 def prepare(data: Path) -> list[str]:
     """Write the configuration into `data`; the server's command. Raises NoRedis."""
-    length = len(os.fsencode(data / "redis.sock"))
-    if length > SOCKET_BYTES_MAX:
-        raise NoRedis(
-            f"the path of the data folder is too long: its socket path needs {length} bytes, and the system allows"
-            f" {SOCKET_BYTES_MAX}; choose a shorter one with --data"
-        )
-
+    socket = sockets.redis_socket(data)
+    sockets.remove_stale(socket.parent)
     path = data / "redis.conf"
     path.touch(mode=0o600)
-    path.write_text(CONFIGURATION.format(data=quoted(str(data))))
+    path.write_text(CONFIGURATION.format(data=quoted(str(data)), socket=quoted(str(socket))))
     return [find_program(), str(path)]
 
 
