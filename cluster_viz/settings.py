@@ -38,6 +38,9 @@ SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = PUBLIC.origin is not None and PUBLI
 
 # daphne's WebSockets have a compiled helper for what browsers send, which is nothing here: 1.4 MiB in each process.
 os.environ.setdefault("AUTOBAHN_USE_NVX", "0")
+# `websockets` reads these at import. They leave the limit on a handshake to core.apiserver.http.serve.HEAD_MAX.
+os.environ.setdefault("WEBSOCKETS_MAX_LINE_LENGTH", "65536")
+os.environ.setdefault("WEBSOCKETS_MAX_NUM_HEADERS", "16384")
 # Loading the daphne app imports Twisted, which is a third of the time that a short command takes.
 SKIPS_DAPHNE = bool(instances.OWN.intersection(sys.argv[1:2])) or sys.argv[1:] == ["up", "--role", "beat"]
 INSTALLED_APPS = [

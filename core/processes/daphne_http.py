@@ -13,7 +13,7 @@ from typing import Any
 from daphne.http_protocol import HTTPFactory, WebRequest  # type: ignore[import-untyped]
 from twisted.web import http
 
-from core.apiserver.http.serve import DISCARD_SECONDS, HEAD_SECONDS, IDLE_SECONDS
+from core.apiserver.http.serve import DISCARD_SECONDS, HEAD_MAX, HEAD_SECONDS, IDLE_SECONDS
 
 BUFFER_BYTES = 16 * 1024  # a smaller body is stored whole; of a larger one, reading pauses when this much is unread
 
@@ -104,6 +104,7 @@ class BoundedChannel(http.HTTPChannel):
     """A connection that limits the time for a request head, and for discarding a refused body."""
 
     requestFactory = StreamingRequest
+    MAX_LENGTH = totalHeadersSize = HEAD_MAX
     transport: Any
     timer: Any = None
     is_discarding = owes_continue = False
@@ -118,6 +119,11 @@ class BoundedChannel(http.HTTPChannel):
         if self.line_mode and self.timer is None:
             self._abort_after(HEAD_SECONDS)
         super().dataReceived(data)
+
+    def lineLengthExceeded(self, line: bytes) -> None:
+        """Twisted would close the connection without a response."""
+        self.transport.write(b"HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n")
+        self.loseConnection()
 
     def allHeadersReceived(self) -> None:
         """From here on, only `IDLE_SECONDS` of silence end the request."""

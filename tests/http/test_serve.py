@@ -203,3 +203,22 @@ def test_a_head_waits_only_for_a_body_of_known_length(written: list[bytes], sent
     for data in written:
         transport.write(data)
     assert writes == sent
+
+
+@pytest.mark.parametrize(
+    ("length", "extra", "status"),
+    [(HEAD_MAX - 500, b"", b"403"), (HEAD_MAX + 500, b"", b"414"), (10, b"Transfer-Encoding: chunked\r\n", b"400")],
+)
+def test_every_handshake_gets_a_response(loop, length, extra, status):
+    async def refuse(scope, receive, send):
+        await send({"type": "websocket.close"})
+
+    line = Line()
+    protocol = WebSocketProtocol(Config(refuse, log_config=None), ServerState(), {}, _loop=loop)
+    protocol.connection_made(line)
+    protocol.data_received(
+        b"GET /exec?command=" + b"x" * length + b" HTTP/1.1\r\nHost: h\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+        b"Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n" + extra + b"\r\n"
+    )
+    loop.pass_time(0)
+    assert line.written.startswith(b"HTTP/1.1 " + status)

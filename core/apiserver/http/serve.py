@@ -155,6 +155,20 @@ class BoundedProtocol(HttpToolsProtocol):
 class WebSocketProtocol(WebSocketsSansIOProtocol):
     """A WebSocket connection that knows its client certificate, and whose handshake can be refused with a response."""
 
+    def data_received(self, data: bytes) -> None:
+        """Respond to a handshake that cannot be parsed. uvicorn would leave the client waiting."""
+        if self.handshake_initiated:
+            super().data_received(data)
+            return
+        self.conn.receive_data(data)
+        if self.conn.handshake_exc is None:
+            self.handle_events()
+            return
+        self.handshake_complete = self.close_sent = True
+        response = b"".join(self.conn.data_to_send())
+        self.transport.write(response or self.conn.reject(400, "Invalid WebSocket handshake.\n").serialize())
+        self.transport.close()
+
     def handle_connect(self, event: Request) -> None:
         """Hide the subprotocols from `websockets`, which refuses kubectl's `SPDY/3.1+portforward.k8s.io` for its slash."""
         self.offered = [name.strip() for line in event.headers.get_all(SUBPROTOCOLS) for name in line.split(",")]
