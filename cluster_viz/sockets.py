@@ -1,6 +1,6 @@
 """Where the Unix socket of the embedded Redis is: in a temporary directory that only its owner can enter.
 
-The data folder does not work everywhere: WSL cannot bind a socket on a Windows drive, and a socket's path is limited to about
+The data folder does not work everywhere: WSL cannot bind a socket on a Windows drive, and a path can have only about
 100 bytes. Each command derives the same path from the data folder. `TMPDIR` can differ between two shells, so it counts only
 if `/tmp` is not writable.
 """
@@ -45,7 +45,7 @@ def remove_stale(directory: Path) -> None:
             try:
                 probe.connect(str(path))
             except ConnectionRefusedError:
-                if path.stat().st_mtime < time.time() - STALE_SECONDS:
+                if path.stat().st_mtime < time.time() - STALE_SECONDS:  # noqa: TID251  not a component
                     path.unlink()
 
 

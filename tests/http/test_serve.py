@@ -221,4 +221,4 @@ def test_every_handshake_gets_a_response(loop, length, extra, status):
         b"Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n" + extra + b"\r\n"
     )
     loop.pass_time(0)
-    assert line.written.startswith(b"HTTP/1.1 " + status)
+    assert line.heard.startswith(b"HTTP/1.1 " + status)
