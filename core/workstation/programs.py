@@ -13,6 +13,7 @@ from core.kernel.scheduler import INTERNAL_ERROR
 from core.kubectl.cli.main import builtin_kubectl, kubectl
 from core.kubectl.helm import helm
 from core.language import marked, tr
+from core.models.refusals import refusal
 from core.workstation import history
 from core.workstation.editor import edit
 from core.workstation.limits import CLIENT_WAIT_SECONDS, CLIENTS_MAX, CLIENTS_PER_SECOND, HOME_BYTES, HOME_FILES
@@ -58,8 +59,12 @@ async def run_client(process: Program) -> None:
     except OSError as error:
         await process.write_error(f"{process.name}: {error.strerror or error}\n".encode())
         status = 1
-    except Exception:
+    except Exception as error:
         if process.host.runner.is_stopped:
+            return
+        if why := refusal(error):
+            await process.write_error(f"cluster-viz: {process.name}: {tr(why)}\n".encode())
+            await process.exit(1)
             return
         logger.exception("The workstation's program %s failed", process.name)
         await process.write_error(f"cluster-viz: {process.name}: internal error of the simulator\n".encode())
