@@ -205,3 +205,12 @@ def test_long_step_reports_percentages():
         now[0] += 0.25
         progress.advance(1)
     assert lines == ["copying", "copying: 50%", "copying: 100%"]
+
+
+@pytest.mark.parametrize("is_shared", [False, True])
+def test_restore_warns_if_its_logins_are_not_required(data, tmp_path, settings, capsys, django_user_model, is_shared):
+    django_user_model.objects.create(username="teacher", is_staff=True)
+    call_command("backup", tmp_path / "backup.zip")
+    settings.IS_SHARED = is_shared
+    call_command("restore", tmp_path / "backup.zip")
+    assert ("up --public-url" in capsys.readouterr().err) != is_shared

@@ -24,6 +24,7 @@ from core.dashboard.preloading import preload
 from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import keep_all
 from core.engine.lifecycle.suspension import resume_clocks
+from core.hosting.logins import unused_logins_warning
 from core.management.commands.demo import create_if_missing
 from core.models import Cluster
 from core.models.schema import newer_migrations, update_schema
@@ -92,6 +93,8 @@ class Command(BaseCommand):
         if settings.IS_SHARED:
             require_accounts(str(settings.PUBLIC.origin or ", ".join(settings.NAMES) or settings.HOST))
             self.say(sharing_notice())
+        elif warning := unused_logins_warning():
+            self.say(warning)
         self.choose_size()
         data = settings.DATA_DIR
         try:
