@@ -28,11 +28,13 @@ SESSION_SETTINGS = {
     "tcp_keepalives_idle": "2",
     "tcp_keepalives_interval": "1",
     "tcp_keepalives_count": "3",
-    "tcp_user_timeout": "5s",
     # For a process that is frozen on a live host. A worker that waits for its lock ends after 30 s.
     "idle_in_transaction_session_timeout": "25s",
 }
 CONFIGURE = "SELECT " + ", ".join(f"set_config('{name}', '{value}', false)" for name, value in SESSION_SETTINGS.items())
+# The probes stop while sent data is unacknowledged, and this timeout covers that case. It also ends a live client that is
+# slow to read a large result, so it applies only to transactions, which hold the locks.
+LIMIT_TRANSACTION = "SET LOCAL tcp_user_timeout = '5s'"
 
 
 @cache
@@ -156,8 +158,18 @@ class DatabaseWrapper(base.DatabaseWrapper):
             self.become_writer()
         try:
             super().set_autocommit(autocommit, force_begin_transaction_with_broken_autocommit)
+            if not autocommit:
+                self._limit_transaction()
         finally:
             self.return_if_idle()
+
+    def _limit_transaction(self) -> None:
+        try:
+            with self.wrap_database_errors:
+                self.connection.execute(LIMIT_TRANSACTION)
+        except BaseException:
+            self.close()  # Django has not entered the block, so nothing else would turn autocommit on again
+            raise
 
     def _cursor(self, name: str | None = None) -> Any:
         if not self._borrows:

@@ -65,7 +65,8 @@ def check_idle_threads_hold_nothing(threads: list[ThreadPoolExecutor], other: ps
     for work in (commit, roll_back, fail, lambda: query("SELECT 1"), transaction.get_autocommit):
         assert not any(thread.submit(holds_after, work).result() for thread in threads)
     assert other.execute("SELECT n FROM counter").fetchone() == (10,)
-    assert threads[0].submit(query, "SHOW tcp_user_timeout").result() == "5000"
+    assert threads[0].submit(query, "SHOW tcp_user_timeout").result() == "0"
+    assert threads[0].submit(transaction.atomic(query), "SHOW tcp_user_timeout").result() == "5000"
 
 
 def check_reads_pass_waiting_writers(threads: list[ThreadPoolExecutor], other: psycopg.Connection) -> None:
