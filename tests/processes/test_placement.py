@@ -22,8 +22,8 @@ CLUSTERS = range(30)
 
 
 class Workers:
-    def __init__(self, server: redis.Redis) -> None:
-        self.server, self.placement = server, Placement(server)
+    def __init__(self, server: redis.Redis, url) -> None:
+        self.server, self.placement = server, Placement(server, url)
 
     def start(self, *names: str) -> None:
         for name in names:
@@ -61,7 +61,7 @@ def workers(monkeypatch: pytest.MonkeyPatch) -> Iterator[Workers]:
     with redis_server() as url:
         line = Wakeups(url)
         eventually(lambda: answers(line))
-        yield Workers(line.redis)
+        yield Workers(line.redis, url)
         line.redis.close()
 
 
