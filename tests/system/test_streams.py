@@ -155,3 +155,15 @@ def test_a_stream_works_while_paused_and_ends_with_its_host(cluster):
         say(process, b"cat /tmp/kept\n", b"one\n")
         cluster.delete()
         say(process, b"", b"reset or deleted")
+
+
+@pytest.mark.system
+def test_a_long_command_works_up_to_the_limit_and_never_hangs(cluster):
+    def count(length, **environment):
+        arguments = ("exec", "box", "--", "sh", "-c", f"echo {'x' * length} | wc -c")
+        with running(cluster, *arguments, environment=environment) as process:
+            return process.communicate(timeout=30)[0], process.returncode
+
+    assert count(60_000) == (b"60001\n", 0)
+    assert count(100_000)[1] == 1
+    assert b"only over WebSocket" in count(60_000, KUBECTL_REMOTE_COMMAND_WEBSOCKETS="false")[0]
