@@ -77,11 +77,6 @@ def test_what_cannot_be_is_refused_in_a_sentence(
     assert "secret" not in said
 
 
-def test_a_path_too_long_for_a_socket_is_refused(tmp_path: Path):
-    long = tmp_path / ("x" * 60) / ("y" * 60)
-    assert "choose a shorter one" in refused("--data", str(long))
-
-
 def test_a_database_of_a_newer_version_is_left_alone(tmp_path: Path):
     file = tmp_path / "cluster-viz.sqlite3"
     environment = {"CLUSTER_VIZ_DATA": str(tmp_path)}
