@@ -5,7 +5,7 @@ from typing import Any
 
 from core.cost.span import Span
 from core.impairments import PARTITION, Links
-from core.journal.effects import Decoder
+from core.journal.effects import Decoder, link_of
 from core.journal.events import ComponentTurned, Effect, Intervened, RoleChanged
 from core.journal.fault_verbs import KILLED, NOSPACE, REMOVED
 from core.journal.reading import Entry
@@ -46,9 +46,9 @@ class ClusterState:
         return True
 
     def _apply(self, effect: Effect) -> None:
-        if effect.kind == PARTITION:
+        if link := link_of(effect):
             change = self.cuts.add if effect.is_active else self.cuts.discard
-            change(frozenset((effect.target, effect.peer)))
+            change(link)
         elif effect.kind == NOSPACE:
             self.is_full = effect.is_active
         elif effect.kind == REMOVED:

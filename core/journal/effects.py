@@ -9,7 +9,7 @@ from core.impairments import BY_VERB, ETCD, IMPAIRMENTS, NODES, PARTITION, BadAr
 from core.journal.events import Effect, Intervened
 from core.journal.fault_verbs import FAULT_VERBS, KILLED, NOSPACE, PAUSED, SPLIT, STOPPED, UNDO
 from core.journal.reading import Entry
-from core.models import DROP, HOLD, LOAD, NO_PREVOTE, SHORTAGE
+from core.models import DROP, HOLD, LOAD, NO_PREVOTE, SHORTAGE, cut_among
 
 Key = tuple[str, str, str]
 
@@ -32,10 +32,15 @@ ENDED_KINDS = {
 """For events without effects: the kinds of fault that each verb could end."""
 
 
+def link_of(effect: Effect) -> frozenset[str]:
+    """Return the ends of the link that an effect cuts or reconnects. Empty for any other effect."""
+    return next(iter(cut_among([effect._asdict()])), frozenset())
+
+
 def key_of(effect: Effect) -> Key:
     """Return what identifies a fault. A partition has the same key whichever end is its target."""
-    if effect.kind == PARTITION:
-        return effect.kind, min(effect.target, effect.peer), max(effect.target, effect.peer)
+    if link := link_of(effect):
+        return effect.kind, min(link), max(link)
     return effect.kind, effect.target, effect.peer
 
 

@@ -16,7 +16,7 @@ from typing import Any
 
 from core.impairments import APISERVER, ETCD, PARTITION
 from core.journal.actors import TEACHER
-from core.journal.effects import Decoder, Key, key_of
+from core.journal.effects import Decoder, Key, key_of, link_of
 from core.journal.events import (
     AdmissionSwitched,
     ComponentTurned,
@@ -292,7 +292,7 @@ class TeacherFaults:
 
     def cuts(self, real: Iterable[str]) -> list[str]:
         """Return the links that the student left cut."""
-        changed = {f"{one} {other}": each for (kind, one, other), each in self.active.items() if kind == PARTITION}
+        changed = {" ".join(sorted(link)): each for each in self.active.values() if (link := link_of(each.effect))}
         return [link for link in real if link not in changed] + [link for link in changed if changed[link].own]
 
     def fsync(self, real: Mapping[str, float]) -> dict[str, float]:

@@ -14,7 +14,9 @@ from math import inf
 from typing import Any, NamedTuple
 
 from core.kube.objects import Obj, controller_of, is_deleting
-from core.kube.requests import BY_CLIENT, BY_INSTRUCTOR
+from core.kube.pods import is_ready
+from core.kube.podsummary import summary
+from core.kube.requests import BY_CLIENT, BY_INSTRUCTOR, NODE
 from core.labs.teacher_faults import SERVICE, Override, TeacherFaults, places_of
 
 SYSTEM = "system:"  # the prefix of every component's user name
@@ -127,6 +129,8 @@ class TeacherWrites:
             return f"node/{name}" in places
         if resource != "pods" or self._student_touched.get(write.name, -inf) > override.time:
             return False
+        if write.actor.startswith(NODE) and write.name in self._student_touched and _is_starting(write):
+            return False
         return not places.isdisjoint((f"pod/{namespace}/{name}", f"node/{write.obj['spec'].get('nodeName')}"))
 
     def _add(self, write: Write, origin: Origin | None) -> None:
@@ -204,6 +208,11 @@ def _changes_more_than_metadata(write: Write) -> bool:
     if write.old is None or write.new is None or is_deleting(write.new):
         return True
     return write.old | {"metadata": None} != write.new | {"metadata": None}
+
+
+def _is_starting(write: Write) -> bool:
+    """Whether a kubelet reports a Pod's progress toward being ready for the first time."""
+    return write.old is not None and not is_ready(write.old) and not summary(write.obj).restarts
 
 
 def _with_status(own: Obj | None, real: Obj | None) -> Obj | None:

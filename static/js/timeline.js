@@ -26,8 +26,7 @@ const NOT_IN_LANE = [STATES.STOPPED, STATES.PAUSED, 'drop', 'load'];
 function changesOf([kind, target, peer, isActive]) {
   if (kind === 'removed') return [[target, false]];
   if (!UNDO_VERBS[kind] || NOT_IN_LANE.includes(kind)) return [];
-  const words = kind === 'partition' ? [target, peer].sort() : [target, kind, peer];
-  return [[words.filter(Boolean).join(' '), isActive]];
+  return [[[target, kind, peer].filter(Boolean).join(' '), isActive]];
 }
 
 /** Lane → what an entry does to it, as a list of [what, whether that begins]. */

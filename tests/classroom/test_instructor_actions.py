@@ -209,3 +209,9 @@ def test_kubeconfig_and_login_say_who_acts(client):
     assert is_instructor(client)
     assert Client.of(cluster, "").user.is_instructor
     assert LabRun.objects.get().has_teacher_faults
+
+
+@pytest.mark.parametrize("fault", ["delay node/worker-1 50ms", "delay service/default/kubernetes 50ms", "kill etcd-0"])
+def test_students_rollout_counts_during_a_fault(desk, fault):
+    play(desk, "kubectl scale deployment shop --replicas=6", "run 1s", f"push {fault}", "run 60s")
+    assert holds(desk, f"{SHOP}[0].status.readyReplicas == 6", f"{PODS}.size() == 6") == [True, True]

@@ -135,3 +135,18 @@ def test_effects(kind, verb):
         if effect.is_active:
             do(*undo_of(effect))
     assert state(world) == before & after
+
+
+@pytest.mark.parametrize("target", ["node/control-plane-1", "etcd-0"])
+def test_static_pods_end_as_the_student_left_them(target):
+    world = World(members=3, workers=1, layout="kubeadm")
+    world.run(30)
+
+    def overridden(verb):
+        act(world.cluster, verb, target, by=TEACHER, now=lambda _: world.now)
+        world.run(40)
+        faults = TeacherFaults.of(of_kinds(world.cluster.pk, 0, [Intervened.kind, "component"]))
+        return {name for _, name, _ in faults.active}
+
+    assert {target, "etcd-0"} <= overridden("kill")
+    assert overridden("restart") == set()

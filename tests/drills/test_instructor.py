@@ -1,0 +1,44 @@
+"""A check of a repair leaves out what an instructor did."""
+
+import pytest
+
+from core.engine.clock import ManualClock
+from core.faults import act
+from core.journal.actors import TEACHER
+from core.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
+from core.labs.drills.results import result_of
+from core.models import LabRun
+from tests.drills.test_runs import learner  # noqa: F401
+from tests.world import World
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+
+def world_of(run):
+    LabRun.objects.update(has_teacher_faults=True)
+    world = World.__new__(World)
+    world._live_in(run.cluster, ManualClock(run.cluster.clock_base))
+    return world
+
+
+def send(world, *words, **more):
+    (response,) = world.host.server.execute([Request(*words, user=ADMIN, cause=BY_INSTRUCTOR, **more)])
+    assert isinstance(response, dict)
+
+
+def test_instructors_repair_does_not_pass(learner):  # noqa: F811
+    values = learner.values
+    body = {"spec": {"selector": {"tier": values["tier"]}}}
+    service = "services", values["namespace"], values["app"]
+    send(world_of(learner.run), "patch", *service, body=body, patch_type=PatchType.MERGE)
+    learner.check()
+    assert learner.run.steps["repair"]["verdict"][0] == "now"
+
+
+def test_instructors_damage_does_not_fail_a_repair(learner):  # noqa: F811
+    learner.repair()
+    world = world_of(learner.run)
+    send(world, "delete", "deployments.apps", learner.values["namespace"], learner.values["app"])
+    act(world.cluster, "kill", "scheduler", by=TEACHER, now=lambda _: world.now)
+    learner.check()
+    assert result_of(learner.run).is_repaired
