@@ -4,6 +4,7 @@
 """
 
 from collections.abc import Mapping
+from typing import Any
 
 ANNOTATION = "cluster-viz.dev/"
 SETTINGS = {
@@ -16,6 +17,11 @@ SETTINGS = {
     "disk-growth": 1e6,
     "process-growth": 1e6,
 }
+
+
+def settings_of_image(application: Mapping[str, Any]) -> dict[str, float]:
+    """Return the settings that an image's description gives. An annotation overrides them."""
+    return {"memory-growth": application["memory_growth"]} if "memory_growth" in application else {}
 
 
 def settings_of(annotations: Mapping[str, str], container: str) -> dict[str, float]:

@@ -110,7 +110,7 @@ def image_of(reference: str, description: str) -> Image:
 def _described(reference: str, description: str) -> Image:
     parsed = _parse(reference)
     try:
-        return _build(parsed, entry_of(description), known=True)
+        return _build(parsed, entry_of(description, parsed.tag), known=True)
     except ValueError as error:
         name = configmap_name(parsed.repository)
         raise PullError(ERR_IMAGE_PULL, f"cluster-viz: {KEY} in the ConfigMap {name} is invalid: {error}") from None

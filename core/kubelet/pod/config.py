@@ -17,9 +17,9 @@ from core.kubelet.pod.refusals import Refused, check_paths, check_security, secu
 from core.kubelet.prober import probed_ports
 from core.network.pod_files import hosts_file, resolv_conf
 from core.runtime.accounts import user_of
-from core.runtime.annotations import settings_of
+from core.runtime.annotations import settings_of, settings_of_image
 from core.runtime.cgroups import limits_of
-from core.runtime.images import PullError, find_description, image_of
+from core.runtime.images import Image, PullError, find_description, image_of
 from core.runtime.machine import counts_of
 from core.runtime.records import ROOT, TERMINATION_LOG, Config
 from core.runtime.service_links import links_of
@@ -69,13 +69,13 @@ def config_of(look: Look, slot: Slot) -> Config:
         hosts=hosts_file(pod, ip),
         resolv_conf=resolv_conf(pod, look.settings.cluster_dns, look.settings.cluster_domain),
         oom_score_adj=adjustment(pod, slot.name, counts_of(look.node)["memory"]),
-        **_changeable(look, slot),
+        **_changeable(look, slot, image),
     )
 
 
 def updated(config: Config, look: Look, slot: Slot) -> Config:
     """`config` with what may change while the process runs as the pod has it now."""
-    wanted = _changeable(look, slot)
+    wanted = _changeable(look, slot, image_of(config.image, config.image_description))
     is_same = all(getattr(config, name) == value for name, value in wanted.items())
     return config if is_same else replace(config, **wanted)
 
@@ -87,14 +87,14 @@ def _completes(look: Look, slot: Slot) -> bool:
     return slot.kind is Kind.INIT or (slot.kind is Kind.MAIN and policy_of(look, slot) != "Always")
 
 
-def _changeable(look: Look, slot: Slot) -> dict[str, Any]:
+def _changeable(look: Look, slot: Slot, image: Image) -> dict[str, Any]:
     """What may change while the process runs, under the names of `Config`."""
     limits = limits_of(slot.spec)
     return {
         "cpu_request": limits.cpu_request,
         "cpu_limit": limits.cpu_limit,
         "memory_limit": limits.memory_limit,
-        "settings": settings_of(annotations_of(look.pod), slot.name),
+        "settings": settings_of_image(image.application) | settings_of(annotations_of(look.pod), slot.name),
     }
 
 

@@ -5,6 +5,7 @@ Start with: `described.py`.
 
 ENTRYPOINT = "entrypoint"
 STAND_IN, OWN_BINARY, OWN_TOOL = "stand-in/server", "stand-in", "stand-in/tool"
+SCRIPT = "described/script"
 STAND_IN_ENTRYPOINT = "stand-in/entrypoint"
 INTERPRETERS = frozenset({"irb", "java", "jshell", "node", "perl", "php", "python", "ruby"})
 WITH_OWN_FILES = frozenset(
@@ -14,12 +15,13 @@ WITH_OWN_FILES = frozenset(
 
 PROGRAMS: dict[str, str] = {
     "pause": "pause:main",
-    "hello": "standin:print_log",
+    "hello": "scripts:main",
     STAND_IN: "standin:serve",
     OWN_BINARY: "standin:own_binary",
     OWN_TOOL: "standin:own_tool",
     STAND_IN_ENTRYPOINT: "standin:entrypoint",
     "stand-in/connection": "standin:connection",
+    SCRIPT: "scripts:main",
     "described/connection": "described:connection",
     ENTRYPOINT: "entrypoints:main",
     "entrypoint/tool": "entrypoints:tool",

@@ -6,8 +6,9 @@ from typing import Any
 from core.kernel.calls import System
 from core.kernel.encoding import from_text
 from core.kernel.errors import Signal
+from core.kernel.state import CATCH
 from core.programs.http import Request, Response
-from core.programs.servers import listening, web
+from core.programs.servers import listening, scripts, web
 from core.programs.servers.lifecycle import (
     STOP_SIGNALS,
     is_running,
@@ -29,13 +30,35 @@ def run(system: System, listen: Callable[[], Sequence[int]]) -> int:
     """Start, wait and stop as the image's entry says. `listen` opens the ports and returns them."""
     application = system.spec.application
     if not is_running(system):
+        if application.get("start_seconds") and not _start_slowly(system, application["start_seconds"]):
+            return 0
         publish(system, started=(now := system.time()), requests=0)
         values = {"port": str(ports[0]) if (ports := listen()) else ""}
         system.write("".join(f"{fill(system, line, values, now)}\n" for line in application.get("log", ())))
         signals = (*STOP_SIGNALS, Signal[application.get("stop_signal", "TERM")])
         start_running(system, () if application.get("deaf") else signals)
-    next_signal(system)
+    _wait_for_signal(system)
+    if application.get("on_sigterm") == "drain":
+        system.stop_listening()
+        system.drain()
     return int(application.get("stop", 0))
+
+
+def _start_slowly(system: System, seconds: float) -> bool:
+    """Return False if a signal stops the server before it has started."""
+    for signal in () if system.spec.application.get("deaf") else STOP_SIGNALS:
+        system.signal(signal, CATCH)
+    return not next_signal(system, seconds)
+
+
+def _wait_for_signal(system: System) -> None:
+    """Publish the server's `age` whenever a response's `after` has passed. That makes lazy probes look again."""
+    before = 0.0
+    for age in sorted({each["after"] for each in system.spec.application.get("responses", ()) if each.get("after")}):
+        if next_signal(system, age - before):
+            return
+        publish(system, age=(before := age))
+    next_signal(system)
 
 
 def connection(system: System) -> None:
@@ -51,17 +74,37 @@ def connection(system: System) -> None:
 
 
 def _respond(system: System, request: Request, values: Mapping[str, str]) -> Response:
-    if (found := _response_for(system.spec.application, request)) is None:
+    if (found := _response_for(system, request)) is None:
         return web.text(web.NOT_FOUND, 404)
     if found.get("delay"):
         system.sleep(found["delay"])
-    body = fill(system, found.get("body", ""), values, system.time())
+    if "run" in found:
+        output, has_succeeded = scripts.run_for(system, request, found["run"])
+        if not has_succeeded:
+            return web.text(output, 500)
+        values = {**values, "output": output}
+    body = fill(system, found.get("body", "$output" if "run" in found else ""), values, system.time())
     return web.text(body, found.get("status", 200), from_text(found.get("type", web.PLAIN)))
 
 
-def _response_for(application: Mapping[str, Any], request: Request) -> Mapping[str, Any] | None:
+def _response_for(system: System, request: Request) -> Mapping[str, Any] | None:
+    application = system.spec.application
     of_tag = (each for each in application["responses"] if each.get("tag") in (None, application["tag"]))
-    return next((each for each in of_tag if _matches(each.get("path", "*"), request.path)), None)
+    of_path = (each for each in of_tag if _matches(each.get("path", "*"), request.path))
+    return next((each for each in of_path if _has_begun(system, each)), None)
+
+
+def _has_begun(system: System, response: Mapping[str, Any]) -> bool:
+    """Return whether a response's `after` and `after_requests` have passed. If not, count the request."""
+    if response.get("after") and (published(system, "age") or 0) < response["after"]:
+        return False
+    if not response.get("after_requests"):
+        return True
+    key = f"requests for {system.spec.application['responses'].index(response)}"
+    count = published(system, key) or 0
+    if count < response["after_requests"]:
+        publish(system, **{key: count + system.process.weight})
+    return bool(count >= response["after_requests"])
 
 
 def _matches(pattern: str, path: str) -> bool:

@@ -54,11 +54,6 @@ def own_tool(system: System) -> int:
     return 0
 
 
-def print_log(system: System) -> None:
-    """Print the image's lines, and end."""
-    system.write("".join(f"{line}\n" for line in system.spec.application.get("log", ())))
-
-
 def serve(system: System, ports: Sequence[int] = (), taken: str = "") -> int:
     """Listen until a signal arrives. `ports` replace those of the catalog, and `taken` is the error for one in use."""
     if "responses" in system.spec.application:

@@ -1,11 +1,13 @@
-"""Reads a description, and turns it into an entry like those of the catalog."""
+"""Reads a description, checks it, and applies the overrides of a tag."""
 
 import re
 import tomllib
+from fnmatch import fnmatchcase
 from typing import Any
 
-from core.runtime.descriptions.keys import BASE, IMAGE
-from core.runtime.descriptions.values import QUOTED_MAX, InvalidValue, Path, table
+from core.runtime.descriptions.entries import runs_server, to_entry
+from core.runtime.descriptions.keys import DESCRIPTION, OF_SERVER
+from core.runtime.descriptions.values import QUOTED_MAX, InvalidValue, Path
 
 KEY, SIZE_MAX = "image.toml", 64 << 10
 LINE_MARK = "--at-line-"
@@ -20,8 +22,11 @@ def parse(description: str) -> dict[str, Any]:
     """Return a description's converted values. Raises ValueError, which names the key and its line."""
     if len(description) > SIZE_MAX:
         raise ValueError(f"it is larger than {SIZE_MAX >> 10} KiB")
+    description = description.removeprefix("\ufeff")
     try:
-        given: dict[str, Any] = table(IMAGE)(tomllib.loads(description))
+        given: dict[str, Any] = DESCRIPTION(tomllib.loads(description))
+        _check_tags(given)
+        _check_server(given)
     except RecursionError:
         raise ValueError("it is nested too deeply") from None
     except InvalidValue as error:
@@ -29,12 +34,39 @@ def parse(description: str) -> dict[str, Any]:
     return given
 
 
-def entry_of(description: str) -> dict[str, Any]:
-    """Return the catalog entry for a description. Raises ValueError."""
+def entry_of(description: str, tag: str = "") -> dict[str, Any]:
+    """Return the catalog entry for one tag of a described image. Raises ValueError."""
     given = parse(description)
-    rules = [{"when": {name: ""}, "message": f"error: {name} is not set"} for name in given.get("required", ())]
-    fixed = {"base": BASE, "size": 10, "layers": 2, "has": ["bash", "curl"], "env_errors": rules}
-    return given | fixed | {"entrypoint": ["docker-entrypoint.sh"], "cmd": ["server"], "program": "server"}
+    for pattern, override in given.pop("by_tag", {}).items():
+        if fnmatchcase(tag, pattern):
+            given = _overridden(given, override)
+    return to_entry(given)
+
+
+def _overridden(given: dict[str, Any], override: dict[str, Any]) -> dict[str, Any]:
+    """A tag adds to tables, puts its responses first, and replaces all other values."""
+    merged = given | override
+    for key, value in override.items():
+        if isinstance(value, dict):
+            merged[key] = given.get(key, {}) | value
+        elif key == "responses":
+            merged[key] = [*value, *given.get(key, ())]
+    return merged
+
+
+def _check_tags(given: dict[str, Any]) -> None:
+    for pattern in given.get("by_tag", ()) if "tags" in given else ():
+        if not any(fnmatchcase(tag, pattern) for tag in given["tags"]):
+            raise InvalidValue("matches none of the image's tags", "by_tag", pattern)
+
+
+def _check_server(given: dict[str, Any]) -> None:
+    """Refuse keys that would have no effect. A tag's own script may replace the server of the other tags."""
+    parts = {(): given, **{("by_tag", tag): part for tag, part in given.get("by_tag", {}).items()}}
+    for path, part in parts.items():
+        unused = [key for key in OF_SERVER if key in part]
+        if unused and not runs_server(given | part):
+            raise InvalidValue('has no effect unless the script runs the command "server"', *path, unused[0])
 
 
 def _dotted(path: Path) -> str:

@@ -1,5 +1,6 @@
 """The types of a description's values. A type is a function that returns the converted value, or raises InvalidValue."""
 
+import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
@@ -30,11 +31,15 @@ def text(value: Any) -> str:
     return value
 
 
-def boolean(value: Any) -> bool:
-    """`true` or `false`."""
-    if not isinstance(value, bool):
-        raise InvalidValue("must be true or false, without quotation marks")
-    return value
+def matching(pattern: str, what: str) -> Type:
+    """A string that matches a regular expression. `what` describes it."""
+
+    def convert(value: Any) -> str:
+        if not re.fullmatch(pattern, text(value), re.ASCII):
+            raise InvalidValue(f"must be {what}")
+        return str(value)
+
+    return convert
 
 
 def whole(least: int, most: int) -> Type:
@@ -127,5 +132,7 @@ def _below(step: str | int, convert: Type, value: Any) -> Any:
 
 
 def _suggestion(key: str, keys: Mapping[str, Type]) -> str:
+    if key[:1].isdecimal():
+        return "put a name that contains a dot in quotation marks"
     close = get_close_matches(key[:QUOTED_MAX].lower(), keys, 1)
     return f'did you mean "{close[0]}"?' if close else f"choose from: {', '.join(keys)}"
