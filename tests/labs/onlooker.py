@@ -33,7 +33,7 @@ class Onlooker:
         return answer
 
     def look(self) -> None:
-        if self.desk.sitting is None:
+        if self.desk.player is None:
             return
         sitting = self.desk.at
         here = sitting.run.step

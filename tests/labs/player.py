@@ -14,9 +14,9 @@ from core.faults import VERBS
 from core.impairments import BY_VERB
 from core.labs.loading.loader import read_lab
 from core.labs.model.lab import Lab
+from core.labs.solutions.placeholders import Seen, named
 from core.why.silence import panel_of
 from tests.labs.hands import Mouse
-from tests.labs.naming import Seen, named
 from tests.machine import ClusterClient, Machine, eventually
 from tests.scenarios import transcript
 

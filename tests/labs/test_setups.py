@@ -5,7 +5,7 @@ import io
 import pytest
 
 from core.engine.history import forks
-from core.labs.drills import jobs
+from core.labs.runner import jobs
 from core.labs.runs import setup_runner
 from core.labs.runs.grading import grade
 from core.models import ClusterObject, Fault, JournalEntry

@@ -2,12 +2,13 @@
 
 import ast
 import re
+from dataclasses import astuple
 from pathlib import Path
 
 import pytest
 
 from core.engine.host_calls.registry import HANDLERS
-from core.labs.runs.activities import KINDS
+from core.labs.kinds import kinds, paths_of
 from core.programs.registry import PROGRAMS
 
 pytestmark = pytest.mark.long
@@ -47,6 +48,7 @@ ENTRIES = {
 
 NOT_READ = {
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
+    *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
     "core/apimachinery/gotypes.py: ALWAYS",  # two signs of a file format, named with the three that the code compares
     "core/apimachinery/gotypes.py: PRESENT",
     "core/engine/analysis/forecast.py: foretell",  # released, so they stay for callers outside this repository
@@ -137,7 +139,9 @@ def test_every_module_is_imported_by_the_program():
     known = {name for path in PROGRAM for name in imported(path)}
     known |= {target.partition(":")[0] for target in (*PROGRAMS.values(), *HANDLERS.values())}
     lazy = (path for file in LAZY for path in LAZY_IMPORT.findall(file.read_text()))
-    known |= {path.rpartition(".")[0] for path in (*KINDS, *lazy)}
+    known |= {path.rpartition(".")[0] for path in lazy}
+    parts = {path for kind in kinds().values() for path in astuple(kind)}
+    known |= parts | {path.rpartition(".")[0] for path in parts}
     modules = [path.relative_to(ROOT) for path in PROGRAM if path.stem != "__init__" and path.parent.name != "commands"]
     orphans = {str(path) for path in modules if ".".join(path.with_suffix("").parts) not in known}
     assert {path for path in orphans if not path.startswith(("bench/", "core/migrations/"))} == ENTRIES

@@ -7,6 +7,7 @@ from pathlib import Path
 from core.dashboard import gallery
 from core.kube.errors import ApiError
 from core.kubectl.manifest.documents import InvalidManifest, read
+from core.labs.authoring.check import check_of
 from core.labs.costs import too_costly
 from core.labs.expressions import TOO_COSTLY
 from core.labs.loading.loader import CARD, read_leniently
@@ -27,7 +28,7 @@ def check_lab(folder: Path, *, is_trusted: bool = False) -> tuple[Lab | None, li
         for expression in too_costly(lab):
             place, _, line = expression.place.rpartition(":")
             problems.append(BadLab(place or CARD, int(line or 1), TOO_COSTLY))
-        if not lab.drill:  # a drill's set-up tries its objects
+        if not check_of(lab).has_own_trial:
             problems += _rejections(folder)
     return lab, problems.in_order()
 

@@ -13,19 +13,13 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import IO
 
-from django.db import transaction
-
-from core.dashboard import gallery
-from core.engine.creation import clusters
+from core.labs.authoring.check import check_of
 from core.labs.authoring.checking import check_lab
 from core.labs.authoring.unzipping import FILES_MAX, LABS_MAX, PACKED_MAX, UNPACKED_MAX, BadPack, lab_files
-from core.labs.drills import jobs
-from core.labs.drills.drill_lab import DrillLab
 from core.labs.loading.loader import CARD, PLACE, folder_slug
 from core.labs.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
 from core.labs.model.lab import Lab
 from core.labs.parsing.fields import BYTES_MAX
-from core.models.turns import turn
 
 __all__ = [
     "BYTES_MAX",
@@ -118,21 +112,6 @@ def unpack(file: IO[bytes], folder: Path, default_name: str = "") -> list[Lab]:
 
 
 def try_out(lab: Lab) -> None:
-    """Create the lab's cluster and delete it in one transaction, so that no worker or page sees it. Raises BadPack.
-
-    A drill is set up in a separate process instead.
-    """
-    if lab.drill:
-        try:
-            jobs.set_up(DrillLab(lab))
-        except jobs.JobFailed as error:
-            raise BadPack(f"{lab.name}/{error}") from None
-        return
-    with turn(), transaction.atomic():
-        try:
-            clusters.delete(gallery.begin(lab.beginning, gallery.free_name("trial")))
-        except clusters.BadCluster as error:
-            refusal = f"{lab.name}/{CARD}: {error}"
-        else:
-            return
-    raise BadPack(refusal)  # after the commit: a rollback would give the cluster's number to the next one
+    """Start the lab once. Raises BadPack."""
+    if problem := check_of(lab).try_out():
+        raise BadPack(f"{lab.name}/{problem}")

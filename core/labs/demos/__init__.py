@@ -8,3 +8,10 @@ the scenes. To add a demo, add a text file to `shipped/`.
 
 Start with: `script.py`.
 """
+
+from core.labs.kinds import Kind
+
+KIND = Kind(
+    "demo",
+    urls="core.labs.demos.urls",
+)

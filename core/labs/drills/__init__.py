@@ -2,11 +2,11 @@
 
     drill, steps, goals, script     the model: the card, the four steps, a repair's goals, and `scripts.txt`
     reading                         what the lab loader does differently for a drill
-    virtual_cluster                 a cluster in virtual time, and scripts that run on it
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
     proofs                          what `drill check` and the tests prove about a drill
-    server, jobs                    the separate process in which those run, and its client
-    session, results, checks        a learner's run, its outcome, and the queue of checks
+    jobs, warm_up                   running those in the server of `core.labs.runner`
+    kind, urls                      the parts that `KIND` registers
+    session, results                a learner's run, and its outcome
     saving/                         *Save as drill*
     starting, page, views           starting a run, its column on the lab page, and the list
     practice, curricula, activity   progress, the CKA and CKAD weights, and drills as assignments
@@ -14,3 +14,16 @@
 
 Start with: `verdict.py`.
 """
+
+from core.labs.kinds import Kind
+
+KIND = Kind(
+    "drill",
+    format="core.labs.drills.reading.DrillFormat",
+    result="core.labs.drills.kind.DrillRules",
+    page="core.labs.drills.kind.DrillPage",
+    check="core.labs.drills.kind.DrillCheck",
+    activity="core.labs.drills.activity.DrillActivity",
+    urls="core.labs.drills.urls",
+    warm_up="core.labs.drills.warm_up.warm_up",
+)

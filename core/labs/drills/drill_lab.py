@@ -2,6 +2,7 @@
 
 from typing import cast
 
+from core.labs.drills.drill import Drill
 from core.labs.drills.steps import Cause, Debrief, Repair, Ticket
 from core.labs.drills.verdict import Expectations
 from core.labs.model.lab import Lab
@@ -12,7 +13,8 @@ class DrillLab:
 
     def __init__(self, lab: Lab) -> None:
         assert lab.drill is not None, "callers pass only drills"
-        self.lab, self.card, self.scripts = lab, lab.drill, lab.drill.scripts
+        self.card: Drill = lab.drill
+        self.lab, self.scripts = lab, self.card.scripts
         self.ticket, self.cause, self.repair, self.debrief = cast("tuple[Ticket, Cause, Repair, Debrief]", lab.steps)
 
     def expectations(self, opened: float) -> Expectations:

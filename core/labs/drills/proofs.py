@@ -4,7 +4,6 @@ import json
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import NamedTuple
 
 from core.kube.objects import Obj
 from core.kube.requests import Request
@@ -17,20 +16,13 @@ from core.labs.drills.verdict import STAGES, Check
 from core.labs.expressions import BadExpression
 from core.labs.loading.loader import CARD, LESSON, read_lab
 from core.labs.parsing.fields import BadLab
+from core.labs.runner.jobs import Note
 from core.labs.runner.scenario import Exchange
-from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
+from core.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
 
-START = 1_767_225_600.0  # 2026-01-01T00:00:00Z
 REPAIRS_MIN = 2
 SEEDS = [1, 2, 3]  # that `drill check` proves by default
 UNTOUCHED = "the untouched cluster"
-
-
-class Note(NamedTuple):
-    """A problem of the drill, or a part of the transcript."""
-
-    text: str
-    is_problem: bool = True
 
 
 def prove(folder: Path, seed: int) -> Iterator[Note]:

@@ -1,17 +1,25 @@
 """What the lab loader does differently for a drill: defaults, variants, namespaces and `scripts.txt`."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
+from typing import ClassVar
 
 from core.dashboard.gallery import row_of
 from core.kube.objects import Obj
+from core.labs.drills import KIND
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS, Drill
+from core.labs.drills.goals import Criteria, Goal
 from core.labs.drills.script import SCRIPTS, read_scripts
-from core.labs.drills.steps import DRILL_STEPS, DrillStep
+from core.labs.drills.steps import DRILL_STEPS, Cause, Clue, Debrief, Repair
+from core.labs.loading.format import Format, ReadObjects
+from core.labs.model.lab import Lab
 from core.labs.model.step import Step
 from core.labs.parsing.fields import BadLab, Fields, find_file, text_of
+from core.labs.parsing.translations import Text
 from core.labs.parsing.variants import VARIABLE, read_variant
+from core.labs.steps import Broken
 
 MINUTES = {"easy": 10, "medium": 15, "hard": 25}
 DEFAULTS = {"members": 1, "workers": 2, "layout": "terminal", "level": "overview"}
@@ -19,6 +27,57 @@ WORKERS_MAX = 10
 NUMBER = re.compile(r"\d{1,6}(?=-)")
 BUILT_IN_NAMESPACES = frozenset({"default", "kube-system", "kube-public", "kube-node-lease"})
 KINDS = [kind.kind for kind in DRILL_STEPS]
+
+
+class DrillFormat(Format):
+    """The files of one variant of a drill."""
+
+    steps = DRILL_STEPS
+    texts: ClassVar[Mapping[type, tuple[str, ...]]] = {
+        Cause: ("cause", "others"),
+        Repair: ("criteria",),
+        Criteria: ("wants",),
+        Debrief: ("path", "prevention"),
+        Goal: ("say",),
+        Clue: ("say",),
+    }
+    files = (SCRIPTS,)
+    catalog = Path(__file__).parent / "catalogue"
+    marker = "domain"
+    has_variants = True
+
+    def __init__(self, folder: Path, card: Fields | None, seed: int) -> None:
+        drill = read_drill(folder, card, seed) if card else None
+        assert drill is not None, "the card has the marker"
+        self.drill = drill
+
+    def lesson(self, place: str, text: str) -> str:
+        """Replace the variables."""
+        return self.drill.variant.fill_all(place, text)
+
+    def translation(self, text: str) -> str:
+        """Replace the variables."""
+        return self.drill.variant.fill(text)
+
+    def objects(self, place: str, manifest: str, line: int, read: ReadObjects) -> tuple[Obj, ...]:
+        """Read the manifest once for each value of `{{each}}`."""
+        manifests = dict.fromkeys(each.fill_all(place, manifest, line) for each in self.drill.variant.for_each())
+        return arranged([obj for text in manifests for obj in read(text, line)], self.drill.namespace)
+
+    def check_steps(self, place: str, found: Sequence[Step]) -> None:
+        """A broken step has already been reported."""
+        if not any(isinstance(step, Broken) for step in found):
+            check_kinds(place, found, self.drill)
+
+    def complete(self, lab: Lab) -> Lab:
+        """Add the drill's card and scripts."""
+        return replace(lab, kind=KIND.name, drill=self.drill)
+
+    @classmethod
+    def source_texts(cls, lab: Lab, lesson: str, texts_with: Callable[[str], list[Text]]) -> list[Text]:
+        """Keep the variables in the texts."""
+        stand_ins = lab.drill.variant.stand_ins()
+        return [text._replace(words=stand_ins.unfill(text.words)) for text in texts_with(stand_ins.fill(lesson))]
 
 
 def read_drill(folder: Path, card: Fields, seed: int) -> Drill | None:
@@ -46,11 +105,9 @@ def read_drill(folder: Path, card: Fields, seed: int) -> Drill | None:
 
 
 def check_kinds(place: str, steps: Sequence[Step], drill: Drill | None) -> None:
-    """Raise BadLab unless a drill has its four steps, and a lab none of them."""
+    """Raise BadLab unless a drill has its four steps."""
     if drill and [step.kind for step in steps] != KINDS:
         raise BadLab(place, 1, f"a drill must have these steps, in this order: {', '.join(KINDS)}")
-    if not drill and (found := [step.kind for step in steps if isinstance(step, DrillStep)]):
-        raise BadLab(place, 1, f"only a drill can have a {found[0]} step; add 'domain' to lab.yaml")
 
 
 def arranged(objects: Sequence[Obj], namespace: str) -> tuple[Obj, ...]:

@@ -1,34 +1,19 @@
-"""Parses set-up scripts, and the sections of a drill's `scripts.txt`. `virtual_cluster.py` runs them."""
+"""Parses the sections of a drill's `scripts.txt`."""
 
 import re
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from core.engine.injection.dispatch import VERBS
 from core.labs.parsing.problems import BadLab, Problems
-from core.labs.runner.actions import read_action
-from core.labs.runner.scenario import Exchange, parse
+from core.labs.runner.script import ACTIONS, NO_COMMAND, Script, is_action, read_script
+
+__all__ = ["ACTIONS", "NO_COMMAND", "SCRIPTS", "DrillScripts", "Script", "is_action", "read_script", "read_scripts"]
 
 SCRIPTS = "scripts.txt"
-ACTIONS = frozenset({"run", "within", "let", *VERBS})
-"""The first words of the commands that demo scripts also have. Any other command runs in the shell."""
 HEADING = re.compile(r"== *(?:(setup|symptom)|(repair|shortcut): *(\S.*?)) *")
 FAILS = "fails "
-
-NO_COMMAND = "expected a command that starts with `> `"
 BAD_HEADING = "expected `== setup`, `== symptom`, `== repair: NAME` or `== shortcut: NAME`"
 NO_FAILS = "a shortcut must end with `> fails TEXT`, where TEXT is a part of the sentence that the check reports"
-
-
-@dataclass(frozen=True, slots=True)
-class Script:
-    """Commands from the file `place`. `fails` is a part of the sentence with which a shortcut must fail."""
-
-    place: str
-    line: int = 1
-    commands: tuple[Exchange, ...] = ()
-    name: str = ""
-    fails: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,21 +24,6 @@ class DrillScripts:
     symptom: Script
     repairs: tuple[Script, ...]
     shortcuts: tuple[Script, ...]
-
-
-def read_script(place: str, text: str, line: int = 1) -> Script:
-    """Parse commands that start at `line` of the file `place`. Raises BadLab."""
-    commands, problems = [], Problems()
-    for exchange in parse(text):
-        exchange.line += line - 1
-        if exchange.command:
-            commands.append(exchange)
-            with problems.collecting():
-                _check_action(place, exchange)
-        elif exchange.given or any(each.strip() and not each.startswith("#") for each in exchange.expected):
-            problems.append(BadLab(place, exchange.line, NO_COMMAND))
-    problems.raise_any()
-    return Script(place, line, tuple(commands))
 
 
 def read_scripts(text: str) -> DrillScripts:
@@ -76,19 +46,6 @@ def read_scripts(text: str) -> DrillScripts:
     problems.raise_any()
     setup, symptom = (next(iter(sections[name]), Script(SCRIPTS)) for name in ("setup", "symptom"))
     return DrillScripts(setup, symptom, tuple(sections["repair"]), tuple(sections["shortcut"]))
-
-
-def is_action(command: str) -> bool:
-    """Return whether a command is one of ACTIONS."""
-    return command.partition(" ")[0] in ACTIONS
-
-
-def _check_action(place: str, exchange: Exchange) -> None:
-    try:
-        if is_action(exchange.command):
-            read_action(exchange)
-    except ValueError as error:
-        raise BadLab(place, exchange.line, str(error)) from None
 
 
 def _shortcut(script: Script) -> Script:

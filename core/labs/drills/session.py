@@ -15,19 +15,20 @@ from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import Mark
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.results import DrillResult, is_drill, result_of
+from core.labs.drills.results import DrillResult, result_of
 from core.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
-from core.labs.loading.registry import UnknownLab, lab_named
-from core.labs.model.lab import Beginning, Lab
+from core.labs.model.lab import Lab
 from core.labs.records import Record, hidden_parts, record_of
 from core.labs.runner import checks
 from core.labs.runner.virtual_cluster import state_of
 from core.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
-from core.labs.steps import Broken
+from core.labs.runs.result import lab_of
 from core.labs.teacher_undo import without_instructor
 from core.language import phrase, tr
 from core.models import Cluster, DrillEvent, ExamTask, LabRun
 from core.models.turns import turn
+
+__all__ = ["NOT_EVALUATED", "PASSED", "UNAVAILABLE", "DrillSession", "lab_of"]
 
 logger = logging.getLogger(__name__)
 
@@ -38,20 +39,6 @@ TOO_LATE = phrase("You have opened the debrief, which names the cause.")
 NOT_IN_EXAM = phrase("Hints, checks and the debrief are unavailable until the exam ends.")
 TIME_IS_UP = phrase("The exam has ended.")
 UNAVAILABLE = phrase("the drill {name!r} was removed or has an error; your results are kept")
-
-
-def lab_of(run: LabRun) -> Lab:
-    """Return the lab of a run, or its variant of a drill. Raises UnknownLab.
-
-    A drill that cannot be read becomes a lab that says so, because the learner still needs the page of the cluster.
-    """
-    try:
-        return lab_named(run.lab, run.cluster.seed)
-    except UnknownLab:
-        if not is_drill(run):
-            raise
-    steps = (Broken.instead(1, UNAVAILABLE.format(name=run.lab)),)
-    return Lab(run.lab, run.lab, "", 0, (), (), (), (), Beginning(0, 0, "", ()), steps, "")
 
 
 class DrillSession:

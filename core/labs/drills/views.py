@@ -4,10 +4,10 @@ from collections.abc import Mapping
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.module_loading import import_string
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods
 
-from core.dashboard.access.visitor import visitor_of
 from core.engine.creation.clusters import BadCluster
 from core.labs.drills import jobs, practice
 from core.labs.drills.curricula import WEIGHTS
@@ -15,14 +15,11 @@ from core.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.labs.drills.post_mortem import post_mortem
 from core.labs.drills.session import DrillSession, lab_of
 from core.labs.drills.starting import NOT_SET_UP, SEED_MAX, drill_named, parse_seed, start_drill
-from core.labs.exams.results import result_of_exam
-from core.labs.game_days import views as game_days
+from core.labs.kinds import paths_of
 from core.labs.loading.registry import UnknownLab, drill_catalog
 from core.labs.runs.progress import own_runs
 from core.language import retold, tr
-from core.models import Exam, LabRun
-
-EXAMS_SHOWN = 5
+from core.models import LabRun
 
 
 @ensure_csrf_cookie
@@ -33,7 +30,6 @@ def drill_list(request: HttpRequest) -> HttpResponse:
     catalog, filters = drill_catalog(), request.GET.dict()
     drills = practice.progress_of(catalog.labs.values(), list(own_runs(request).filter(exam_task=None)))
     domains = practice.by_domain(drills)
-    exams = Exam.objects.filter(owner=visitor_of(request).user, student=None).order_by("-pk")[:EXAMS_SHOWN]
     options: dict[str, Mapping[str, str]] = {"domain": DOMAINS, "difficulty": DIFFICULTIES, "status": practice.STATUSES}
     context = {
         "drills": practice.matching(drills, filters),
@@ -41,12 +37,13 @@ def drill_list(request: HttpRequest) -> HttpResponse:
         "solved": sum(domain.solved for domain in domains.values()),
         "next": practice.suggestion(drills),
         "curricula": {name: [domains[domain] for domain in weights] for name, weights in WEIGHTS.items()},
-        "exams": [(exam, result_of_exam(exam)) for exam in exams],
         "filters": filters,
         "options": {name: {value: tr(title) for value, title in titles.items()} for name, titles in options.items()},
         "problems": catalog.problems,
     }
-    return render(request, "drills/list.html", context | game_days.list_context(request))
+    for path in paths_of("practice").values():
+        context |= import_string(path)(request)
+    return render(request, "drills/list.html", context)
 
 
 @ensure_csrf_cookie

@@ -1,12 +1,11 @@
 """Runs a built-in drill once in the server process, whose children then inherit the imports and caches."""
 
 from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.proofs import START
 from core.labs.drills.setup import set_up
 from core.labs.drills.verdict import Check
 from core.labs.loading.loader import read_lab
 from core.labs.loading.registry import DRILLS
-from core.labs.runner.virtual_cluster import VirtualCluster
+from core.labs.runner.virtual_cluster import START, VirtualCluster
 
 SAMPLE = DRILLS / "37-service-unreachable"
 

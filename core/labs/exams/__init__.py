@@ -9,3 +9,12 @@
 
 Start with: `running.py`.
 """
+
+from core.labs.kinds import Kind
+
+KIND = Kind(
+    "exam",
+    activity="core.labs.exams.activity.ExamActivity",
+    urls="core.labs.exams.urls",
+    practice="core.labs.exams.views.list_context",
+)

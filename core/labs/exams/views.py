@@ -26,6 +26,8 @@ from core.labs.loading.registry import drill_catalog
 from core.language import retold, tr
 from core.models import Exam
 
+EXAMS_SHOWN = 5
+
 
 @ensure_csrf_cookie
 @require_http_methods(["GET", "POST"])
@@ -108,3 +110,9 @@ def _own_exam(request: HttpRequest, exam_id: int) -> Exam:
         raise Http404
     ending.end_if_due(exam)
     return exam
+
+
+def list_context(request: HttpRequest) -> dict[str, Any]:
+    """Return the visitor's newest exams, for the list of drills."""
+    exams = Exam.objects.filter(owner=visitor_of(request).user, student=None).order_by("-pk")[:EXAMS_SHOWN]
+    return {"exams": [(exam, result_of_exam(exam)) for exam in exams]}

@@ -6,7 +6,20 @@
     measuring, proofs       the experiment on a copy of the cluster, and what `drill check` proves with it
     starting, session       starting a game day, and a learner's runs
     page, chart, views      the lab column, the list and the comparison of two runs
+    format, kind, urls      the parts that `KIND` registers
     activity                game days as assignments, and the ranking of a class
 
 Start with: `measuring.py`.
 """
+
+from core.labs.kinds import Kind
+
+KIND = Kind(
+    "game-day",
+    format="core.labs.game_days.format.GameDayFormat",
+    page="core.labs.game_days.kind.GameDayPage",
+    check="core.labs.game_days.kind.GameDayCheck",
+    activity="core.labs.game_days.activity.GameDayActivity",
+    urls="core.labs.game_days.urls",
+    practice="core.labs.game_days.views.list_context",
+)

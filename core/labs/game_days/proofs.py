@@ -9,8 +9,6 @@ from typing import NamedTuple
 
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.labs.drills import jobs
-from core.labs.drills.proofs import START, Note
-from core.labs.drills.script import Script, read_script
 from core.labs.game_days.budget import Result
 from core.labs.game_days.measuring import measure
 from core.labs.game_days.starting import first_state
@@ -18,6 +16,9 @@ from core.labs.game_days.step import Experiment
 from core.labs.loading.loader import LESSON, read_lab
 from core.labs.model.lab import Lab
 from core.labs.parsing.fields import BadLab, text_of
+from core.labs.runner.jobs import Note
+from core.labs.runner.script import Script, read_script
+from core.labs.runner.virtual_cluster import START
 
 DESIGNS = "designs.txt"
 HEADING = re.compile(r"== *(meets|misses)(?: +(\d{1,6})\.\.(\d{1,6})%)?: *(\S.*?) *")

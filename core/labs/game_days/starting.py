@@ -9,12 +9,12 @@ from core.engine.lifecycle.checkpoint import Checkpoint
 from core.journal.events import Continued
 from core.kube.wellknown import ZONE
 from core.labs.drills import jobs
-from core.labs.drills.script import read_script
 from core.labs.drills.setup import set_up
 from core.labs.drills.starting import DRAWN_MAX
 from core.labs.game_days.step import Experiment
 from core.labs.loading.loader import LESSON
 from core.labs.model.lab import Lab
+from core.labs.runner.script import read_script
 from core.labs.runs.lab_run import LabSession
 from core.models import LabRun
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from core.labs.loading.format import formats
 from core.labs.model.lab import find_step
 from core.labs.parsing.fields import read_fields
 from core.labs.parsing.pictures import BadPicture, Picture
@@ -31,6 +32,7 @@ class LessonReader:
 
     def read(self, text: str) -> tuple[Step, ...]:
         """Return the steps. Raises BadLab if the text has none."""
+        formats()  # registers their steps
         lines = text.splitlines()
         found = split_lesson(LESSON, lines, KINDS)
         if len(found) > STEPS_MAX:

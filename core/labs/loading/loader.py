@@ -7,7 +7,7 @@ invalid step is replaced with one that displays the error, and the other steps s
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -18,8 +18,7 @@ from core.engine.creation.clusters import BadCluster, check_shape
 from core.kube.objects import Obj
 from core.kubectl.manifest.checking import check
 from core.kubectl.manifest.documents import read
-from core.labs.drills.drill import Drill
-from core.labs.drills.reading import arranged, check_kinds, read_drill
+from core.labs.loading.format import Format, formats, kind_of
 from core.labs.loading.lesson import LESSON, STEPS_MAX, LessonReader
 from core.labs.loading.translatable import texts_of
 from core.labs.model import hidden_parts
@@ -47,7 +46,6 @@ __all__ = [
 
 CARD = "lab.yaml"
 PLACE = re.compile(r"^\d+-")
-DOMAIN = re.compile(r"^domain:", re.MULTILINE)
 SHAPE: dict[str, Any] = {"members": 3, "workers": 3, "profile": "classroom", "layout": "managed"}
 FIELD_NAMES = {"layout": "cluster_layout"}  # the field `layout` arranges the panes
 
@@ -74,24 +72,25 @@ def read_lab(folder: Path, *, is_strict: bool = True, seed: int = 0) -> Lab:
 
 def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, seed: int = 0) -> Lab | None:
     """Add all errors to `problems`, and return the lab as far as it can be read."""
-    card_text, card, drill = "", None, None
+    card_text, card = "", None
     with problems.collecting():
         card_text = text_of(folder / CARD)
         card = read_fields(folder / CARD, split_card(card_text)[0], problems=problems)
-    if DOMAIN.search(card_text) if card is None else card.has("domain"):
-        with problems.collecting():
-            drill = read_drill(folder, card, seed) if card else None
-        if drill is None:  # without its variables, the rest cannot be parsed
-            return None
-    reader = LessonReader(problems, is_strict or drill is not None, folder)
+    format_class, files = _format_of(card, card_text), None
+    with problems.collecting():
+        files = None if card is None and format_class.marker else format_class(folder, card, seed)
+    if files is None:  # without the kind's own fields, the rest cannot be parsed
+        return None
+    reader = LessonReader(problems, is_strict or files.has_variants, folder)
     lesson, steps, objects = "", tuple[Step, ...](), tuple[Obj, ...]()
     with problems.collecting():
         lesson = text_of(folder / LESSON)
-        steps = reader.read(drill.variant.fill_all(LESSON, lesson) if drill else lesson)
-        if not (drill and any(isinstance(step, Broken) for step in steps)):
-            check_kinds(LESSON, steps, drill)
+        steps = reader.read(files.lesson(LESSON, lesson))
+        files.check_steps(LESSON, steps)
+        _check_marker(files, steps)
     with problems.collecting():
-        objects = _initial_objects(card_text, drill)
+        _, manifest, line = split_card(card_text)
+        objects = files.objects(CARD, manifest, line, partial(read_objects, CARD))
     if card is None:
         return None
     defaults = Presentation.read(card)
@@ -108,30 +107,37 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
         beginning=_beginning(card, objects),
         steps=steps,
         edition=sha256(f"{card_text}{lesson}".encode()).hexdigest()[:12],
-        drill=drill,
+        kind=kind_of(steps),
         pictures=reader.pictures,
     )
     problems += _unknown_parts(card, lab)
     card.end()
-    return replace(lab, translations=read_translations(folder, texts_of(lab), drill.variant.fill if drill else str))
+    return files.complete(replace(lab, translations=read_translations(folder, texts_of(lab), files.translation)))
 
 
-def _initial_objects(card_text: str, drill: Drill | None) -> tuple[Obj, ...]:
-    _, manifest, line = split_card(card_text)
-    if drill is None:
-        return read_objects(CARD, manifest, line)
-    manifests = dict.fromkeys(each.fill_all(CARD, manifest, line) for each in drill.variant.for_each())
-    return arranged([obj for text in manifests for obj in read_objects(CARD, text, line)], drill.namespace)
+def _format_of(card: Fields | None, card_text: str) -> type[Format]:
+    """Return the format whose marker `lab.yaml` has, even if its YAML is invalid."""
+    for each in formats().values():
+        if each.marker and (card.has(each.marker) if card else re.search(rf"(?m)^{each.marker}:", card_text)):
+            return each
+    return Format
+
+
+def _check_marker(files: Format, steps: tuple[Step, ...]) -> None:
+    for name, other in formats().items():
+        found = [step.kind for step in steps if isinstance(step, other.steps)]
+        if found and other.marker not in ("", files.marker):
+            raise BadLab(LESSON, 1, f"only a {name} can have a {found[0]} step; add {other.marker!r} to {CARD}")
 
 
 def source_texts(folder: Path) -> list[Text]:
     """Return the texts that a translator sees. Those of a drill keep their variables. Raises BadLab."""
     lab = read_lab(folder)
-    if lab.drill is None:
-        return texts_of(lab)
-    stand_ins = lab.drill.variant.stand_ins()
-    texts = texts_of(replace(lab, steps=read_steps(stand_ins.fill(text_of(folder / LESSON)))))
-    return [text._replace(words=stand_ins.unfill(text.words)) for text in texts]
+
+    def texts_with(lesson: str) -> list[Text]:
+        return texts_of(replace(lab, steps=read_steps(lesson)))
+
+    return formats()[lab.kind].source_texts(lab, text_of(folder / LESSON), texts_with)
 
 
 def read_steps(text: str, *, is_strict: bool = True) -> tuple[Step, ...]:

@@ -17,8 +17,9 @@ from typing import NamedTuple
 from django.conf import settings
 from django.http import Http404
 
-from core.labs.drills.script import SCRIPTS
+from core.labs.kinds import LAB
 from core.labs.loading.curriculum import ORDER
+from core.labs.loading.format import formats
 from core.labs.loading.loader import CARD, LESSON, folder_slug, lab_name, read_lab
 from core.labs.model.lab import Lab
 from core.labs.parsing.fields import BadLab, find_file
@@ -29,7 +30,7 @@ from core.language import phrase, tr
 CATALOGUE = Path(__file__).parents[1] / "catalogue"
 DRILLS = Path(__file__).parents[1] / "drills" / "catalogue"
 GAME_DAYS = Path(__file__).parents[1] / "game_days" / "catalogue"
-PARTS = (CARD, LESSON, SCRIPTS, *FILES.values())
+PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
 RECHECK = 1.0  # wall seconds for which `is_current` relies on the last look at a lab's files
 LOOKUPS_MAX = 256
 FOLDERS_MAX = 10  # of one lab that are watched for changes
@@ -73,7 +74,7 @@ def lab_names() -> list[str]:
 
 
 def _is_plain(lab: Lab) -> bool:
-    return not (lab.drill or lab.experiment)
+    return lab.kind == LAB.name
 
 
 def drill_catalog() -> LabCatalog:
@@ -111,7 +112,7 @@ def lab_named(name: str, seed: int = 0) -> Lab:
     """Return a lab, or a variant of a drill. Raises UnknownLab. It reads only the folders with that name."""
     for folder in folders(name):
         lab = _read(folder, _written(folder))
-        if isinstance(lab, Lab) and lab.drill and seed:
+        if isinstance(lab, Lab) and seed and formats()[lab.kind].has_variants:
             lab = _read(folder, _written(folder), seed)
         if isinstance(lab, Lab) and lab.name == name:
             if len(_lookups) >= LOOKUPS_MAX:
@@ -135,8 +136,9 @@ def is_current(lab: Lab) -> bool:
 def folders(ending: str = "") -> Iterator[Path]:
     """Yield every folder of a lab or drill whose name has this `ending`, in the order of the catalog."""
     yield from builtin_folders(ending)
-    yield from _folders_in(DRILLS, ending)
-    yield from _folders_in(GAME_DAYS, ending)
+    for each in formats().values():
+        if each.catalog:
+            yield from _folders_in(each.catalog, ending)
     yield from _added_folders(ending)
 
 

@@ -1,12 +1,11 @@
 """Lists the texts of a lab that can be translated. All other fields are the same in every language."""
 
 from collections.abc import Iterator, Mapping
+from functools import cache
 
 from core.labs.answer_types import Choice, Number, Order
 from core.labs.clauses import Must, Never
-from core.labs.drills.goals import Criteria, Goal
-from core.labs.drills.steps import Cause, Clue, Debrief, Repair
-from core.labs.game_days.step import Experiment
+from core.labs.loading.format import formats
 from core.labs.model.lab import Lab, Misconception
 from core.labs.model.step import Step
 from core.labs.parsing.translations import Text
@@ -33,13 +32,8 @@ SAID: dict[type, tuple[str, ...]] = {
     ActStep: ("wants",),
     Build: ("code", "table"),
     Table: ("worlds",),
-    Cause: ("cause", "others"),
-    Repair: ("criteria",),
-    Criteria: ("wants",),
-    Debrief: ("path", "prevention"),
-    Experiment: ("rules", "wants"),
     World: ("name", "wants"),
-    **dict.fromkeys((Must, Never, Want, Goal, Clue), ("say",)),
+    **dict.fromkeys((Must, Never, Want), ("say",)),
 }
 """Class → its fields that are translatable texts, or contain some."""
 
@@ -47,6 +41,11 @@ SAID: dict[type, tuple[str, ...]] = {
 def texts_of(lab: Lab) -> list[Text]:
     """Return the texts in the order in which a student reads them."""
     return list(_texts(lab, "lab.yaml", ""))
+
+
+@cache
+def _fields() -> dict[type, tuple[str, ...]]:
+    return SAID | {owner: names for each in formats().values() for owner, names in each.texts.items()}
 
 
 def _texts(value: object, step: str, name: str) -> Iterator[Text]:
@@ -58,5 +57,5 @@ def _texts(value: object, step: str, name: str) -> Iterator[Text]:
         for each in value.values() if isinstance(value, Mapping) else value:
             yield from _texts(each, each.title if isinstance(each, Step) else step, name)
     else:
-        for field in (field for kind, fields in SAID.items() if isinstance(value, kind) for field in fields):
+        for field in (field for kind, fields in _fields().items() if isinstance(value, kind) for field in fields):
             yield from _texts(getattr(value, field), step, field)

@@ -2,14 +2,15 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 from unicodedata import normalize
 
-from core.kube.objects import Obj
-from core.labs.drills.drill import Drill
-from core.labs.game_days.step import Experiment
+from core.labs.model.step import Step
 from core.labs.parsing.pictures import Picture
 from core.labs.parsing.translations import Translations
-from core.labs.steps import Step
+from core.labs.runner.beginning import Beginning
+
+__all__ = ["Beginning", "Lab", "Misconception", "find_step"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,17 +19,6 @@ class Misconception:
 
     belief: str
     step: str
-
-
-@dataclass(frozen=True, slots=True)
-class Beginning:
-    """The initial cluster of a lab or demo."""
-
-    members: int
-    workers: int
-    profile: str
-    objects: tuple[Obj, ...]
-    layout: str = "managed"
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,8 +31,9 @@ class Lab:
     sentences  the rows of docs/concepts.md that the lab demonstrates
     fog        components that are hidden during every diagnose step
     edition    a hash of `lab.yaml` and `lesson.md`; translations do not affect it
-    drill      set if the lab is a drill, whose texts and objects are then those of one seed
+    drill      a `drills.drill.Drill` if the lab is a drill, whose texts and objects are then those of one seed
     pictures   by the path that the lesson gives
+    kind       the name of its kind in `core.labs.kinds`
     modified   the modification times of its files, if it comes from the catalog
     """
 
@@ -58,14 +49,15 @@ class Lab:
     steps: tuple[Step, ...]
     edition: str
     translations: Translations = field(default_factory=Translations, compare=False)
-    drill: Drill | None = None
+    drill: Any = None
     pictures: Mapping[str, Picture] = field(default_factory=dict, compare=False)
     modified: tuple[int, ...] = field(default=(), compare=False)
+    kind: str = "lab"
 
     @property
-    def experiment(self) -> Experiment | None:
+    def experiment(self) -> Any:
         """The step that makes this lab a game day, if it has one."""
-        return next((step for step in self.steps if isinstance(step, Experiment)), None)
+        return next((step for step in self.steps if step.kind == "experiment"), None)
 
     def title_of(self, step_id: str) -> str:
         """Return the current title of a step, or `step_id` itself if the lab no longer has that step."""

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from core.engine.injection.dispatch import VERBS
-from core.labs.drills.script import Script, read_script
 from core.labs.model.hidden_parts import parts_of
 from core.labs.parsing.fields import Fields
 from core.labs.parsing.problems import BadLab, Problems
+from core.labs.runner.script import Script, read_script
 
 TARGET_KINDS = sorted({"etcd", "nodes", "pod", "service", *(part.partition("/")[0] for part in parts_of(1))})
 OTHER_TARGET = re.compile(r"etcd-\d+|(scheduler|controller-manager)-2|.*\{\w+\}.*")

@@ -7,8 +7,8 @@ from django.shortcuts import get_object_or_404
 from django.utils.cache import get_conditional_response
 from django.views.decorators.http import require_GET
 
-from core.labs.drills.session import lab_of
 from core.labs.parsing.pictures import BadPicture
+from core.labs.runs.result import lab_of
 from core.models import LabRun
 
 POLICY = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; frame-ancestors 'none'"

@@ -33,21 +33,19 @@ from core.engine.lifecycle import suspension
 from core.journal.events import KINDS
 from core.labs import step_state
 from core.labs.answer_types import BadAnswer, Number, Order, Say
-from core.labs.drills import jobs, page
-from core.labs.drills.session import DrillSession, lab_of
-from core.labs.drills.views import begin as begin_drill
-from core.labs.game_days import page as game_day_page
-from core.labs.game_days.views import begin as begin_game_day
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
 from core.labs.model.step import Step, StepResult, StepStatus
 from core.labs.pages.forms import DraftForm, StepActionForm, parse_index
+from core.labs.pages.page import page_of
 from core.labs.parsing.pictures import picture_urls
 from core.labs.parsing.text import html
 from core.labs.records import Fact, has_passed, is_finished
+from core.labs.runner import jobs
 from core.labs.runs import submissions
 from core.labs.runs.lab_run import CheckpointGone, LabSession
 from core.labs.runs.points import awaits_grading, maximum_of, points_of, step_points
 from core.labs.runs.progress import own_runs, progress_of
+from core.labs.runs.result import lab_of
 from core.labs.step_state import StepState
 from core.labs.steps import Diagnose
 from core.language import language, retold, tr
@@ -81,10 +79,8 @@ def begin(request: HttpRequest, lab: str) -> HttpResponse:
         found = lab_named(lab)
     except UnknownLab as error:
         return HttpResponse(str(error), "text/plain", 404)
-    if found.drill:
-        return begin_drill(request, lab)
-    if found.experiment:
-        return begin_game_day(found)
+    if (response := page_of(found).begin(request, found)) is not None:
+        return response
     seed = 1 + LabRun.objects.filter(lab=found.name).count()  # another course each time
     try:
         cluster = gallery.begin(found.beginning, gallery.free_name(found.name), seed)
@@ -143,7 +139,7 @@ def _templates_modified() -> int:
 def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
     """Perform one of `ACTIONS`. A form that was submitted before htmx had loaded gets a whole page."""
     session, problem = session_of(cluster_named(name)), ""
-    actions = page.ACTIONS if session.lab.drill else ACTIONS
+    actions = page_of(session.lab).actions(ACTIONS)
     if deed not in actions:
         return HttpResponse(f"unknown action {deed!r}; choose from: {', '.join(actions)}", "text/plain", 404)
     form = StepActionForm(request.POST)
@@ -160,7 +156,7 @@ def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
 def render_page(request: HttpRequest, session: LabSession, problem: str = "") -> HttpResponse:
     """Render the whole lab page."""
     context = context_of(request, session.run.cluster) | column_context(session) | _links(request, session)
-    context["problem"] = problem
+    context |= {"problem": problem, "column_template": page_of(session.lab).template}
     return render(request, "labs/desk.html", context, status=400 if problem else 200)
 
 
@@ -187,7 +183,7 @@ def column(
     request: HttpRequest, session: LabSession, problem: str = "", state: StepState | None = None
 ) -> HttpResponse:
     """Render the lab column. Pass `state` if the step has just been judged."""
-    template = "drills/column.html" if session.lab.drill else "labs/step.html"
+    template = page_of(session.lab).template
     return render(request, template, column_context(session, state) | _links(request, session) | {"problem": problem})
 
 
@@ -228,9 +224,8 @@ def _runs(cluster_id: int) -> QuerySet[LabRun]:
 
 def column_context(session: LabSession, state: StepState | None = None) -> dict[str, Any]:
     """Return the template context of the lab column."""
-    if session.lab.drill:
-        faults = step_state.announced_faults(session)
-        return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
+    if (context := page_of(session.lab).context(session)) is not None:
+        return context
     state = state or step_state.judge(session)
     record = session.record(session.step)
     assert record is not None, "a step where somebody is has begun"
@@ -314,6 +309,5 @@ ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
     "to": _to,
     "hint": lambda session, _: session.hint(),
     "over": lambda session, _: session.start_over(),
-    **game_day_page.ACTIONS,
 }
 """The student's actions, by the last segment of their URL."""

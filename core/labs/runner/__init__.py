@@ -1,9 +1,10 @@
 """Runs scripts on a cluster. Set-ups, solutions, drills, game days and demos all use it.
 
-    scenario, actions               the syntax of a script, and commands such as `run`, `within` and `kill`
+    scenario, script, actions       the syntax of a script, and commands such as `run`, `within` and `kill`
     cluster_driver                  applies a command to a live cluster
     virtual_cluster                 a cluster that runs inline in virtual time
-    server, checks                  the process in which such clusters run, and the queue of learners' checks
+    beginning                       the cluster with which an exercise starts
+    server, jobs, checks            the process in which such clusters run, its client, and the queue of checks
 
 Start with: `virtual_cluster.py`.
 """

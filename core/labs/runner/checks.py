@@ -11,7 +11,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 
 from django.db import connections
 
-from core.labs.drills.jobs import AT_ONCE
+from core.labs.runner.jobs import AT_ONCE
 from core.processes.shared_state import shared
 
 logger = logging.getLogger(__name__)

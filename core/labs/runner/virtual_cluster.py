@@ -21,16 +21,17 @@ from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import ADMIN, Request
 from core.labs.cel_context import mark
-from core.labs.drills.script import Script, is_action
 from core.labs.expressions import BadExpression
-from core.labs.model.lab import Beginning
 from core.labs.runner.actions import ActionContext, ActionFailed, ActionPending, filled, read_action
+from core.labs.runner.beginning import Beginning
 from core.labs.runner.cluster_driver import ClusterDriver, Declined
 from core.labs.runner.scenario import Exchange
+from core.labs.runner.script import Script, is_action
 from core.models import Cluster, JournalEntry, Prediction
 from core.readmodel.cluster_view import ClusterView
 from core.workstation.shell_result import ShellResult
 
+START = 1_767_225_600.0  # 2026-01-01T00:00:00Z, the virtual time at which checks start a cluster
 POLL = 2.0  # virtual seconds between two tries of an action that waits
 SHOWN_MAX = 1500  # characters of output in a message
 ABSENT = "! "
@@ -57,10 +58,10 @@ class VirtualCluster(ClusterDriver):
         self.run(0)
 
     @classmethod
-    def create(cls, beginning: Beginning, seed: int, start: float) -> Self:
+    def create(cls, beginning: Beginning, seed: int, start: float, name: str = "") -> Self:
         """Create a cluster without the objects of `beginning`, at the virtual time `start`."""
         shape: dict[str, Any] = {name: getattr(beginning, name) for name in ("members", "workers", "profile", "layout")}
-        name, clock = f"copy-{next(_numbers)}", ManualClock(start)
+        name, clock = name or f"copy-{next(_numbers)}", ManualClock(start)
         return cls(clusters.create(name, **shape, seed=seed, start=start, clock=clock, has_kubeconfig=False), start)
 
     @classmethod
@@ -133,15 +134,14 @@ class VirtualCluster(ClusterDriver):
         for exchange in script.commands:
             line = filled(exchange.command, known)
             if is_action(line):
-                result = self._perform(exchange, ActionContext(self, since, known))
+                result = self.perform(exchange, ActionContext(self, since, known))
             else:
                 result = self.shell(line, "".join(f"{filled(each, known)}\n" for each in exchange.given))
             self.transcript.append(f"> {line}\n{result.output}".rstrip())
-            if problem := _mismatch(result, [filled(each, known) for each in exchange.expected]):
-                shown = "".join(f"\n    {each}" for each in result.output[-SHOWN_MAX:].splitlines())
-                raise ScriptFailed(f"{script.place}:{exchange.line}: `{line}` {problem}{shown}")
+            expect(script.place, exchange, result, known)
 
-    def _perform(self, exchange: Exchange, context: ActionContext) -> ShellResult:
+    def perform(self, exchange: Exchange, context: ActionContext) -> ShellResult:
+        """Run an action such as `run` or `kill` to its end."""
         action, began = read_action(exchange), self.now()
         while True:
             try:
@@ -159,6 +159,13 @@ class VirtualCluster(ClusterDriver):
 def state_of(cluster: Cluster, now: float | None = None) -> Checkpoint:
     """Return a checkpoint without earlier revisions and without the journal."""
     return checkpoint.take(cluster, without=frozenset({JournalEntry, Prediction}), past=0, now=now)
+
+
+def expect(place: str, exchange: Exchange, result: ShellResult, known: dict[str, Any]) -> None:
+    """Raise ScriptFailed unless a command of the file `place` has the result that the script expects."""
+    if problem := _mismatch(result, [filled(each, known) for each in exchange.expected]):
+        shown = "".join(f"\n    {each}" for each in result.output[-SHOWN_MAX:].splitlines())
+        raise ScriptFailed(f"{place}:{exchange.line}: `{filled(exchange.command, known)}` {problem}{shown}")
 
 
 def _mismatch(result: ShellResult, expected: list[str]) -> str:

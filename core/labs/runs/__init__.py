@@ -1,6 +1,7 @@
 """A student's run of a lab, from its first step to its grade.
 
     lab_run                         a student's actions
+    result                          how the runs of a kind of exercise count
     setup_runner                    runs the set-up of a step
     points, written_answers         what a run has earned, and the answers that an instructor grades
     progress, activities            progress through the catalog, and what a class can assign

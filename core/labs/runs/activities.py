@@ -1,6 +1,7 @@
 """What a class can assign: a lab, a drill, an exam or a game day.
 
-Each kind is a subclass of `Activity` that is listed in `KINDS`. A `Student` row is one person in one assignment, so it
+Each kind is a subclass of `Activity` that `core.labs.kinds` registers.
+A `Student` row is one person in one assignment, so it
 identifies a run. The class asks for the score whenever one of the student's `LabRun` rows is saved, and keeps the best.
 """
 
@@ -16,6 +17,7 @@ from django.urls import reverse
 from django.utils.module_loading import import_string
 
 from core.dashboard import gallery
+from core.labs.kinds import paths_of
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
 from core.labs.model.lab import Lab
 from core.labs.records import is_finished
@@ -25,12 +27,7 @@ from core.language import marked
 from core.models import Cluster, LabRun, Student
 from core.models.turns import turn
 
-KINDS = (
-    "core.labs.runs.activities.LabActivity",
-    "core.labs.drills.activity.DrillActivity",
-    "core.labs.exams.activity.ExamActivity",
-    "core.labs.game_days.activity.GameDayActivity",
-)
+KINDS = tuple(paths_of("activity").values())
 """The dotted path of each kind, in the order in which an instructor sees them."""
 
 score_changed = Signal()

@@ -15,12 +15,12 @@ from core.engine.history.past import Then, earliest
 from core.engine.history.temporary_clusters import temporary_cluster
 from core.journal.events import Continued
 from core.labs.cel_context import CelContext, Mark
-from core.labs.drills.steps import Cause, Repair
 from core.labs.expressions import BadExpression
 from core.labs.model.step import StepStatus
 from core.labs.records import Record
 from core.labs.runs.lab_run import LabSession
 from core.labs.runs.points import awaits_grading, step_points
+from core.labs.runs.result import result_rules
 from core.labs.runs.submissions import Origin, Submission, read_submission
 from core.labs.steps import Predict, Step, Write
 from core.models import Cluster, JournalEntry, LabRun, Revision
@@ -116,8 +116,14 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
     if record.passed is None:
         return row
     row = replace(row, passed=True, seconds=round(record.passed - record.began.time, 1))
-    if session.lab.drill:
-        return _drill_row(row, step, record, session.run.cluster.seed, submission.origin)
+    rules = result_rules(session.lab)
+    is_confirmed = rules.confirms(step, record, session.run.cluster.seed)
+    if is_confirmed is False:
+        return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
+    if rules.needs_seal(step) and submission.origin != Origin.SEALED:
+        return replace(row, passed=submission.origin != Origin.CHANGED, note=NOT_KEPT.format(title=step.title))
+    if is_confirmed:
+        return row
     view = _view(session, place, record, submission.checkpoint.time)
     if view is None:  # then there is the page's word alone, and of a file that was changed not even that
         is_trusted = submission.origin != Origin.CHANGED
@@ -126,15 +132,6 @@ def _row(session: LabSession, place: int, step: Step, submission: Submission) ->
     if not _is_passed(step, record, view):
         return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
     return replace(row, right=_is_right(step, record, view))
-
-
-def _drill_row(row: Row, step: Step, record: Record, seed: int, origin: Origin) -> Row:
-    """A history cannot show that a repair lasts, or that a diagnosis was the first one. Only the seal vouches for them."""
-    if isinstance(step, Cause) and not (record.given and step.is_correct(record.given, seed)):
-        return replace(row, passed=False, note=NOT_SHOWN.format(title=step.title))
-    if origin == Origin.SEALED or not isinstance(step, Cause | Repair):
-        return row
-    return replace(row, passed=origin != Origin.CHANGED, note=NOT_KEPT.format(title=step.title))
 
 
 def _view(session: LabSession, place: int, record: Record, end: float) -> CelContext | None:

@@ -1,6 +1,6 @@
 """Runs the set-up of a step on a copy of the student's cluster, and replaces the cluster with the result.
 
-The copy runs in virtual time, in a child of the drill server. The result and the step's record are stored in one
+The copy runs in virtual time, in a child of the runner's server. The result and the step's record are stored in one
 transaction, so a set-up happens completely and once, or not at all.
 """
 
@@ -16,10 +16,10 @@ from core.engine.history import checkpoints, forks
 from core.engine.lifecycle.checkpoint import Checkpoint, put_back, take
 from core.journal.events import Continued
 from core.labs.cel_context import Mark
-from core.labs.drills import jobs
 from core.labs.model.lab import Lab
 from core.labs.model.setups import Setup
 from core.labs.records import Record, hidden_parts, record_of
+from core.labs.runner import jobs
 from core.labs.runner.virtual_cluster import VirtualCluster
 from core.labs.steps import Step
 from core.models import Cluster, Fault, JournalEntry, LabRun, SavedCheckpoint

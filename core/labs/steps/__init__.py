@@ -3,8 +3,6 @@
 Start with: `predict.py`.
 """
 
-from core.labs.drills.steps import DRILL_STEPS
-from core.labs.game_days.step import Experiment
 from core.labs.model.step import Step
 from core.labs.steps.act import ActStep, Make
 from core.labs.steps.broken import Broken
@@ -21,5 +19,5 @@ __all__ = ["EXPRESSION_STEPS", "KINDS", "ActStep", "Broken", "Diagnose", "Predic
 LAB_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Diagnose, Build, Write)
 EXPRESSION_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Build, Write)
 """The kinds that read the cluster only through `CelContext.ask`. Any other kind is judged on every request."""
-GAME_DAY_STEPS: tuple[type[Step], ...] = (Experiment,)
-KINDS: dict[str, type[Step]] = {kind.kind: kind for kind in (*LAB_STEPS, *GAME_DAY_STEPS, *DRILL_STEPS)}
+KINDS: dict[str, type[Step]] = {kind.kind: kind for kind in LAB_STEPS}
+"""By name. `loading.format.formats` adds the steps of the other kinds of exercise."""

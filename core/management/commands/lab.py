@@ -7,11 +7,13 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from core.engine.history.clusterfile import BadFile
+from core.labs.authoring.check import check_of
 from core.labs.authoring.checking import check_lab
 from core.labs.authoring.concepts import concept_problems
 from core.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts
 from core.labs.loading.loader import lab_name, source_texts
 from core.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
+from core.labs.model.lab import Lab
 from core.labs.parsing.fields import BadLab, find_file
 from core.labs.parsing.translations import FILES, Translations, updated
 from core.labs.runs.grading import Grade, grade
@@ -26,12 +28,14 @@ class Command(ClusterCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="ACTION")
-        check = verbs.add_parser("check", help="Validate labs, and report errors with their file and line.")
+        check = verbs.add_parser(
+            "check", help="Validate labs and play their solutions, and report errors by file and line."
+        )
         check.add_argument(
             "labs",
             nargs="*",
             metavar="LAB",
-            help="name or folder of a lab (default: all built-in labs and demo scripts)",
+            help="name or folder of a lab (default: validate all built-in labs and demo scripts, and play none)",
         )
         messages = verbs.add_parser("messages", help="Create or update a lab's translation file.")
         messages.add_argument(
@@ -55,11 +59,12 @@ class Command(ClusterCommand):
 
     def check_labs(self, options: Any) -> None:
         names = options["labs"] or [*(path.name for path in builtin_folders()), SCRIPTS]
-        if faults := sum(not self._is_valid(folder_of(name)) for name in names):
+        if faults := sum(not self._is_valid(folder_of(name), plays=bool(options["labs"])) for name in names):
             raise CommandError(f"{faults} of {len(names)} failed the check")
 
-    def _is_valid(self, folder: Path) -> bool:
+    def _is_valid(self, folder: Path, *, plays: bool) -> bool:
         """Print every problem of a lab, or that it has none. Only built-in labs must mention their concepts."""
+        lab = None
         if folder == SHIPPED:
             try:
                 found, size = demo_scripts()[0].translations, f"{len(demo_scripts())} demo scripts"
@@ -74,10 +79,23 @@ class Command(ClusterCommand):
             found, size = (lab.translations, f"{len(lab.steps)} steps") if lab else (Translations(), "")
         for problem in problems:
             self.stdout.write(f"{folder.name}/{problem}")
+        if plays and lab and not problems and not self._plays(folder, lab):
+            return False
         if not problems:
             left = (f"; {count} left to translate in {FILES[code]}" for code, count in found.lacking.items() if count)
             self.stdout.write(f"{folder.name}: OK, {size}{''.join(left)}")
         return not problems
+
+    def _plays(self, folder: Path, lab: Lab) -> bool:
+        """Play a valid lab, and print its problems. Progress and remarks go to standard error."""
+        is_passed = True
+        for note in check_of(lab).play(folder):
+            if note.is_problem:
+                self.stdout.write(f"{folder.name}/{note.text}")
+                is_passed = False
+            else:
+                self.stderr.write(f"{folder.name}: {note.text}", style_func=str)
+        return is_passed
 
     def update_messages(self, options: Any) -> None:
         folder, code = folder_of(options["lab"]), options["code"]

@@ -1,4 +1,4 @@
-"""What a script calls by what it is, because its name is drawn by lot: `kill LEADER`, `kubectl delete pod A-POD`."""
+"""Placeholders for names that differ between runs, as in `kill LEADER` or `kubectl delete pod A-POD`."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -7,13 +7,14 @@ Status = dict[str, Any]
 
 
 class Seen(NamedTuple):
-    """A cluster as somebody sees who has to choose: its status, and the Pod names and Services in `default`."""
+    """The status of a cluster, and the Pod names and Services in `default`."""
 
     status: Status
     pods: list[str]
     services: list[dict[str, Any]]
 
     def members(self, **like: str) -> list[str]:
+        """Return the names of the etcd members that have these fields."""
         members = self.status["etcd"]["members"]
         return [member["name"] for member in members if all(member[name] == like[name] for name in like)]
 
@@ -34,7 +35,7 @@ NAMES: dict[str, Callable[[Seen], str]] = {
 
 
 def named(words: list[str], look: Callable[[], Seen]) -> list[str]:
-    """The words with names in them."""
+    """Replace the placeholders among `words`. Raises LookupError or StopIteration if nothing matches one."""
     if not NAMES.keys() & set(words):
         return words
     seen = look()

@@ -1,0 +1,11 @@
+"""The routes of demos."""
+
+from django.urls import path
+
+from core.labs.demos import views
+
+urlpatterns = [
+    path("scripts/<slug:script>/", views.begin, name="begin-script"),
+    path("clusters/<cluster:name>/showing/", views.showing, name="showing"),
+    path("clusters/<cluster:name>/showing/do/<slug:deed>", views.do, name="do-showing"),
+]

@@ -1,0 +1,82 @@
+"""The page, the result and the checks that `KIND` registers for drills."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+
+from core.labs.authoring.check import Check
+from core.labs.drills import jobs, page, views
+from core.labs.drills.drill_lab import DrillLab
+from core.labs.drills.results import is_drill
+from core.labs.drills.session import UNAVAILABLE, DrillSession
+from core.labs.drills.steps import Cause, Repair
+from core.labs.model.lab import Beginning, Lab
+from core.labs.model.step import Step
+from core.labs.pages.page import Actions, Page
+from core.labs.records import Record
+from core.labs.runner.jobs import Note
+from core.labs.runs.lab_run import LabSession
+from core.labs.runs.result import Result
+from core.labs.step_state import announced_faults
+from core.labs.steps import Broken
+from core.models import LabRun
+
+
+class DrillPage(Page):
+    """Shows the four steps together."""
+
+    template = "drills/column.html"
+
+    def begin(self, request: HttpRequest, lab: Lab) -> HttpResponse:
+        """Start a run in a broken cluster."""
+        return views.begin(request, lab.name)
+
+    def actions(self, of_lab: Actions) -> Actions:
+        """A drill has none of a lab's actions."""
+        return page.ACTIONS
+
+    def context(self, session: LabSession) -> dict[str, Any]:
+        """Return only what is revealed."""
+        faults = announced_faults(session)
+        return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
+
+
+class DrillRules(Result):
+    """A history cannot show that a repair lasts, or that a diagnosis was the first one."""
+
+    def stand_in(self, run: LabRun) -> Lab | None:
+        """Return a lab that says that the drill is gone, because the learner still needs the page of the cluster."""
+        if not is_drill(run):
+            return None
+        steps = (Broken.instead(1, UNAVAILABLE.format(name=run.lab)),)
+        return Lab(run.lab, run.lab, "", 0, (), (), (), (), Beginning(0, 0, "", ()), steps, "")
+
+    def needs_seal(self, step: Step) -> bool:
+        """The diagnosis and the repair do."""
+        return isinstance(step, Cause | Repair)
+
+    def confirms(self, step: Step, record: Record, seed: int) -> bool:
+        """Only a diagnosis can be checked again."""
+        return not isinstance(step, Cause) or bool(record.given and step.is_correct(record.given, seed))
+
+
+class DrillCheck(Check):
+    """`drill check` proves the repairs."""
+
+    has_own_trial = True
+
+    def try_out(self) -> str:
+        """Run the set-up."""
+        try:
+            jobs.set_up(DrillLab(self.lab))
+        except jobs.JobFailed as error:
+            return str(error)
+        return ""
+
+    def play(self, folder: Path) -> Iterator[Note]:
+        """Run the set-up, and refer to the command that plays the rest."""
+        yield Note("not played; `drill check` plays the repairs of a drill", False)
+        if problem := self.try_out():
+            yield Note(problem)

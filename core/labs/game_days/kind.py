@@ -1,0 +1,32 @@
+"""The page and the checks that `KIND` registers for game days."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from django.http import HttpRequest, HttpResponse
+
+from core.labs.authoring.check import Check
+from core.labs.game_days import page, views
+from core.labs.model.lab import Lab
+from core.labs.pages.page import Actions, Page
+from core.labs.runner.jobs import Note
+
+
+class GameDayPage(Page):
+    """The page of a lab, with the controls of the experiment."""
+
+    def begin(self, request: HttpRequest, lab: Lab) -> HttpResponse:
+        """Start a run in a cluster that already serves requests."""
+        return views.begin(lab)
+
+    def actions(self, of_lab: Actions) -> Actions:
+        """Add the actions of the experiment."""
+        return {**of_lab, **page.ACTIONS}
+
+
+class GameDayCheck(Check):
+    """`drill check` proves the designs."""
+
+    def play(self, folder: Path) -> Iterator[Note]:
+        """Refer to the command that plays a game day."""
+        yield Note("not played; `drill check` plays the designs of a game day", False)

@@ -1,0 +1,9 @@
+"""The routes of game days."""
+
+from django.urls import path
+
+from core.labs.game_days import views
+
+urlpatterns = [
+    path("clusters/<cluster:name>/lab/runs", views.compare, name="game-day-runs"),
+]

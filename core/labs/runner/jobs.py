@@ -1,0 +1,47 @@
+"""Runs set-ups, checks and proofs in children of `server.py`. Each function blocks the calling thread."""
+
+import os
+import threading
+from collections.abc import Callable
+from typing import Any, NamedTuple, TypeVar
+
+from core.labs.runner import server
+from core.language import noted
+from core.processes.fork_client import ForkClient, NoProgress, NoResult
+
+T = TypeVar("T")
+
+AT_ONCE = min(os.cpu_count() or 1, 4)  # set-ups, and as many checks
+TIMEOUT = 120.0  # wall seconds without progress; the start of the server on a busy machine counts
+
+NO_RESULT = noted("the simulation ended without a result; see the server log")
+NO_PROGRESS = noted("the server is too busy for the simulation; try again in a moment")
+
+
+class Note(NamedTuple):
+    """A problem that a check has found, or a part of its transcript."""
+
+    text: str
+    is_problem: bool = True
+
+
+forks = ForkClient(server.__name__)
+set_up_slots = threading.BoundedSemaphore(AT_ONCE)
+
+
+class JobFailed(Exception):
+    """The exercise has an error, or its process has crashed. The message is for the author, and may name the cause."""
+
+
+def call(function: Callable[..., T], *arguments: Any) -> T:
+    """Return the result of a module-level function, which runs in a child. Raises JobFailed."""
+    try:
+        (result,) = forks.results((function, *arguments), TIMEOUT)
+    except NoProgress:
+        raise JobFailed(NO_PROGRESS) from None
+    except NoResult:
+        raise JobFailed(NO_RESULT) from None
+    if isinstance(result, Exception):
+        raise JobFailed(str(result))
+    found: T = result
+    return found
