@@ -8,8 +8,8 @@ import re
 from collections.abc import Callable
 
 from core.apiserver.verbs.effectless import TABLE, shown
-from core.labs.expressions import VARIABLES
 from core.labs.loading.registry import lab_catalog
+from core.labs.variables import VARIABLES
 from docs import cli, glossary, journal_events, questions
 from docs.packages import ROOT, as_layers, as_table
 
@@ -37,7 +37,7 @@ def kubernetes_api(text: str) -> str:
 
 def labs(text: str) -> str:
     """docs/labs.md with what expressions see."""
-    rows = (f"| `{name}` | {holds} |" for name, (_, holds) in VARIABLES.items())
+    rows = (f"| `{name}` | {variable.help} |" for name, variable in VARIABLES.items())
     return section(text, "variables", "\n".join(("| Variable | Value |", "|---|---|", *rows)))
 
 

@@ -17,7 +17,7 @@ EXCEEDED = "operation cancelled: actual cost limit exceeded"
 
 
 class StepLimitExceeded(Exception):
-    """The work needs more than `STEPS_MAX` steps."""
+    """The work needs more steps than its counter allows."""
 
     def __init__(self) -> None:
         super().__init__(EXCEEDED)
@@ -31,6 +31,7 @@ class StepCounter:
     spent: int = 0
     check_at: int = PAUSE_EVERY
     paid: dict[Any, Any] = field(default_factory=dict)
+    limit: int | None = None  # instead of STEPS_MAX
 
 
 _current: ContextVar[StepCounter | None] = ContextVar("steps", default=None)
@@ -59,8 +60,9 @@ def spend(steps: int) -> None:
         return
     counter.spent += steps
     if counter.spent > counter.check_at:
-        if counter.spent > STEPS_MAX:
-            counter.spent = STEPS_MAX + 1
+        limit = counter.limit or STEPS_MAX
+        if counter.spent > limit:
+            counter.spent = limit + 1
             raise StepLimitExceeded
-        counter.check_at = min(counter.spent + PAUSE_EVERY, STEPS_MAX)
+        counter.check_at = min(counter.spent + PAUSE_EVERY, limit)
         counter.pause()

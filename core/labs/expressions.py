@@ -1,104 +1,69 @@
-"""What a lab asks of a run, in CEL: a language for rules, without assignments and endless loops.
-
-Google's own runtime checks names and types when a lab is read, and ends every expression after ten thousand iterations.
-Numbers with a point are numbers of another type than those without, so `now > 10.0`. Source: github.com/google/cel-spec.
-"""
+"""Compiles and evaluates the CEL expressions of labs, drills, game days and demo scripts."""
 
 import re
-import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, lru_cache
+from math import inf
 from typing import Any
 
-from cel_expr_python import cel
-
+from core.apimachinery.cel import CompileError, CostLimitExceeded, EvaluationError
+from core.apimachinery.cel.standard import DuplicateKeyError, StandardProgram
+from core.apimachinery.cel.tree import Kind, Node
+from core.apimachinery.steps import spend
 from core.kube.resources import REGISTRY
 from core.labs.query_filters import QueryFilter, filters_of
+from core.labs.variables import VARIABLES
 from core.language import phrase
 
 LENGTH_MAX = 1000  # characters
-SECONDS_MAX = 3.0  # that an answer may take; who needs longer is not asked again
+STEPS_MAX = 6_000_000  # for one evaluation
+ENTRY_STEPS = 200  # more for each entry of a list variable, so that a long run can still be scanned
+CONNECT_STEPS = 10_000  # for each pair of sender and receiver
 TOO_COSTLY = "this expression takes too long to evaluate; compare individual fields instead of whole lists"
+OVER_BUDGET = "this expression exceeded its evaluation budget; avoid nested loops over `history` and `journal`"
 NO_RESOURCE = phrase("unknown resource {name!r}; use the plural name, such as pods or deployments")
 NO_ORDER = (
     "a map has no order, so `filter` and `map` on `{map}` give unpredictable results; use `exists`, `exists_one` "
     "or `all`, or iterate over `members`"
 )
 
-EACH = cel.Type.List(cel.Type.DYN)
-VARIABLES: dict[str, tuple[cel.Type, str]] = {
-    "now": (cel.Type.DOUBLE, "The cluster time, in seconds"),
-    "began": (cel.Type.DOUBLE, "The cluster time at which the step started"),
-    "objects": (
-        cel.Type.Map(cel.Type.STRING, EACH),
-        "The current objects by resource, such as `objects.pods` or `objects.deployments`",
-    ),
-    "history": (
-        EACH,
-        "The writes since the step started, oldest first. Each has `at`, `resource`, `namespace`, `name`, `did` "
-        "(`created`, `changed` or `deleted`), `by` (the user) and `object` (after a deletion, its last version)",
-    ),
-    "journal": (EACH, "The [journal events](journal.md) since the step started, with `at`, `kind` and their fields"),
-    "parts": (
-        cel.Type.Map(cel.Type.STRING, cel.Type.STRING),
-        "The state of each component and etcd member: `running`, `stopped` or `paused`",
-    ),
-    "members": (cel.Type.List(cel.Type.STRING), "The names of the etcd members, in order"),
-    "roles": (cel.Type.Map(cel.Type.STRING, cel.Type.STRING), "The Raft role of each etcd member, such as `leader`"),
-    "cuts": (cel.Type.List(cel.Type.STRING), "The partitioned network links, such as `etcd-0 etcd-1`"),
-    "fsync": (cel.Type.Map(cel.Type.STRING, cel.Type.DOUBLE), "The seconds that an fsync of each etcd member takes"),
-    "answers": (cel.Type.Map(cel.Type.STRING, cel.Type.DYN), "The student's answers, by the `name` of the question"),
-}
-"""Name → its type, and what it holds. docs/labs.md has this table."""
-
 RESOURCES = {name.partition(".")[0]: name for name in reversed(REGISTRY)} | {name: name for name in REGISTRY}
 """How an expression may name a resource, as kubectl lets one: with its group or without."""
 CUSTOM = re.compile(r"[a-z0-9-]+(\.[a-z0-9-]+){2,}")
 """The name of a custom resource always has its group, which contains a dot. Until it is defined, it has no objects."""
-CONNECT = cel.Type.List(cel.Type.STRING), [cel.Type.STRING, cel.Type.STRING]
-"""`connect('node/worker-1', 'service/default/web')`: ten packets by the rules that there are now, and who answered each; the
-empty text where nobody did. The ends are named as the packet's panel names them."""
-
-STRINGS = re.compile(r"'[^']*'|\"[^\"]*\"")
-RESOURCE = re.compile(r"objects(?:\.(\w+)|\[\s*(?:'([^']*)'|\"([^\"]*)\")\s*\])")
+FUNCTIONS = {"connect": "string, string -> list(string)"}
 MAPS = ("objects", "parts", "roles", "answers")
-LISTED = re.compile(rf"(?<![\w.])({'|'.join(MAPS)})\s*\.\s*(?:filter|map)\s*\(")
-PLACE = re.compile(r"<input>:(\d+):(\d+): ([^\n]*)")
-_environment = cel.NewEnv(
-    variables={name: kind for name, (kind, _) in VARIABLES.items()},
-    functions=[cel.FunctionDecl("connect", [cel.Overload("connect", *CONNECT)])],
-)
 
 
 class BadExpression(ValueError):
-    """It cannot be read, or not be evaluated on any run; the message says why."""
+    """The expression is invalid, or too costly to evaluate."""
 
 
 class NotYet(LookupError):
-    """It asks for something that is not there, or not there yet."""
+    """The expression reads something that does not exist, or does not exist yet."""
 
 
 @dataclass(frozen=True)
 class Expression:
-    """An expression that was checked. `place`: where it stands, for whoever has to mend it. Raises BadExpression."""
+    """A compiled expression. `place` is its file and line. Raises BadExpression."""
 
     text: str
     place: str = field(default="", compare=False)
-    _compiled: Any = field(init=False, repr=False, compare=False)
-    _is_slow: bool = field(default=False, init=False, repr=False, compare=False)
+    program: StandardProgram = field(init=False, repr=False, compare=False)
+    _too_many_entries: float = field(default=inf, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         if len(self.text) > LENGTH_MAX:
             raise BadExpression(f"an expression can have at most {LENGTH_MAX} characters, not {len(self.text)}")
-        try:
-            object.__setattr__(self, "_compiled", _environment.compile(self.text))
-        except RuntimeError as error:
-            raise BadExpression(_said(error)) from None
-        if listed := LISTED.search(STRINGS.sub("", self.text)):
-            raise BadExpression(NO_ORDER.format(map=listed[1]))
-        for name in self.resources:
-            stored_name(name)
+        object.__setattr__(self, "program", _compile(self.text))
+        for name, parent in self.program.tree.free_variables():
+            is_listed = parent is not None and parent.kind is Kind.MACRO and parent.value in ("filter", "map")
+            # Released labs can have a map in parentheses here.
+            if parent and is_listed and name.value in MAPS and ")" not in self.text[name.at : parent.at]:
+                raise BadExpression(NO_ORDER.format(map=name.value))
+        for resource in self.resources:
+            stored_name(resource)
 
     def __reduce__(self) -> tuple[type["Expression"], tuple[str, str]]:
         """Compile it again in the process that receives it."""
@@ -106,36 +71,43 @@ class Expression:
 
     @cached_property
     def names(self) -> frozenset[str]:
-        """Which variables it reads."""
-        return frozenset(re.findall(r"\w+", STRINGS.sub("", self.text))) & VARIABLES.keys()
+        """The variables that it reads."""
+        return frozenset(name.value for name, _ in self.program.tree.free_variables() if name.value in VARIABLES)
 
     @cached_property
     def resources(self) -> frozenset[str]:
-        """Of which resources it wants the objects."""
-        return frozenset("".join(found) for found in RESOURCE.findall(self.text))
+        """The resources whose objects it reads."""
+        return frozenset(_resources(self.program.tree))
 
     @cached_property
     def filters(self) -> dict[str, list[QueryFilter]]:
-        """What it wants of the two lists that grow."""
+        """The entries of `history` and `journal` that it needs."""
         return {name: filters_of(self.text, name) for name in ("history", "journal")}
 
     def of(self, values: Mapping[str, Any], connect: Callable[[str, str], list[str]]) -> Any:
-        """What it comes to. Raises NotYet, BadExpression."""
-        if self._is_slow:
-            raise BadExpression(": ".join(filter(None, (self.place, TOO_COSTLY))))
-        returns, takes = CONNECT
-        began = time.thread_time()
-        try:
-            found = self._compiled.eval(
-                data=values, functions=[cel.Function("connect", takes, False, connect, returns)]
-            )
-        except RuntimeError as error:
-            raise BadExpression(": ".join(filter(None, (self.place, _said(error))))) from None
-        if time.thread_time() - began > SECONDS_MAX:
-            object.__setattr__(self, "_is_slow", True)
-        if found.type() == cel.Type.ERROR:
-            raise NotYet(str(found.plain_value()))
-        return found.plain_value()
+        """Return its value. Raises NotYet or BadExpression.
+
+        After it has exceeded its budget, it fails at once for a run that is at least as long.
+        """
+
+        @lru_cache(None)
+        def counted_connect(sender: str, receiver: str) -> list[str]:
+            spend(CONNECT_STEPS)
+            return connect(sender, receiver)
+
+        lists = [*values.values(), *values.get("objects", {}).values()]
+        entries = sum(len(each) for each in lists if isinstance(each, list))
+        problem = OVER_BUDGET
+        if entries < self._too_many_entries:
+            try:
+                return self.program.evaluate(values, {"connect": counted_connect}, STEPS_MAX + ENTRY_STEPS * entries)
+            except CostLimitExceeded:
+                object.__setattr__(self, "_too_many_entries", entries)
+            except DuplicateKeyError as error:
+                problem = str(error)
+            except EvaluationError as error:
+                raise NotYet(str(error)) from None
+        raise BadExpression(f"{self.place}: {problem}" if self.place else problem)
 
 
 def stored_name(name: str) -> str:
@@ -145,8 +117,20 @@ def stored_name(name: str) -> str:
     return RESOURCES.get(name, name)
 
 
-def _said(error: RuntimeError) -> str:
-    """The runtime's message without its frame."""
-    if found := PLACE.search(str(error)):
-        return f"column {found[2]}: {found[3]}"
-    return re.sub(r"^\w+: | \[\w+\]$", "", str(error))
+@lru_cache(512)
+def _compile(text: str) -> StandardProgram:
+    try:
+        return StandardProgram(text, {name: variable.type for name, variable in VARIABLES.items()}, FUNCTIONS)
+    except CompileError as error:
+        at, message = error.issues[0]
+        column = max(at, 0) - text.rfind("\n", 0, max(at, 0))
+        raise BadExpression(f"column {column}: {message}") from None
+
+
+def _resources(tree: Node) -> Iterator[str]:
+    for parent in (parent for name, parent in tree.free_variables() if name.value == "objects"):
+        match parent:
+            case Node(Kind.SELECT | Kind.SELECT_OPTIONAL | Kind.HAS, _, resource):
+                yield resource
+            case Node(Kind.CALL, _, "_[_]" | "_[?_]", (_, Node(Kind.LITERAL, _, resource))):
+                yield resource

@@ -1,29 +1,26 @@
-"""Derives from the text of an expression which entries of `journal` or `history` it needs.
+"""Derives from the syntax tree of an expression which entries of `journal` or `history` it needs.
 
-While the dashboard is open, a cluster journals every heartbeat, and CEL stops after 10,000 iterations. Without a filter, a
-slow student could never pass. Most expressions start like `journal.exists(e, e.kind == 'fault' && …`, and give the same
-result if they see only the matching entries.
+While the dashboard is open, a cluster journals every heartbeat, and goals are checked after every change. Most
+expressions start like `journal.exists(e, e.kind == 'fault' && …`, and give the same result if they see only the
+matching entries.
 """
 
-import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
+
+from core.apimachinery.cel.parser import parse
+from core.apimachinery.cel.tree import Kind, Node
 
 QueryFilter = dict[str, str | int]
 """Field → its required value."""
 
-TOKEN = re.compile(r"'[^']*'|\"[^\"]*\"|\w+|&&|\|\||==|\S")
-UNREAD = ("\\", "'''", '"""', "//")  # escapes, long texts and comments would need all of CEL's grammar
-PICKING = ("exists", "exists_one", "filter")  # to these, what fails their condition is as if it were not there
-DEPTH = dict.fromkeys("([{", 1) | dict.fromkeys(")]}", -1)
+PICKING = ("exists", "exists_one", "filter")  # these ignore an entry that fails their condition
 
 
 def filters_of(text: str, variable: str) -> list[QueryFilter]:
     """Return a filter for each use of `variable`. An entry that passes none is irrelevant; an empty one passes all."""
-    if any(sign in text for sign in UNREAD):
-        return [{}]
-    tokens = TOKEN.findall(text)
-    return [_filter_of(tokens[at + 1 :]) for at, token in enumerate(tokens) if token == variable]
+    uses = parse(text, is_standard=True).free_variables()
+    return [_filter_of(parent) for name, parent in uses if name.value == variable]
 
 
 def passes(entry: Mapping[str, Any], filters: Iterable[QueryFilter]) -> bool:
@@ -38,30 +35,19 @@ def only(filters: list[QueryFilter], name: str) -> list[str] | None:
     )
 
 
-def _filter_of(tokens: list[str]) -> QueryFilter:
-    """Return the filter for the tokens that follow the variable."""
-    found: QueryFilter = {}
-    match tokens:
-        case [".", macro, "(", each, ",", *rest] if macro in PICKING:
-            for conjunct in _conjuncts(rest):
-                match conjunct:
-                    case [one, ".", name, "==", value] if one == each and (value[0] in "'\"" or value.isdecimal()):
-                        found[name] = int(value) if value.isdecimal() else value[1:-1]
-    return found
+def _filter_of(parent: Node | None) -> QueryFilter:
+    """Return the filter of the node that uses the variable."""
+    if parent is None or parent.kind is not Kind.MACRO or parent.value not in PICKING or len(parent.names) != 1:
+        return {}
+    return dict(_equalities(parent.children[1], parent.names[0]))
 
 
-def _conjuncts(tokens: list[str]) -> list[list[str]]:
-    """Split the condition before the closing bracket at `&&`. Return nothing if it has alternatives."""
-    found: list[list[str]] = [[]]
-    depth = 0
-    for token in tokens:
-        depth += DEPTH.get(token, 0)
-        if depth < 0:
-            break
-        if depth == 0 and token in ("||", "?"):
-            return []
-        if depth == 0 and token == "&&":
-            found.append([])
-        else:
-            found[-1].append(token)
-    return found
+def _equalities(condition: Node, entry: str) -> Iterator[tuple[str, str | int]]:
+    """Yield the fields of the variable `entry` that the condition requires to equal a literal."""
+    match condition:
+        case Node(Kind.LOGICAL, _, "&&", operands):
+            for operand in operands:
+                yield from _equalities(operand, entry)
+        case Node(Kind.CALL, _, "_==_", (Node(Kind.SELECT, _, name, (owner,)), Node(Kind.LITERAL, _, value))):
+            if owner.qualified_name == entry and type(value) in (str, int):
+                yield name, value

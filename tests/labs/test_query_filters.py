@@ -23,7 +23,9 @@ SIEVES = {
     "journal.exists(e, e.kind == 'x' && e.a == 1 ? false : true)": [{}],
     "journal.exists(e, e.kind == 'x' + 'y' && e.at == 1.5)": [{}],
     "journal.all(e, e.kind == 'x')": [{}],
-    r"journal.exists(e, e.kind == '\x78')": [{}],
+    r"journal.exists(e, e.kind == '\x78')": [{"kind": "x"}],
+    "[[1]].exists(journal, journal.size() > 0)": [],
+    "journal.exists(e, [1].exists(e, e == 1) && (e.kind == 'x' && true)) // journal": [{"kind": "x"}],
     "history.exists(h, h.name == 'journal')": [],
 }
 

@@ -1,8 +1,8 @@
 """The Common Expression Language (CEL), with the libraries, costs and messages of Kubernetes.
 
 An expression is tokenized (`tokens.py`), parsed (`parser.py`), type-checked (`checker.py`) and turned into Python
-closures (`interpreter.py`). `library/` declares the functions. `estimates.py` computes the worst-case cost, and
-`rules.py` and `rulecheck.py` implement `x-kubernetes-validations`.
+closures (`interpreter.py`). `library/` declares the functions. `estimates.py` computes the worst-case cost.
+`standard.py` is the dialect of labs. The package `structural` implements `x-kubernetes-validations`.
 
 Evaluation can take a second, so a handler calls it through `Batch.outside`. Start with: `program.py`.
 """

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from core.apimachinery.cel import types
 from core.apimachinery.cel.errors import ISSUES_MAX, CompileError, EvaluationError, Issue
-from core.apimachinery.cel.functions import FUNCTIONS
+from core.apimachinery.cel.functions import FUNCTIONS, Overload
 from core.apimachinery.cel.library.times import parse_duration, parse_timestamp
 from core.apimachinery.cel.tree import Kind, Node
 from core.apimachinery.cel.types import BOOL, DYN, ERROR, INT, OPTIONAL, STRING, Type, list_of, map_of, optional_of
@@ -24,15 +24,15 @@ UNDECLARED = "undeclared reference to '{}' (in container '')"
 
 def check(source: str, tree: Node, variables: Mapping[str, Type], *, mutating: bool) -> None:
     """Annotate the tree. Only with `mutating` can it construct `Object` and `JSONPatch`. Raises CompileError."""
-    checker = _Checker(source, dict(variables), mutating)
-    checker.infer(tree)
-    if issues := checker.issues or checker.literal_issues:
-        raise CompileError(source, issues)
-    for node in tree.walk():
-        node.type = types.substitute(node.type, {}, DYN)
+    Checker(source, dict(variables), mutating).check(tree)
 
 
-class _Checker:
+class Checker:
+    """Checks one expression by the rules of Kubernetes."""
+
+    functions: Mapping[str, Sequence[Overload]] = FUNCTIONS
+    checks_literals = True
+
     def __init__(self, source: str, variables: dict[str, Type], mutating: bool) -> None:
         self.source, self.variables, self.mutating = source, variables, mutating
         self.issues: list[Issue] = []
@@ -40,29 +40,39 @@ class _Checker:
         self.allows_mixed_literals = False
         self.parameters = 0
 
+    def check(self, tree: Node) -> None:
+        """Annotate the tree. Raises CompileError."""
+        self.infer(tree)
+        if self.issues or (self.checks_literals and self.literal_issues):
+            raise CompileError(self.source, self.issues or self.literal_issues)
+        for node in tree.walk():
+            node.type = types.substitute(node.type, {}, DYN)
+
     def report(self, node: Node, message: str) -> Type:
+        """Record an issue, and return the type of an invalid expression."""
         self.issues.append((node.at, message))
         if len(self.issues) >= ISSUES_MAX:
             raise CompileError(self.source, self.issues)
         return ERROR
 
-    def unknown(self) -> Type:
+    def _unknown(self) -> Type:
         self.parameters += 1
         return Type(f"${self.parameters}")
 
     def infer(self, node: Node) -> Type:
+        """Set and return the type of a node."""
         match node.kind:
             case Kind.LITERAL:
                 found = Type(type_name(node.value))
             case Kind.NAME:
-                found = self.name(node)
+                found = self._name(node)
             case Kind.SELECT | Kind.SELECT_OPTIONAL | Kind.HAS:
-                found = self.select(node)
+                found = self._select(node)
             case Kind.CALL:
-                found = self.call(node)
+                found = self._call(node)
             case Kind.LOGICAL:
                 for child in node.children:
-                    self.require(child, self.infer(child), BOOL)
+                    self._require(child, self.infer(child), BOOL)
                 found = BOOL
             case Kind.LIST:
                 found = list_of(self.common(node.children, node.value))
@@ -72,15 +82,15 @@ class _Checker:
             case Kind.OBJECT:
                 found = self.construct(node)
             case Kind.MACRO:
-                found = self.macro(node)
+                found = self._macro(node)
         node.type = found if types.complexity(found) <= COMPLEXITY_MAX else DYN
         return node.type
 
-    def require(self, node: Node, found: Type, wanted: Type) -> None:
+    def _require(self, node: Node, found: Type, wanted: Type) -> None:
         if not types.unify(found, wanted, {}):
             self.report(node, _mismatch(wanted, found))
 
-    def name(self, node: Node) -> Type:
+    def _name(self, node: Node) -> Type:
         if node.value in self.variables:
             return self.variables[node.value]
         if node.value not in TYPE_NAMES:
@@ -88,10 +98,10 @@ class _Checker:
         node.kind, node.value = Kind.LITERAL, Type(node.value)
         return Type("type", (node.value,))
 
-    def select(self, node: Node) -> Type:
+    def _select(self, node: Node) -> Type:
         if (name := node.qualified_name) in self.variables or name in TYPE_NAMES:
             node.kind, node.value, node.children = Kind.NAME, name, ()
-            return self.name(node)
+            return self._name(node)
         operand = self.infer(node.children[0])
         is_optional = operand.name == OPTIONAL
         if is_optional:
@@ -110,18 +120,18 @@ class _Checker:
             return BOOL
         return optional_of(found) if is_optional or node.kind is Kind.SELECT_OPTIONAL else found
 
-    def call(self, node: Node) -> Type:
+    def _call(self, node: Node) -> Type:
         name, allowed = node.value, self.allows_mixed_literals
         self.allows_mixed_literals |= name == ".format"
         arguments = [self.infer(child) for child in node.children]
         self.allows_mixed_literals = allowed
         plain = name.removeprefix(".")
-        if (plain not in FUNCTIONS and f".{plain}" not in FUNCTIONS) or (
+        if (plain not in self.functions and f".{plain}" not in self.functions) or (
             name == "jsonpatch.escapeKey" and not self.mutating
         ):
             return self.report(node, UNDECLARED.format(plain))
         results = []
-        for overload in FUNCTIONS.get(name, ()):
+        for overload in self.functions.get(name, ()):
             bindings: types.Bindings = {}
             if len(arguments) == len(overload.parameters) and all(
                 types.unify(parameter, argument, bindings)
@@ -129,22 +139,22 @@ class _Checker:
             ):
                 node.overloads += (overload,)
                 result = types.substitute(overload.result, bindings)
-                results.append(types.substitute(result, {"$T": self.unknown(), "$K": DYN}))
+                results.append(types.substitute(result, {"$T": self._unknown(), "$K": DYN}))
         if not results:
             shown = [_shown(argument) for argument in arguments]
             receiver = f"{shown.pop(0)}." if name[0] == "." else ""
             return self.report(node, _no_overload(plain, f"{receiver}({', '.join(shown)})"))
-        self.check_literal_argument(node)
+        self._check_literal_argument(node)
         return results[0] if all(result == results[0] for result in results) else DYN
 
-    def check_literal_argument(self, node: Node) -> None:
+    def _check_literal_argument(self, node: Node) -> None:
         if node.value in LITERAL_PARSERS and (last := node.children[-1]).kind is Kind.LITERAL and last.type == STRING:
             try:
                 LITERAL_PARSERS[node.value](last.value)
             except (EvaluationError, PatternError):
                 self.literal_issues.append((last.at, f"invalid {node.value.removeprefix('.')} argument"))
 
-    def entry(self, node: Node, is_optional: bool) -> Type:
+    def _entry(self, node: Node, is_optional: bool) -> Type:
         found = self.infer(node)
         if not is_optional or found in (DYN, ERROR):
             return found
@@ -154,8 +164,8 @@ class _Checker:
 
     def common(self, nodes: Sequence[Node], optional: Sequence[bool]) -> Type:
         """Return the type of the items of a literal. Kubernetes requires that they all have the same."""
-        found = [self.entry(node, flag) for node, flag in zip(nodes, optional, strict=True)]
-        result, is_reported = found[0] if found else self.unknown(), self.allows_mixed_literals
+        found = [self._entry(node, flag) for node, flag in zip(nodes, optional, strict=True)]
+        result, is_reported = found[0] if found else self._unknown(), self.allows_mixed_literals
         for node, each in zip(nodes[1:], found[1:], strict=True):
             is_compatible = types.unify(result, each, {})
             is_same = each == found[0] or (is_compatible and "$" in f"{each}{found[0]}")
@@ -166,11 +176,12 @@ class _Checker:
         return result
 
     def construct(self, node: Node) -> Type:
+        """Return the type of an object literal."""
         (name,) = node.names
         if not self.mutating or not (name == JSON_PATCH.name or _is_object(name)):
             return self.report(node, UNDECLARED.format(name))
         for key, value, is_optional in zip(node.children[::2], node.children[1::2], node.value, strict=True):
-            found = self.entry(value, is_optional)
+            found = self._entry(value, is_optional)
             if name == JSON_PATCH.name:
                 wanted = (JSON_PATCH.fields or {}).get(key.value) or self.report(key, f"undefined field '{key.value}'")
                 if not types.unify(found, wanted, {}):
@@ -179,7 +190,7 @@ class _Checker:
                     )
         return JSON_PATCH if name == JSON_PATCH.name else Type(name)
 
-    def macro(self, node: Node) -> Type:
+    def _macro(self, node: Node) -> Type:
         name, (receiver, *expressions) = node.value, node.children
         key, item = self.iterated(node, self.infer(receiver))
         variables = (key, item) if len(node.names) == 2 else (key if receiver.type.name == "map" else item,)
@@ -188,12 +199,12 @@ class _Checker:
         found = [self.infer(expression) for expression in expressions]
         self.variables = outer
         if name in ("all", "exists"):
-            self.require(expressions[0], found[0], BOOL)
+            self._require(expressions[0], found[0], BOOL)
         elif (name in ("exists_one", "filter") or len(found) == 2) and not types.unify(found[0], BOOL, {}):
             result = _shown(INT if name == "exists_one" else list_of(variables[0] if name == "filter" else found[-1]))
             self.report(node, _no_overload("_?_:_", f"({_shown(found[0])}, {result}, {result})"))
         if name in ("optFlatMap", "transformMapEntry"):
-            self.require(expressions[-1], found[-1], optional_of(DYN) if name == "optFlatMap" else map_of(DYN, DYN))
+            self._require(expressions[-1], found[-1], optional_of(DYN) if name == "optFlatMap" else map_of(DYN, DYN))
             return found[-1]
         if name in ("map", "transformList", "filter"):
             return list_of(variables[0] if name == "filter" else found[-1])

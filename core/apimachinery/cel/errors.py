@@ -18,6 +18,7 @@ class CompileError(Exception):
 
     def __init__(self, source: str, issues: Sequence[Issue]) -> None:
         ordered = sorted(issues[:ISSUES_MAX], key=lambda issue: issue[0])
+        self.issues = ordered
         super().__init__("\n".join(_describe(source, at, message) for at, message in ordered))
 
 

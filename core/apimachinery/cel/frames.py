@@ -17,11 +17,12 @@ class Frame:
 
     variables: dict[str, Any]
     cost: int = 0
+    limit: float = CALL_LIMIT
 
     def charge(self, cost: int) -> None:
         """Add to the cost. Raises CostLimitExceeded."""
         self.cost += cost
-        if self.cost > CALL_LIMIT:
+        if self.cost > self.limit:
             raise CostLimitExceeded
 
 

@@ -38,10 +38,15 @@ FUNCTIONS: dict[str, list[Overload]] = {}
 
 def declare(name: str, signatures: str, function: Callable[..., Any], cost: Cost | None = None, steps: int = 0) -> None:
     """Add overloads. `signatures` looks like `list($T), int -> $T; string -> int`. A slow function states its `steps`."""
-    for signature in signatures.split(";"):
-        parameters, _, result = signature.partition("->")
-        overload = Overload(_types(parameters), _types(result)[0], function, cost, steps)
-        FUNCTIONS.setdefault(name, []).append(overload)
+    FUNCTIONS.setdefault(name, []).extend(overloads(signatures, function, cost, steps))
+
+
+def overloads(
+    signatures: str, function: Callable[..., Any], cost: Cost | None = None, steps: int = 0
+) -> list[Overload]:
+    """Return an overload for each signature, without declaring it."""
+    parts = (signature.partition("->") for signature in signatures.split(";"))
+    return [Overload(_types(parameters), _types(result)[0], function, cost, steps) for parameters, _, result in parts]
 
 
 def _types(text: str) -> tuple[Type, ...]:

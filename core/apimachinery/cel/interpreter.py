@@ -4,7 +4,7 @@ A variable or a selection costs 1, and a call costs what its overload declares. 
 wherever it can grow faster than the expression: in each iteration of a macro, and before a call with a variable cost.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from core.apimachinery.cel import macros
@@ -17,10 +17,12 @@ from core.apimachinery.cel.tree import Kind, Node
 from core.apimachinery.cel.values import NONE, Optional, type_name
 from core.apimachinery.steps import spend
 
+Builder = Callable[[Node, list[Evaluator]], Evaluator]
 
-def build(node: Node) -> Evaluator:
-    """Return the function that evaluates a node."""
-    return BUILDERS[node.kind](node, [build(child) for child in node.children])
+
+def build(node: Node, builders: Mapping[Kind, Builder] | None = None) -> Evaluator:
+    """Return the function that evaluates a node. A dialect passes its own `builders`."""
+    return (builders or BUILDERS)[node.kind](node, [build(child, builders) for child in node.children])
 
 
 def _literal(node: Node, _: list[Evaluator]) -> Evaluator:
@@ -182,7 +184,7 @@ def _map(node: Node, children: list[Evaluator]) -> Evaluator:
 OWN_DISPATCH = frozenset({"matches", "contains", "startsWith", "endsWith"})
 """Functions whose error does not name the types of the arguments."""
 
-BUILDERS: dict[Kind, Callable[[Node, list[Evaluator]], Evaluator]] = {
+BUILDERS: dict[Kind, Builder] = {
     Kind.LITERAL: _literal,
     Kind.NAME: _name,
     Kind.SELECT: _select,

@@ -32,12 +32,12 @@ MACROS = {
 """The number of variables, by a macro's name and number of arguments."""
 
 
-def parse(source: str) -> Node:
-    """Raises CompileError."""
+def parse(source: str, *, is_standard: bool = False) -> Node:
+    """`is_standard` adds field names in backquotes and the prefix `rb`. Raises CompileError."""
     if len(source) > LENGTH_MAX:
         message = f"expression code point size exceeds limit: size: {len(source)}, limit {LENGTH_MAX}"
         raise CompileError("", [(-1, message)])
-    parser = _Parser(source)
+    parser = _Parser(source, is_standard)
     tree = parser.expression()
     parser.expect(END)
     if parser.issues:
@@ -46,10 +46,10 @@ def parse(source: str) -> Node:
 
 
 class _Parser:
-    def __init__(self, source: str) -> None:
+    def __init__(self, source: str, is_standard: bool) -> None:
         self.source = source
         self.issues: list[Issue] = []
-        self.tokens = tokenize(source, self.issues)
+        self.tokens = tokenize(source, self.issues, is_standard=is_standard)
         self.position = self.depth = 0
 
     def peek(self, ahead: int = 0) -> Token:

@@ -9,8 +9,9 @@ END = "<EOF>"
 ESCAPES = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
 
 _ESCAPE = r"""\\(?:[abfnrtv"'\\?`]|[0-3][0-7]{2}|[xX][0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8})"""
+_RAW = "|".join(rf"{quote * 3}[\s\S]*?{quote * 3}|{quote}[^{quote}\r\n]*{quote}" for quote in "'\"")
 _QUOTED = "|".join(
-    [rf"[rR]{quote * 3}[\s\S]*?{quote * 3}|[rR]{quote}[^{quote}\r\n]*{quote}" for quote in "'\""]
+    [f"[rR](?:{_RAW})"]
     + [rf"{quote * 3}(?:{_ESCAPE}|[^\\])*?{quote * 3}" for quote in "'\""]
     + [rf"{quote}(?:{_ESCAPE}|[^\\{quote}\r\n]|(?!))*+{quote}" for quote in "'\""]
 )
@@ -23,6 +24,9 @@ _TOKEN = re.compile(
     r"|(?P<name>[A-Za-z_][A-Za-z0-9_]*)"
     rf"""|(?P<error>(?P<quote>['"])(?:{_ESCAPE}|[^\\\r\n]|(?!))*+\\?[\s\S]?|[=&|][\s\S]?|[\s\S])"""
 )
+_STANDARD_TOKEN = re.compile(
+    rf"(?P<quoted_name>`[A-Za-z0-9_./ -]+`)|(?P<raw_bytes>[rR][bB](?:{_RAW}))|{_TOKEN.pattern}"
+)
 
 
 class Token(NamedTuple):
@@ -33,15 +37,19 @@ class Token(NamedTuple):
     at: int
 
 
-def tokenize(source: str, issues: list[Issue]) -> list[Token]:
+def tokenize(source: str, issues: list[Issue], *, is_standard: bool = False) -> list[Token]:
     """Return the tokens and a final `END`. Text that is not a token is added to `issues`."""
     tokens = []
-    for found in _TOKEN.finditer(source):
+    for found in (_STANDARD_TOKEN if is_standard else _TOKEN).finditer(source):
         kind, text = found.lastgroup or "", found[0]
         if kind == "error":
             issues.append((found.start(), f"Syntax error: token recognition error at: '{text}'"))
             if len(issues) >= ISSUES_MAX:
                 break
+        elif kind == "quoted_name":
+            tokens.append(Token("name", text[1:-1], found.start()))
+        elif kind == "raw_bytes":
+            tokens.append(Token("string", text, found.start()))
         elif kind != "space":
             tokens.append(Token(text if kind == "sign" else kind, text, found.start()))
     return [*tokens, Token(END, END, len(source))]

@@ -60,3 +60,13 @@ class Node:
         if self.kind is Kind.SELECT and (prefix := self.children[0].qualified_name):
             return f"{prefix}.{self.value}"
         return self.value if self.kind is Kind.NAME else ""
+
+    def free_variables(
+        self, bound: frozenset[str] = frozenset(), parent: "Node | None" = None
+    ) -> Iterator[tuple["Node", "Node | None"]]:
+        """Yield each name that no macro binds, in source order, with the node whose first operand it is, if any."""
+        if self.kind is Kind.NAME and self.value not in bound:
+            yield self, parent
+        inner = bound.union(self.names) if self.kind is Kind.MACRO else bound
+        for index, child in enumerate(self.children):
+            yield from child.free_variables(inner) if index else child.free_variables(bound, self)

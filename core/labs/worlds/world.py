@@ -8,7 +8,7 @@ from typing import NamedTuple
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import PatchType, Request
-from core.labs.expressions import STRINGS, BadExpression, Expression
+from core.labs.expressions import BadExpression, Expression
 from core.labs.parsing.fields import Fields
 from core.labs.worlds.server import NAMESPACE, Server
 
@@ -125,7 +125,7 @@ def _want(fields: Fields) -> Want:
     word = "always" if fields.has("always") else "that"
     want = Want(fields.take("say", str), fields.expression(word), word == "always")
     fields.end()
-    if not want.that.names <= SEEN or re.search(r"\bconnect\b", STRINGS.sub("", want.that.text)):
+    if not want.that.names <= SEEN or "connect" in want.that.program.added_calls:
         fields.report(SEES)
     return want
 
