@@ -3,7 +3,7 @@
 Only the variables that an expression names are read, because goals are checked after every change and journals get long.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from operator import attrgetter
 from sys import maxsize
@@ -18,6 +18,7 @@ from core.labs.attribution import Attribution
 from core.labs.expressions import Expression, NotYet, stored_name
 from core.labs.inputs import Inputs
 from core.labs.query_filters import only, passes
+from core.labs.variables import VARIABLES
 from core.models import Revision
 from core.models.prepared import prepared
 from core.network.topology import WalkResult
@@ -26,7 +27,7 @@ from core.readmodel.history import name_of
 from core.readmodel.packets import read as send
 
 CONNECTIONS = 10
-HISTORY_MAX = 2000  # changes since the step began; CEL looks at ten thousand things at most
+HISTORY_MAX = 2000  # changes since the step began
 WROTE = {None: "deleted", 1: "created"}  # by the version that a write made
 
 
@@ -64,7 +65,7 @@ class CelContext:
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression. Raises NotYet or BadExpression."""
         self.inputs.add(expression)
-        return expression.of({name: READ[name](self, expression) for name in expression.names}, self._connect)
+        return expression.of({name: VARIABLES[name].read(self, expression) for name in expression.names}, self._connect)
 
     def _connect(self, sender: str, receiver: str) -> list[str]:
         """Return the receiver of each of ten connections, or "" for one that fails."""
@@ -84,38 +85,73 @@ class CelContext:
         """Convert a virtual time to the cluster time that the dashboard shows."""
         return time - self.moment.cluster.started
 
+    def read_objects(self, expression: Expression) -> dict[str, Any]:
+        """Return the objects of the resources that the expression names."""
+        return {name: self.teacher.objects(self.moment, stored_name(name)) for name in expression.resources}
+
+    def read_history(self, expression: Expression) -> list[dict[str, Any]]:
+        """Return the writes that the expression needs."""
+        cluster, filters = self.moment.cluster, expression.filters["history"]
+        span = cluster.pk, self.since.revision, cluster.revision if self.moment.is_past else maxsize
+        match only(filters, "resource"):
+            case None:
+                rows = list(_written(*span)[:HISTORY_MAX])
+            case resources:
+                rows = sorted((row for one in resources for row in _written_of(*span, one)), key=attrgetter("revision"))
+        rows = [row for row in rows if not self.teacher.explains_write(row, is_invariant=self.is_invariant)]
+        gone = [row.prev_revision for row in rows if row.value is None]
+        last = _values(cluster.pk, gone) if gone else {}
+        return [
+            {
+                "at": self.clock(row.time),
+                "resource": row.resource,
+                **_named(row),
+                "did": WROTE.get(None if row.value is None else row.version, "changed"),
+                "by": row.actor,
+                "object": orjson.loads(row.value or last.get(row.prev_revision) or "{}"),
+            }
+            for row in rows
+        ]
+
+    def read_journal(self, expression: Expression) -> list[dict[str, Any]]:
+        """Return the journal events that the expression needs."""
+        filters, since = expression.filters["journal"], (self.moment.cluster.pk, self.since.seq)
+        kinds = only(filters, "kind")
+        entries = after(*since) if kinds is None else of_kinds(*since, kinds)
+        if self.moment.is_past:
+            entries = [entry for entry in entries if entry.seq <= self.moment.cluster.journal_seq]
+        if self.teacher.view is not None:
+            entries = [
+                entry for entry in entries if not self.teacher.explains_event(entry, is_invariant=self.is_invariant)
+            ]
+        told = ({**entry.event.to_wire(), "kind": entry.event.kind, "at": self.clock(entry.time)} for entry in entries)
+        return [one for one in told if passes(one, filters)]
+
+    def read_parts(self) -> dict[str, str]:
+        """Return the state of each component and etcd member."""
+        members = {member["name"]: member["state"] for member in self.moment.status["etcd"]["members"]}
+        return self.teacher.faults.states(members | {part.target: part.state for part in self.moment.parts.values()})
+
+    def read_roles(self) -> dict[str, str]:
+        """Return the role of each etcd member."""
+        members = self.moment.status["etcd"]["members"]
+        roles = {
+            member["name"]: self.teacher.faults.roles.get(member["name"], member["role"] or "") for member in members
+        }
+        return {name: role for name, role in (roles | self.teacher.faults.roles).items() if role is not None}
+
+    def read_cuts(self) -> list[str]:
+        """Return the partitioned links."""
+        return self.teacher.faults.cuts(" ".join(sorted(ends)) for ends in self.moment.cuts)
+
+    def read_fsync(self) -> dict[str, float]:
+        """Return the seconds that an fsync of each etcd member takes."""
+        return self.teacher.faults.fsync({row["name"]: row["fsync"] for row in self.moment.status["etcd"]["members"]})
+
 
 def mark(moment: ClusterView) -> Mark:
     """Return the position of `moment` in the history."""
     return Mark(moment.now, moment.cluster.revision, moment.cluster.journal_seq)
-
-
-def _objects(view: CelContext, expression: Expression) -> dict[str, Any]:
-    return {name: view.teacher.objects(view.moment, stored_name(name)) for name in expression.resources}
-
-
-def _history(view: CelContext, expression: Expression) -> list[dict[str, Any]]:
-    cluster, filters = view.moment.cluster, expression.filters["history"]
-    span = cluster.pk, view.since.revision, cluster.revision if view.moment.is_past else maxsize
-    match only(filters, "resource"):
-        case None:
-            rows = list(_written(*span)[:HISTORY_MAX])
-        case resources:
-            rows = sorted((row for one in resources for row in _written_of(*span, one)), key=attrgetter("revision"))
-    rows = [row for row in rows if not view.teacher.explains_write(row, is_invariant=view.is_invariant)]
-    gone = [row.prev_revision for row in rows if row.value is None]
-    last = _values(cluster.pk, gone) if gone else {}
-    return [
-        {
-            "at": view.clock(row.time),
-            "resource": row.resource,
-            **_named(row),
-            "did": WROTE.get(None if row.value is None else row.version, "changed"),
-            "by": row.actor,
-            "object": orjson.loads(row.value or last.get(row.prev_revision) or "{}"),
-        }
-        for row in rows
-    ]
 
 
 def _written(cluster_id: int, since: int, until: int) -> QuerySet[Revision]:
@@ -135,44 +171,3 @@ def _values(cluster_id: int, revisions: list[int]) -> dict[Any, str | None]:
 def _named(row: Revision) -> dict[str, str]:
     namespace, _, name = name_of(row.key, row.resource).rpartition("/")
     return {"namespace": namespace, "name": name}
-
-
-def _journal(view: CelContext, expression: Expression) -> list[dict[str, Any]]:
-    filters, since = expression.filters["journal"], (view.moment.cluster.pk, view.since.seq)
-    kinds = only(filters, "kind")
-    entries = after(*since) if kinds is None else of_kinds(*since, kinds)
-    if view.moment.is_past:
-        entries = [entry for entry in entries if entry.seq <= view.moment.cluster.journal_seq]
-    if view.teacher.view is not None:
-        entries = [entry for entry in entries if not view.teacher.explains_event(entry, is_invariant=view.is_invariant)]
-    told = ({**entry.event.to_wire(), "kind": entry.event.kind, "at": view.clock(entry.time)} for entry in entries)
-    return [one for one in told if passes(one, filters)]
-
-
-def _parts(view: CelContext, expression: Expression) -> dict[str, str]:
-    members = {member["name"]: member["state"] for member in view.moment.status["etcd"]["members"]}
-    return view.teacher.faults.states(members | {part.target: part.state for part in view.moment.parts.values()})
-
-
-def _roles(view: CelContext, expression: Expression) -> dict[str, str]:
-    members = view.moment.status["etcd"]["members"]
-    roles = {member["name"]: view.teacher.faults.roles.get(member["name"], member["role"] or "") for member in members}
-    return {name: role for name, role in (roles | view.teacher.faults.roles).items() if role is not None}
-
-
-READ: dict[str, Callable[[CelContext, Expression], Any]] = {
-    "now": lambda view, _: view.clock(view.moment.now),
-    "began": lambda view, _: view.clock(view.since.time),
-    "objects": _objects,
-    "history": _history,
-    "journal": _journal,
-    "parts": _parts,
-    "members": lambda view, expression: list(_roles(view, expression)),
-    "roles": _roles,
-    "cuts": lambda view, _: view.teacher.faults.cuts(" ".join(sorted(ends)) for ends in view.moment.cuts),
-    "fsync": lambda view, _: view.teacher.faults.fsync(
-        {row["name"]: row["fsync"] for row in view.moment.status["etcd"]["members"]}
-    ),
-    "answers": lambda view, _: dict(view.answers),
-}
-"""The function that reads each of `expressions.VARIABLES`."""

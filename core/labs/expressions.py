@@ -93,7 +93,10 @@ class Expression:
         @lru_cache(None)
         def counted_connect(sender: str, receiver: str) -> list[str]:
             spend(CONNECT_STEPS)
-            return connect(sender, receiver)
+            try:
+                return connect(sender, receiver)
+            except (LookupError, ValueError) as error:  # includes NotYet; `&&` and `||` can absorb it
+                raise EvaluationError(str(error)) from None
 
         lists = [*values.values(), *values.get("objects", {}).values()]
         entries = sum(len(each) for each in lists if isinstance(each, list))

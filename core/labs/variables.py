@@ -58,7 +58,7 @@ VARIABLES = {
     "fsync": Variable(
         map_of(STRING, DOUBLE),
         "The seconds that an fsync of each etcd member takes",
-        lambda context, _: {row["name"]: row["fsync"] for row in context.moment.status["etcd"]["members"]},
+        lambda context, _: context.read_fsync(),
     ),
     "answers": Variable(
         map_of(STRING, DYN),

@@ -1,8 +1,52 @@
-"""An expression comes to the same in every process."""
+"""Lab expressions keep their released values, and stop at their budget."""
+
+from pathlib import Path
 
 import pytest
 
-from core.labs.expressions import BadExpression, Expression
+from core.apimachinery import cel
+from core.labs.expressions import BadExpression, Expression, NotYet
+
+# Each line has an expression and what cel-expr-python 0.1.4 gave for it with VALUES. Types are quoted.
+RELEASED = [line.split(" ⇒ ") for line in Path(__file__).with_name("released_values.txt").read_text().splitlines()]
+VALUES = {
+    "now": 600.0,
+    "members": ["etcd-0", "etcd-1"],
+    "roles": {"etcd-0": "leader", "etcd-1": "follower"},
+    "fsync": {"etcd-0": 1.0, "etcd-1": 0.1},
+    "answers": {"n": 3.0, "i": 3, "s": "abc", "none": None, "list": ["a", "b"], "big": 2**62},
+}
+
+
+def outcome(text, values=VALUES):
+    try:
+        return repr(Expression(text).of(values, lambda sender, receiver: [sender, "", receiver]))
+    except NotYet:
+        return "not yet"
+    except BadExpression as error:
+        return f"fails {error}"
+
+
+def test_expressions_keep_their_released_values():
+    assert {text: outcome(text) for text, _ in RELEASED} == dict(RELEASED)
+
+
+@pytest.mark.parametrize("text", ["connect('a', 'b')", "[1, 'a']", "{'a': 1}.`a`", "int(true)"])
+def test_admission_policies_do_not_get_the_dialect(text):
+    with pytest.raises(cel.CompileError):
+        cel.compile(text, [])
+
+
+@pytest.mark.long
+def test_a_long_run_can_be_scanned():
+    journal = [{"kind": "request", "code": 200}] * 150_000
+    assert outcome("journal.filter(e, e.kind != 'fault' && e.code < 400).size()", {"journal": journal}) == "150000"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("doubling", [".map(s, s + s)", ".map(s, [s, s])"])
+def test_a_huge_result_is_stopped(doubling):
+    assert "budget" in outcome(f"['abcdefgh']{doubling * 45}")
 
 
 @pytest.mark.parametrize("text", ["roles.filter(m, roles[m] == 'follower')[0]", "parts.map(p, p)"])
@@ -15,3 +59,10 @@ def test_the_first_follower_is_the_first_of_the_members():
     roles = {f"etcd-{number}": "follower" if number else "leader" for number in range(7)}
     first = Expression("members.filter(m, roles[m] == 'follower')[0]")
     assert first.of({"members": list(roles), "roles": roles}, lambda *_: []) == "etcd-1"
+
+
+def test_a_connection_without_a_result_is_an_error_that_can_be_absorbed():
+    def connect(sender, receiver):
+        raise NotYet
+
+    assert Expression("connect('a', 'b').size() > 0 || true").of({}, connect) is True

@@ -8,8 +8,7 @@ from core.dashboard import gallery
 from core.kube.errors import ApiError
 from core.kubectl.manifest.documents import InvalidManifest, read
 from core.labs.authoring.check import check_of
-from core.labs.costs import too_costly
-from core.labs.expressions import TOO_COSTLY
+from core.labs.authoring.static_checks import static_problems
 from core.labs.loading.loader import CARD, read_leniently
 from core.labs.model.lab import Lab
 from core.labs.parsing.fields import text_of
@@ -25,9 +24,7 @@ def check_lab(folder: Path, *, is_trusted: bool = False) -> tuple[Lab | None, li
     if lab is not None:
         problems += lab.translations.problems
     if lab is not None and not is_trusted:
-        for expression in too_costly(lab):
-            place, _, line = expression.place.rpartition(":")
-            problems.append(BadLab(place or CARD, int(line or 1), TOO_COSTLY))
+        problems += static_problems(lab)
         if not check_of(lab).has_own_trial:
             problems += _rejections(folder)
     return lab, problems.in_order()
