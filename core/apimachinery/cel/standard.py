@@ -36,6 +36,7 @@ from core.apimachinery.cel.values import (
     type_name,
 )
 from core.apimachinery.steps import StepCounter, StepLimitExceeded, counting, spend
+from core.kube.go.duration import SECOND
 
 SPACE = " \t\n\v\f\r"
 NULL_VALUE = "google.protobuf.NullValue.NULL_VALUE"
@@ -169,7 +170,7 @@ def _message(node: Node, children: list[Evaluator]) -> Evaluator:
             return fields.get("value", zero)
         if any(type(value) is not int for value in fields.values()):
             raise EvaluationError(NO_OVERLOAD)
-        return type(zero)(checked_int(fields.get("seconds", 0) * times.SECOND + fields.get("nanos", 0)))
+        return type(zero)(checked_int(fields.get("seconds", 0) * SECOND + fields.get("nanos", 0)))
 
     return evaluate
 
@@ -245,13 +246,13 @@ def _parse_timestamp(text: str) -> Timestamp:
     zone = f"{found[8]}:{found[9] or '00'}" if found[8] else "Z"
     start = f"{year}-{month}-{day}T{hour}:{minute}"
     if second == "60":
-        return Timestamp(times.parse_timestamp(f"{start}:59{zone}").nanoseconds + times.SECOND * (year != "9999"))
+        return Timestamp(times.parse_timestamp(f"{start}:59{zone}").nanoseconds + SECOND * (year != "9999"))
     return times.parse_timestamp(f"{start}:{second}{found[7] or ''}{zone}")
 
 
 def _fraction(nanoseconds: int) -> str:
     """Format the fraction of a second with 0, 3, 6 or 9 digits."""
-    digits = f"{nanoseconds % times.SECOND:09}"
+    digits = f"{nanoseconds % SECOND:09}"
     while digits.endswith("000"):
         digits = digits[:-3]
     return f".{digits}" if digits else ""
@@ -259,7 +260,7 @@ def _fraction(nanoseconds: int) -> str:
 
 def _format_duration(span: Duration) -> str:
     sign, length = "-" if span.nanoseconds < 0 else "", abs(span.nanoseconds)
-    return f"{sign}{length // times.SECOND}{_fraction(length)}s"
+    return f"{sign}{length // SECOND}{_fraction(length)}s"
 
 
 def _format_timestamp(time: Timestamp) -> str:
@@ -274,7 +275,7 @@ def _format_double(value: float) -> str:
 
 def _milliseconds(span: Duration) -> int:
     """Return only the part below one second."""
-    return int(math.copysign(abs(span.nanoseconds) % times.SECOND // 10**6, span.nanoseconds))
+    return int(math.copysign(abs(span.nanoseconds) % SECOND // 10**6, span.nanoseconds))
 
 
 DIFFERENCES: dict[str, list[Overload]] = {
