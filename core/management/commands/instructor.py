@@ -5,6 +5,7 @@ from argparse import ArgumentParser
 from typing import Any
 
 from django.contrib.auth import get_user_model
+from django.core.checks import Tags
 
 from core.management.commands._command import ClusterCommand
 from core.models.schema import update_schema
@@ -12,6 +13,7 @@ from core.models.schema import update_schema
 
 class Command(ClusterCommand):
     help = "Create an instructor login or reset its password. Instructors can run classes and use Django's admin."
+    requires_system_checks = (Tags.models,)  # it may create the tables; Django adds `--skip-checks` for this
     teaches = True
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -11,5 +11,6 @@ Start with: `controllers.py`.
 from core.apiserver.access.bootstrap.controllers import CONTROLLERS
 from core.apiserver.access.bootstrap.mending import mending
 from core.apiserver.access.bootstrap.objects import bootstrap_objects
+from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
 
-__all__ = ["CONTROLLERS", "bootstrap_objects", "mending"]
+__all__ = ["API_SERVER_ADDRESS", "API_SERVER_PORT", "CONTROLLERS", "bootstrap_objects", "mending"]
