@@ -1,12 +1,19 @@
 """Files that a released version exported. Never regenerate them; add the files of a later release beside them."""
 
+import base64
+import io
+
 import pytest
+from django.core.management import call_command
 
 from core.engine.history import forks
+from core.kube.objects import condition
 from core.labs.runs.grading import grade
 from core.labs.runs.report import overview
 from core.labs.runs.submissions import Origin
 from tests.builders import make_pod
+from tests.nodes.etcd import etcd_world, start_from, succeed
+from tests.nodes.shell import on_node, on_workstation
 from tests.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
 from tests.world import World
 
@@ -60,3 +67,62 @@ def test_a_pod_with_an_ephemeral_container_is_imported():
     world.api("update", "pods", "default", "web", pod, subresource="ephemeralcontainers")
     run(world, 5)
     assert reimport(world, "copy").get("pods", "default", "web")["spec"]["ephemeralContainers"]
+
+
+def test_an_exported_kubeadm_cluster_continues():
+    with (FIXTURES / "aea12f78-rich.cvz").open("rb") as file:
+        cluster = forks.unpack(file)
+    assert (cluster.name, cluster.paused, cluster.revision) == ("rich", True, 498)
+    world = resume("rich")
+    pods, before = names(world, "pods"), containers(world)
+    assert [condition(pod, "Ready")["status"] for pod in world.all("pods")] == ["True"] * 14
+    assert {restarts for _, restarts in before.values()} == {0}
+    assert log(world, "counter") == [f"tick {number}" for number in range(7)]
+
+    run(world, 120)
+
+    assert names(world, "pods") == pods
+    assert containers(world) == before
+    ready = {node["metadata"]["name"]: condition(node, "Ready")["status"] for node in world.all("nodes")}
+    assert ready == {"control-plane-1": "True", "worker-1": "True", "worker-2": "True"}
+    assert log(world, "counter")[:30] == [f"tick {number}" for number in range(30)]
+    outputs = {
+        "kubectl get kettle small -o jsonpath='{.spec.litres} {.spec.colour}'": "2 red",
+        "kubectl exec keeper -- cat /data/starts /data/note /root/todo": "started Grüße in the layer",
+        "kubectl exec cache -- redis-cli -h cache get visits": "42",
+        "kubectl exec cache -- redis-cli lrange queue 0 -1": "a b c",
+        "kubectl exec cache -- redis-cli hget cup size": "big",
+        "kubectl exec counter -- wget -q -O /dev/null mystery:9000 && echo responds": "responds",
+        "kubectl exec counter -- wget -q -O- teashop:8080": "Teashop v1",
+        "kubectl exec deploy/teashop -- cat /app/config.ini": "brew = strong",
+        "ssh worker-1 cat /root/node-note": "on the node",
+    }
+    assert {line: " ".join(on_workstation(world, line).output.split()) for line in outputs} == outputs
+    too_large = """kubectl patch kettle small --type merge -p '{"spec": {"litres": 6}}'"""
+    assert "too large" in on_workstation(world, too_large).output
+    world.create("pods", make_pod("new").obj())
+    run(world, 30)
+    assert world.get("pods", "default", "new")["status"]["phase"] == "Running"
+    assert containers(reimport(world, "again")) == containers(world)
+
+
+def test_a_drill_submission_keeps_its_grade():
+    with (FIXTURES / "aea12f78-service-unreachable-run.cvz").open("rb") as file:
+        found = grade(file)
+    assert (found.lab, found.origin) == ("service-unreachable", Origin.ELSEWHERE)
+    assert [row.passed for row in found.rows] == [True] * 4
+    assert (sum(row.tries for row in found.rows), sum(row.hints for row in found.rows)) == (2, 1)
+    output = io.StringIO()
+    call_command("lab", "grade", str(FIXTURES / "aea12f78-service-unreachable-run.cvz"), stdout=output)
+    expected = ("4 of 4", "6:49", "2 of 2", "another server", "Diagnosis", "Repair", "cannot be verified")
+    assert [text for text in expected if text not in output.getvalue()] == [], output.getvalue()
+
+
+def test_an_etcd_snapshot_is_restored():
+    world = etcd_world(1)
+    encoded = base64.b64encode((FIXTURES / "aea12f78-etcd-snapshot.db").read_bytes()).decode()
+    assert on_node(world, "control-plane-1", "base64 -d > /opt/backup.db", encoded).status == 0
+    succeed(world, "etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored")
+    start_from(world, "/var/lib/restored")
+    world.run(40)
+    assert names(world, "deployments.apps") == ["web"]

@@ -1,0 +1,71 @@
+"""A data folder and a backup of 0.1.0 open with their clusters, grades and files. `record_course.py` describes them."""
+
+import base64
+import csv
+import io
+import os
+import subprocess
+import sys
+
+import pytest
+from django.test import Client
+
+from cluster_viz.environment import DATABASE
+from cluster_viz.paths import ROOT
+from core.models import Course, Enrollment, HomeFile, Student
+from core.workstation.home import files_of_student
+from tests.upgrade.clusters import FIXTURES, containers, reimport, resume, run
+
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.usefixtures("database"),
+    pytest.mark.parametrize("release", ["aea12f78", "aea12f78-backup.zip"]),
+]
+
+
+@pytest.fixture(scope="module")
+def migrated(migrated, tmp_path_factory):
+    """Also accept a backup, which the `restore` command unpacks into a new data folder."""
+    folder = tmp_path_factory.mktemp("restored")
+
+    def migrate(release):
+        if not release.endswith(".zip"):
+            return migrated(release)
+        if not (folder / DATABASE).exists():
+            command = [sys.executable, ROOT / "manage.py", "restore", FIXTURES / release, "--data", folder]
+            settings = {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "DATABASE_URL": ""}
+            subprocess.run(command, env=os.environ | settings, check=True)
+        return folder / DATABASE
+
+    return migrate
+
+
+def test_clusters_keep_running():
+    world = resume("shop")
+    before = containers(world)
+    assert len(before) == 6
+    run(world, 60)
+    assert containers(world) == before
+    assert containers(reimport(world, "copy")) == before
+    cluster = Student.objects.get().cluster
+    run(resume(cluster.name), 10)
+    assert cluster.members.filter(state="stopped").count() == 1
+
+
+def test_the_gradebook_is_unchanged():
+    released = list(csv.DictReader(io.StringIO((FIXTURES / "aea12f78-gradebook.csv").read_text("utf-8-sig"))))
+    assert [row["Name"] for row in released] == ["Student 1", "Student 2"]
+    assert float(released[0]["Total points"]) > 0
+    page = f"/class/{Course.objects.get().code}"
+    exported = Client().get(f"{page}/gradebook.csv?format=plain").content.decode("utf-8-sig")
+    assert list(csv.DictReader(io.StringIO(exported))) == released
+    assert "Student 1" in Client().get(f"{page}/gradebook/").text
+
+
+def test_a_student_signs_in_and_has_the_home_directory():
+    student = Enrollment.objects.get(name="Student 1")
+    form = {"code": student.course.code, "name": student.name, "word": student.word}
+    assert Client().post("/join/", form).status_code == 302
+    files = {path: base64.b64decode(content).decode() for path, content in files_of_student(student).items()}
+    assert files == {"~/hello.sh": "#!/bin/sh\necho hello\n", "~/notes.txt": "Grüße\n"}
+    assert dict(HomeFile.objects.values_list("path", "mode")) == {"/hello.sh": 0o755, "/notes.txt": 0o600}
