@@ -1,4 +1,4 @@
-"""Generates the layer drawing and the package table of docs/architecture.md.
+"""Generates the map of the packages in docs/architecture.md.
 
 The first sentence of a package's docstring says what the package is. `May import:` lists its dependencies, and `Start with:`
 names the file to read first. tests/structure checks both against the code.
@@ -16,6 +16,14 @@ CORE = ROOT / "core"
 CONTRACTS: list[dict[str, Any]] = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["importlinter"][
     "contracts"
 ]
+GROUPS = {
+    "Teaching": ("labs", "classroom", "glossary"),
+    "Interfaces": ("dashboard", "workstation", "kubectl", "readmodel", "why", "management", "hosting"),
+    "Simulator": ("engine", "processes", "faults", "impairments", "cost", "journal"),
+    "Kubernetes": ("etcd", "apiserver", "client", "controllers", "scheduler", "kubelet", "proxy", "cloud", "kubeadm"),
+    "Simulated Linux": ("kernel", "programs", "runtime", "network"),
+    "Shared": ("kube", "apimachinery", "models", "language"),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,20 +54,12 @@ def layers() -> list[list[str]]:
     return [layer.split(" | ") for layer in contract["layers"]]
 
 
-def as_layers() -> str:
-    """Return a drawing of the layers. A package may import those below it."""
-    rows = ["   ".join(layer) for layer in layers()]
-    width = max(map(len, rows))
-    lines = [f"│ {row:^{width}} │" for row in rows]
-    rule = "─" * (width + 2)
-    return "\n".join(["```", f"┌{rule}┐", f"\n├{rule}┤\n".join(lines), f"└{rule}┘", "```"])
-
-
 def as_table() -> str:
-    """Return a table of the packages, from the highest layer to the lowest."""
-    rows = ["| Package | Purpose | Imports | Start with |", "|---|---|---|---|"]
-    for name in (name for layer in layers() for name in layer if (CORE / name).is_dir()):
-        manual = manual_of(CORE / name)
-        imports = ", ".join(f"`{other}`" for other in sorted(manual.may_import or ())) or "–"
-        rows.append(f"| `core/{name}` | {manual.about} | {imports} | `{manual.start}` |")
+    """Return a table of the packages, by group."""
+    rows = ["| Package | Purpose | Start with |", "|---|---|---|"]
+    for group, names in GROUPS.items():
+        rows.append(f"| **{group}** | | |")
+        for name in names:
+            manual = manual_of(CORE / name)
+            rows.append(f"| `core/{name}` | {manual.about} | `{manual.start}` |")
     return "\n".join(rows)

@@ -11,14 +11,14 @@ from core.apiserver.verbs.effectless import TABLE, shown
 from core.labs.loading.registry import lab_catalog
 from core.labs.variables import VARIABLES
 from docs import cli, glossary, journal_events, questions
-from docs.packages import ROOT, as_layers, as_table
+from docs.packages import ROOT, as_table
 
 __all__ = ["ROOT", "WRITTEN"]
 
 
 def architecture(text: str) -> str:
-    """docs/architecture.md with the layers of the import contract and the first sentence of each package's docstring."""
-    return section(section(text, "layers", as_layers()), "packages", as_table())
+    """docs/architecture.md with the first sentence of each package's docstring."""
+    return section(text, "packages", as_table())
 
 
 def command_line(text: str) -> str:
