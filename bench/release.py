@@ -21,7 +21,7 @@ OURS, RELEASE = "this tree", "release"
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
 
-# The figures that 6d0b96d3 has, by the benchmark of `make bench` that measures them.
+# The figures that Preview 2 has, by the benchmark of `make bench` that measures them.
 BENCHMARKS = {
     "demo": figures.PLAIN - {"exec_round_trip_ms"},
     "restart": figures.RESTART,

@@ -9,7 +9,7 @@ from django.core.management import get_commands, load_command_class
 
 from bench.budgets import BUDGETS, Budget
 from cluster_viz.paths import SCRIPT_PATH
-from docs.packages import manual_of
+from docs.packages import GROUPS
 from tests.world import World
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -17,11 +17,18 @@ README = (ROOT / "README.md").read_text()
 DOCUMENTS = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted((ROOT / "docs").rglob("*.md"))]
 
 
-def test_the_map_starts_each_package_where_its_manual_does():
-    extending = (ROOT / "docs" / "extending.md").read_text()
-    rows = re.findall(r"^\| [^|]+ \| `(core/[^`]+)`[^|]* \| `([^|]+)` \|$", extending, re.MULTILINE)
-    assert len(rows) >= 12
-    assert dict(rows) == {package: manual_of(ROOT / package).start for package, _ in rows}
+def test_the_map_has_every_package_once():
+    packages = sorted(path.parent.name for path in (ROOT / "core").glob("*/__init__.py"))
+    assert sorted(["migrations", *(name for names in GROUPS.values() for name in names)]) == packages
+
+
+@pytest.mark.parametrize("path", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
+def test_only_the_table_of_releases_names_their_commits(path):
+    notes = (ROOT / "docs" / "upgrading.md").read_text()
+    commits = re.findall(r"^\| [^|]+ \| ([0-9a-f]{7,}) \|", notes, re.MULTILINE)
+    assert commits
+    expected = 1 if path.name == "upgrading.md" else 0
+    assert {path.read_text().count(commit) for commit in commits} == {expected}
 
 
 @pytest.mark.parametrize("path", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
@@ -114,8 +121,13 @@ def test_labels_in_italics_are_in_the_user_interface():
         assert {label for label in labels if label not in interface} == set(), page
 
 
-def test_every_figure_of_the_benchmark_is_listed_with_its_budget():
+def test_figures_have_the_benchmarks_budgets_and_missed_ones_are_explained():
     page = (ROOT / "docs" / "performance.md").read_text()
-    rows = re.findall(r"^\| `(\w+)` \|.*\| ([≤≥]) ([\d.,]+) \|", page, re.MULTILINE)
-    bounds = {"≤": "high", "≥": "low"}
-    assert {name: Budget(**{bounds[sign]: float(value.replace(",", ""))}) for name, sign, value in rows} == BUDGETS
+    missed = page.partition("## Missed goals")[2].partition("\n## ")[0]
+    rows = re.findall(r"^\| `(\w+)` \|.*\| ([\d.,–]+) \| ([≤≥]) ([\d.,]+) \|", page.replace(",", ""), re.MULTILINE)
+    assert rows
+    for name, values, sign, bound in rows:
+        budget = Budget(high=float(bound)) if sign == "≤" else Budget(low=float(bound))
+        assert budget == BUDGETS[name]
+        is_met = all(budget.verdict(float(value)) == "reached" for value in values.split("–"))
+        assert is_met != (f"`{name}`" in missed), name

@@ -1,4 +1,5 @@
 // The far view: what the canvas shows of very many nodes, each a tile with its name, its number of pods, and a square for each. Pure.
+// Without a GPU, a changed canvas is composited as a whole, so callers must not repaint an unchanged one.
 import { trn } from '../language.js';
 import { SIGNS, beliefOf, toneOf } from './nodes.js';
 import { width } from './letters.js';
