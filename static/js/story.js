@@ -1,4 +1,4 @@
-// The story: what happened, newest first.
+// The story: what happened, newest first. A redraw replaces only the lines that changed.
 import { RAFT_ELECTION, WRITE } from './events.gen.js';
 import { tr, trn } from './language.js';
 import { chapters, counted } from './lines.js';

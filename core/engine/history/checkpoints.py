@@ -79,7 +79,10 @@ def keep(cluster: Cluster, why: Why, about: str = "", *, found: Checkpoint | Non
 
 
 def follow(agenda: Agenda[Reconciler], cache: WatchCache, now: Callable[[], float], phase: float = 0.0) -> None:
-    """Save periodic checkpoints, in virtual time, of a cluster that this process drives."""
+    """Save periodic checkpoints, in virtual time, of a cluster that this process drives.
+
+    `phase` shifts them, so that the clusters of a class do not all save at the same time.
+    """
     since = now()
 
     def begin() -> None:
