@@ -23,7 +23,8 @@ UNUSABLE = (
 class ClusterCommand(BaseCommand):
     """A command about the clusters of one instance. cluster_viz.instances takes `--data` before settings are read."""
 
-    requires_system_checks = ()  # they import every page, which takes longer than most commands; `make lint` has them
+    # The checks import every page, which takes longer than most commands; `make lint` runs them.
+    requires_system_checks: tuple[str, ...] = ()
 
     def create_parser(self, prog_name: str, subcommand: str, **kwargs: Any) -> CommandParser:
         parser = super().create_parser(prog_name, subcommand, **kwargs)
