@@ -17,7 +17,7 @@ register.simple_tag(absolute_url)
 
 @register.simple_tag
 def export_line(name: str, request: HttpRequest) -> str:
-    """Return the command that points kubectl at the cluster. For a student or a remote user, it names the downloaded file."""
+    """Return the command that points kubectl at the cluster. A student or a remote user gets the downloaded file."""
     is_downloaded = remote_host(request) or visitor_of(request).name == STUDENT
     return f"export KUBECONFIG=~/Downloads/{name}.yaml" if is_downloaded else kubeconfigs.export_line(name)
 

@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from functools import partial
 
 from django.db import close_old_connections
 
@@ -43,7 +42,10 @@ async def open_stream_as(cluster: Cluster, login: str, target: Target) -> Connec
     if not cluster.guest or not isinstance(target, Login | Exec | Attach):
         return await client.open_stream(cluster.pk, target)
     name = f"node/{target.node}" if isinstance(target, Login) else f"pod/{target.namespace}/{target.pod}"
-    record = partial(asyncio.to_thread, _record, cluster, login, name)
+
+    async def record() -> None:
+        await asyncio.to_thread(_record, cluster, login, name)
+
     await record()
     return _RecordedConnection(await client.open_stream(cluster.pk, target), record)
 

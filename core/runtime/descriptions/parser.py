@@ -62,7 +62,9 @@ def _check_tags(given: dict[str, Any]) -> None:
 
 def _check_server(given: dict[str, Any]) -> None:
     """Refuse keys that would have no effect. A tag's own script may replace the server of the other tags."""
-    parts = {(): given, **{("by_tag", tag): part for tag, part in given.get("by_tag", {}).items()}}
+    parts: dict[Path, dict[str, Any]] = {(): given}
+    for tag, part in given.get("by_tag", {}).items():
+        parts["by_tag", tag] = part
     for path, part in parts.items():
         unused = [key for key in OF_SERVER if key in part]
         if unused and not runs_server(given | part):
@@ -86,7 +88,7 @@ def _line_of(description: str, path: Path) -> int:
         key = re.compile(rf"(?<![\w-]){re.escape(name)}(?=[\"']?[ \t]*[=.\]])")
         lines = [key.sub(rf"\g<0>{LINE_MARK}{at}", line) for at, line in enumerate(description.split("\n"), 1)]
         try:
-            parent = tomllib.loads("\n".join(lines))
+            parent: Any = tomllib.loads("\n".join(lines))
             for step in above:
                 parent = parent[step]
             return next(int(each.rpartition("-")[2]) for each in parent if each.startswith(name + LINE_MARK))
