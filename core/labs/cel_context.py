@@ -65,7 +65,9 @@ class CelContext:
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression. Raises NotYet or BadExpression."""
         self.inputs.add(expression)
-        return expression.of({name: VARIABLES[name].read(self, expression) for name in expression.names}, self._connect)
+        values = {name: VARIABLES[name].read(self, expression) for name in expression.names}
+        cluster = self.moment.cluster
+        return expression.of(values, self._connect, run=(cluster.pk, cluster.created_at, self.since))
 
     def _connect(self, sender: str, receiver: str) -> list[str]:
         """Return the receiver of each of ten connections, or "" for one that fails."""

@@ -1,7 +1,7 @@
 """Compiles and evaluates the CEL expressions of labs, drills, game days and demo scripts."""
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from math import inf
@@ -51,7 +51,7 @@ class Expression:
     text: str
     place: str = field(default="", compare=False)
     program: StandardProgram = field(init=False, repr=False, compare=False)
-    _too_many_entries: float = field(default=inf, init=False, repr=False, compare=False)
+    _too_many_entries: dict[Hashable, int] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         if len(self.text) > LENGTH_MAX:
@@ -84,10 +84,10 @@ class Expression:
         """The entries of `history` and `journal` that it needs."""
         return {name: filters_of(self.text, name) for name in ("history", "journal")}
 
-    def of(self, values: Mapping[str, Any], connect: Callable[[str, str], list[str]]) -> Any:
+    def of(self, values: Mapping[str, Any], connect: Callable[[str, str], list[str]], run: Hashable = None) -> Any:
         """Return its value. Raises NotYet or BadExpression.
 
-        After it has exceeded its budget, it fails at once for a run that is at least as long.
+        If it has exceeded its budget in the same `run`, it fails at once unless the lists have become shorter.
         """
 
         @lru_cache(None)
@@ -101,11 +101,12 @@ class Expression:
         lists = [*values.values(), *values.get("objects", {}).values()]
         entries = sum(len(each) for each in lists if isinstance(each, list))
         problem = OVER_BUDGET
-        if entries < self._too_many_entries:
+        if entries < self._too_many_entries.get(run, inf):
             try:
                 return self.program.evaluate(values, {"connect": counted_connect}, STEPS_MAX + ENTRY_STEPS * entries)
             except CostLimitExceeded:
-                object.__setattr__(self, "_too_many_entries", entries)
+                if run is not None:
+                    self._too_many_entries[run] = entries
             except DuplicateKeyError as error:
                 problem = str(error)
             except EvaluationError as error:

@@ -1,11 +1,16 @@
 """Lab expressions keep their released values, and stop at their budget."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from core.apimachinery import cel
+from core.labs import expressions
+from core.labs.cel_context import CelContext, mark
 from core.labs.expressions import BadExpression, Expression, NotYet
+from tests.dashboard.demo import moment_of
+from tests.world import World
 
 # Each line has an expression and what cel-expr-python 0.1.4 gave for it with VALUES. Types are quoted.
 RELEASED = [line.split(" ⇒ ") for line in Path(__file__).with_name("released_values.txt").read_text().splitlines()]
@@ -66,3 +71,17 @@ def test_a_connection_without_a_result_is_an_error_that_can_be_absorbed():
         raise NotYet
 
     assert Expression("connect('a', 'b').size() > 0 || true").of({}, connect) is True
+
+
+@pytest.mark.django_db
+def test_an_exceeded_budget_affects_only_that_step_of_that_student(monkeypatch):
+    monkeypatch.setattr(expressions, "STEPS_MAX", 50_000)
+    goal = Expression("answers.words.all(a, answers.words.all(b, a == b))")
+    heavy, light = {"words": ["a"] * 500}, {"words": ["a"]}
+    one, other = (moment_of(World(name, members=1, workers=0)) for name in ("one", "other"))
+    began = mark(one)
+    for answers in (heavy, light):  # the second fails without an evaluation
+        with pytest.raises(BadExpression, match="budget"):
+            CelContext(one, began, answers).ask(goal)
+    assert CelContext(other, began, light).ask(goal) is True
+    assert CelContext(one, replace(began, seq=began.seq + 1), light).ask(goal) is True
