@@ -7,7 +7,7 @@ and cost units set no limit. Admission policies and validation rules never use t
 import math
 import operator
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from datetime import timedelta
 from typing import Any
@@ -54,6 +54,26 @@ _TIMESTAMP = re.compile(
 
 class DuplicateKeyError(Exception):
     """A map literal has a key twice. Unlike an EvaluationError, `||` and `&&` cannot ignore this."""
+
+
+class _MixedKeyMap(dict[Any, Any]):
+    """A map literal with keys that only their type distinguishes, such as `1`, `1u` and `true`. A dict merges them."""
+
+    def __init__(self, pairs: list[tuple[Any, Any]]) -> None:
+        super().__init__(pairs)
+        self._by_type = {(type(key), key): value for key, value in pairs}
+
+    def __len__(self) -> int:
+        return len(self._by_type)
+
+    def __iter__(self) -> Iterator[Any]:
+        return (key for _, key in self._by_type)
+
+    def __getitem__(self, key: Any) -> Any:
+        for kind in (type(key), int, Uint):
+            if (kind, key) in self._by_type:
+                return self._by_type[kind, key]
+        return super().__getitem__(key)
 
 
 class StandardProgram:
@@ -148,12 +168,23 @@ def _has(node: Node, children: list[Evaluator]) -> Evaluator:
 
 
 def _map(node: Node, children: list[Evaluator]) -> Evaluator:
-    build = interpreter.BUILDERS[Kind.MAP](node, children)
+    literal = list(zip(children[::2], children[1::2], node.value, strict=True))
 
     def evaluate(frame: Frame) -> Any:
-        entries = build(frame)
-        if any(isinstance(key, float) for key in entries):
-            raise EvaluationError("unsupported key type: double")
+        pairs = []
+        for key_of, value_of, is_optional in literal:
+            key, value = key_of(frame), value_of(frame)
+            if not isinstance(key, str | int):
+                raise EvaluationError(f"unsupported key type: {type_name(key)}")
+            if not is_optional:
+                pairs.append((key, value))
+            elif not isinstance(value, Optional):
+                raise EvaluationError(NO_OVERLOAD)
+            elif value.is_present:
+                pairs.append((key, value.value))
+        entries = dict(pairs)
+        if len(entries) < len(pairs):
+            entries = _MixedKeyMap(pairs)
         if len(entries) < node.value.count(False):
             raise DuplicateKeyError("duplicate key in map")
         return entries
@@ -196,8 +227,6 @@ def _equal(one: Any, other: Any) -> bool:
         return float(one) == other
     if type(one) is float and type(other) in NUMBERS:
         return one == float(other)
-    if isinstance(one, dict) and isinstance(other, dict) and (0 in one or 1 in one):
-        return equal(one, other) and all(_has_key(key, other) for key in one)
     return equal(one, other)
 
 

@@ -126,12 +126,19 @@ def equal(one: Any, other: Any) -> bool:
         if len(one) != len(other):
             return False
         spend(3 * len(one))
+        if (0 in one or 1 in one) and _bool_keys(one) != _bool_keys(other):
+            return False
         return all(key in other and equal(one[key], other[key]) for key in sorted_keys(one))
     if isinstance(one, Optional) and isinstance(other, Optional):
         return one.is_present == other.is_present and equal(one.value, other.value)
     if isinstance(one, str | bytes) and len(one) > 1000:
         spend(len(one) // 1000)
     return bool(one == other) and (type(one) is bool) == (type(other) is bool)
+
+
+def _bool_keys(mapping: dict[Any, Any]) -> set[bool]:
+    """Python finds the key 1 for `true`, and CEL does not."""
+    return {key for key in mapping if type(key) is bool}
 
 
 def compare(one: Any, other: Any) -> int:
