@@ -45,5 +45,5 @@ def _user_of(image: Image, context: Mapping[str, Any]) -> User | None:
     more = {gid, *context.get("supplementalGroups", ()), *([context["fsGroup"]] if "fsGroup" in context else ())}
     if listed is not None and context.get("supplementalGroupsPolicy") != "Strict":
         more.update(each.gid for each in accounts.groups if listed.name in each.members)
-    has = kept(context) if uid == 0 else DEFAULT_CAPABILITIES
+    has = kept(context)
     return User(uid, gid, tuple(sorted(more)), tuple(name for name in DEFAULT_CAPABILITIES if name not in has))

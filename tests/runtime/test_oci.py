@@ -7,8 +7,11 @@ import pytest
 
 from core.dashboard.inspect.container import facts
 from core.kube.objects import Obj
-from core.runtime.capabilities import DEFAULT_CAPABILITIES
+from core.runtime.accounts import user_of
+from core.runtime.capabilities import CAPABILITY_NUMBERS, DEFAULT_CAPABILITIES
+from core.runtime.images import resolve
 from tests.dashboard.demo import moment_of
+from tests.kernel.node import run
 from tests.world import World
 
 pytestmark = pytest.mark.django_db
@@ -136,3 +139,14 @@ def test_volumes_are_bound_from_the_pod_s_folder() -> None:
     assert first["source"].endswith("/volume-subpaths/v/c/0")
     assert first["options"][-1] == "rw"
     assert (second["destination"], second["options"][-1]) == ("/b", "ro")
+
+
+@pytest.mark.parametrize("uid", [0, 1000])
+@pytest.mark.parametrize("changes", [{"drop": ["NET_RAW"]}, {"drop": ["ALL"], "add": ["NET_BIND_SERVICE"]}])
+def test_proc_shows_the_same_capabilities(uid: int, changes: Obj) -> None:
+    context = {"runAsUser": uid, "capabilities": changes}
+    listed = config({"securityContext": context})["process"]["capabilities"]
+    status, _, _ = run("cat", "/proc/self/status", user=user_of(resolve("nginx:1.27"), context))
+    for field, name in (("CapBnd", "bounding"), ("CapEff", "effective")):
+        mask = sum(1 << CAPABILITY_NUMBERS[each] for each in listed[name])
+        assert f"{field}:\t{mask:016x}\n" in status
