@@ -92,7 +92,7 @@ def forget_before(cluster: Cluster, time: float) -> None:
     empty = Revision.objects.filter(cluster=cluster, revision=None, key="", time__lt=time)
     for rows in (ended, empty):
         if rows.exists():  # a read takes no write lock
-            rows._raw_delete(rows.db)
+            rows.delete()
 
 
 def forget_entries(cluster: Cluster, now: float) -> None:
@@ -116,8 +116,7 @@ def _seq_after(newest: QuerySet[JournalEntry], kept: int) -> int:
 
 def _delete(entries: QuerySet[JournalEntry], last: int) -> None:
     if last > 0:
-        old = entries.filter(seq__lte=last).order_by()
-        old._raw_delete(old.db)
+        entries.filter(seq__lte=last).delete()
 
 
 def _room(newest: QuerySet[Any], column: str, limit: int | None = None) -> int:

@@ -149,8 +149,7 @@ def put_back(checkpoint: Checkpoint, cluster: Cluster, *, wall: float | None = N
 def empty(cluster: Cluster) -> None:
     """Take all from a cluster that it consists of, the big tables first and by one statement each."""
     for model in PARTS:
-        rows = model._default_manager.filter(cluster=cluster)
-        rows._raw_delete(rows.db)
+        model._default_manager.filter(cluster=cluster).delete()
 
 
 def _since(row: Cluster, past: int | None) -> dict[type[Model], tuple[str, list[int]]]:
