@@ -11,6 +11,7 @@ from typing import Any
 
 import redis
 from celery import Celery
+from celery.apps.beat import Beat
 from celery.beat import PersistentScheduler, ScheduleEntry
 from redis.commands.core import Script
 
@@ -66,15 +67,21 @@ class SweepScheduler(PersistentScheduler):
                 self._tasks.send(SWEEP, [], QUEUE)
 
 
+class RoleBeat(Beat):
+    """A beat whose process title names the instance and the role."""
+
+    def set_process_title(self) -> None:
+        """Show the command that runs this role."""
+        titles.set_title([*paths.PYTHON_ARGUMENTS, "up", "--role", "beat"])
+
+
 app = Celery("cluster_viz", broker=verified(settings.CELERY_BROKER_URL), fixups=[], set_as_current=False)
 app.conf.update(beat_scheduler=SweepScheduler, beat_schedule={"sweep": {"task": SWEEP, "schedule": SWEEP_EVERY}})
 
 
 def main() -> None:
     """Run until a signal stops the process."""
-    titles.disable_celery_titles()
-    titles.set_title([*paths.PYTHON_ARGUMENTS, "up", "--role", "beat"])
-    app.Beat(schedule=str(settings.DATA_DIR / "beat"), loglevel="WARNING", quiet=True, pidfile=None).run()
+    RoleBeat(app=app, schedule=str(settings.DATA_DIR / "beat"), loglevel="WARNING", quiet=True, pidfile=None).run()
 
 
 if __name__ == "__main__":

@@ -9,14 +9,12 @@ import os
 from celery import Celery
 
 from cluster_viz.broker import verified
-from cluster_viz.titles import disable_celery_titles
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_viz.settings")
 os.environ.setdefault("CELERY_SKIP_CHECKS", "1")  # Django's checks are CI's affair, not every worker's start
 
 POLL_SECONDS = 10  # the longest that one BRPOP waits for a task; a worker that stops sends itself one
 
-disable_celery_titles()
 app = Celery("cluster_viz")
 app.conf.update(
     task_ignore_result=True,

@@ -8,10 +8,3 @@ from setproctitle import setproctitle
 def set_title(command: list[str]) -> None:
     """What `ps` shows of this process."""
     setproctitle(" ".join([sys.executable, *command]))
-
-
-def disable_celery_titles() -> None:
-    """Keep Celery from setting its own titles, which name neither the instance nor the role."""
-    from celery import platforms  # short commands do not need Celery
-
-    platforms.set_process_title = lambda *args, **options: None

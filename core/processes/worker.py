@@ -6,6 +6,7 @@ import sys
 import threading
 import warnings
 
+from celery.apps.worker import Worker
 from celery.exceptions import SecurityWarning
 from celery.signals import worker_shutting_down
 
@@ -14,6 +15,13 @@ from core.engine import memory
 from core.processes.heartbeats import send_heartbeats
 from core.processes.lifetime import death_signal
 from core.processes.placement import HEARTBEAT_EVERY, own_queue
+
+
+class RoleWorker(Worker):
+    """A worker that keeps its process title, which names the instance and the role."""
+
+    def set_process_status(self, info: str) -> None:
+        """Leave the title unchanged."""
 
 
 def run_worker(role: str) -> None:
@@ -30,7 +38,8 @@ def run_worker(role: str) -> None:
     # Celery warns of root because of pickle; only JSON is accepted here.
     warnings.filterwarnings("ignore", category=SecurityWarning)
     # Made as the `celery` command makes it, without importing that command: 10 MiB, mostly of an interactive shell.
-    worker = app.Worker(
+    worker = RoleWorker(
+        app=app,
         hostname=f"{role}@{socket.gethostname()}:{os.getpid()}",
         pool_cls="solo",
         concurrency=1,
