@@ -21,6 +21,7 @@ from core.engine.lifecycle import servers
 from core.hosting.backup import archive, operations
 from core.hosting.backup.database import as_default
 from core.hosting.backup.progress import Progress
+from core.management.commands import up
 from core.models import Cluster
 from core.models.schema import newer_migrations
 from tests.upgrade.clusters import FIXTURES
@@ -214,3 +215,20 @@ def test_restore_warns_if_its_logins_are_not_required(data, tmp_path, settings, 
     settings.IS_SHARED = is_shared
     call_command("restore", tmp_path / "backup.zip")
     assert ("up --public-url" in capsys.readouterr().err) != is_shared
+
+
+@pytest.mark.parametrize(
+    ("is_staff", "is_shared", "warns"), [(True, False, True), (True, True, False), (False, False, False)]
+)
+def test_up_warns_if_logins_are_not_required(data, settings, capsys, monkeypatch, is_staff, is_shared, warns):
+    def stop(self):
+        raise CommandError("stopped before the first process starts")
+
+    User.objects.create_user("teacher", password="password", is_staff=is_staff)
+    settings.IS_SHARED = is_shared
+    monkeypatch.setattr(up.Command, "choose_size", stop)
+    monkeypatch.setattr(up, "allow_open_files", lambda: "")
+    monkeypatch.setattr(up.paths, "prepare_for_children", lambda: None)
+    with pytest.raises(CommandError, match="stopped before"):
+        call_command("up")
+    assert ("has instructor logins but is not shared" in capsys.readouterr().out) == warns
