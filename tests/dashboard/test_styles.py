@@ -128,3 +128,10 @@ def test_no_selector_makes_the_browser_restyle_the_whole_page_after_each_change(
     selects_any_element = re.compile(r":has\(.*\)[\s>~+]+(?:\*|:not\([^()]*\))\s*[,{]")
     lines = [line for sheet in STYLES.glob("*.css") for line in sheet.read_text().splitlines()]
     assert [line for line in lines if searches_the_page.search(line) or selects_any_element.search(line)] == []
+
+
+def test_each_user_select_has_the_prefix_that_safari_needs():
+    rules = [rule for sheet in STYLES.rglob("*.css") for rule in re.findall(r"\{[^{}]*\}", sheet.read_text())]
+    found = [(rule, value) for rule in rules for value in re.findall(r"(?<!-)user-select:\s*([\w-]+)", rule)]
+    assert found
+    assert [rule for rule, value in found if f"-webkit-user-select: {value}" not in rule] == []
