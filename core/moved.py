@@ -240,6 +240,7 @@ MOVED = {
     "labs.sieves": "labs.query_filters",
     "labs.sitting": "labs.runs.lab_run",
     "labs.step": "labs.model.step",
+    "labs.step_state": "labs.pages.step_state",
     "labs.submissions": "labs.runs.submissions",
     "labs.text": "labs.parsing.text",
     "labs.translatable": "labs.loading.translatable",

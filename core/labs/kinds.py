@@ -26,7 +26,7 @@ class Kind:
     """The parts of a kind. Each is optional; without `format`, `result`, `page` or `check`, it behaves like a lab.
 
     format     a subclass of `loading.format.Format`: its steps, files and built-in catalog
-    result     a subclass of `runs.result.Result`: how a stored run counts
+    result     a subclass of `runs.result.Result`: how a stored run counts, and what it hides
     page       a subclass of `pages.page.Page`: how a run starts, and its column on the lab page
     check      a subclass of `authoring.check.Check`: what `lab check` and an upload run
     activity   a subclass of `runs.activities.Activity`, if a class can assign it

@@ -5,13 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from core.labs.cel_context import Mark
-from core.labs.drills.results import result_of
-from core.labs.model.hidden_parts import WHY, WHY_HIDDEN, covered
-from core.labs.model.lab import Lab
 from core.labs.question import Question, Truth
-from core.labs.steps import Broken, Diagnose, Predict
-from core.models import LabRun
-from core.readmodel.secrecy import EXPLANATIONS, INTERNALS, UNTIL_DEBRIEF
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,38 +93,3 @@ class Fact:
     def why(self) -> str:
         """What led there, if the lab knows."""
         return (self.question.misled or {}).get(str(self.given), "")
-
-
-def is_finished(run: LabRun, lab: Lab) -> bool:
-    """Whether every step is passed. A prediction or a broken step need only be visited: it may be impossible to pass."""
-    if lab.drill:
-        return result_of(run).is_finished
-    return all(
-        step.id in run.steps and (isinstance(step, Predict | Broken) or has_passed(run.steps[step.id]))
-        for step in lab.steps
-    )
-
-
-def hidden_parts(run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
-    """Return which of the cluster's `parts` lie under fog, each with the reason.
-
-    The farthest step decides, so going back shows no more. The suspects of a skipped diagnose step stay hidden too,
-    because the student can still return and answer it.
-    """
-    if lab.drill:
-        result = result_of(run)
-        internals = {} if result.is_answered else {INTERNALS: WHY_HIDDEN}
-        return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
-    begun = [(step, record_of(run.steps[step.id])) for step in lab.steps if run.steps.get(step.id)]
-    drills = [(step, record) for step, record in begun if isinstance(step, Diagnose)]
-    found = {
-        step.id: record.given for step, record in drills if record.given == step.target(run.cluster.seed, record.draw)
-    }
-    suspects = [target for step, record in drills if record.given is None for target in step.targets]
-    hidden = {part: WHY_HIDDEN for part in covered(suspects, parts) if part not in found.values()}
-    step, record = begun[-1]
-    if record.passed is not None or step.id in found:
-        return hidden
-    if isinstance(step, Diagnose):
-        return hidden | dict.fromkeys(covered((*step.fog, *lab.fog, *step.targets), parts), WHY_HIDDEN)
-    return hidden | dict.fromkeys(covered(step.fog, parts), WHY.format(title=step.title))

@@ -14,10 +14,10 @@ from core.labs.answer_types import BadAnswer
 from core.labs.clauses import Must
 from core.labs.expressions import Expression
 from core.labs.loading.registry import lab_named
+from core.labs.pages.step_state import announced_faults
 from core.labs.pages.views import column
 from core.labs.runs.grading import grade
 from core.labs.runs.report import spreadsheet
-from core.labs.step_state import announced_faults
 from core.labs.steps import Diagnose
 from core.models import Cluster, Component, LabRun
 from tests.classroom.people import student_in

@@ -20,8 +20,8 @@ from core.labs import teacher_undo
 from core.labs.clauses import Never
 from core.labs.expressions import Expression
 from core.labs.loading.registry import lab_named
+from core.labs.pages.step_state import announced_faults
 from core.labs.runner.virtual_cluster import state_of
-from core.labs.step_state import announced_faults
 from core.models import Cluster, ClusterObject, DrillEvent, Fault, LabRun, Revision
 from core.processes.streams import attributed
 from tests.classroom.people import student_in

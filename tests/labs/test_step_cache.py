@@ -13,10 +13,10 @@ from core.engine.clock import WallClock
 from core.engine.history import forks
 from core.engine.lifecycle import checkpoint
 from core.faults import act
-from core.labs import step_state
 from core.labs.expressions import Expression
 from core.labs.inputs import Inputs
 from core.labs.loading import registry
+from core.labs.pages import step_state
 from core.models import Cluster, LabRun
 from tests.classroom.people import student_in
 from tests.labs.test_authoring import write_lab

@@ -14,8 +14,8 @@ from core.classroom.room.chart import Bar, Chart, counted_bar
 from core.classroom.room.lab_polls import lab_chart
 from core.classroom.room.own_polls import active_poll, own_chart
 from core.labs.model.lab import Lab
-from core.labs.records import is_finished
 from core.labs.runs.activities import LabActivity, activities
+from core.labs.runs.result import is_finished
 from core.language import tr
 from core.models import Classroom, Course, LabRun, Student
 

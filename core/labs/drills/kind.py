@@ -9,19 +9,21 @@ from django.http import HttpRequest, HttpResponse
 from core.labs.authoring.check import Check
 from core.labs.drills import jobs, page, views
 from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.results import is_drill
+from core.labs.drills.results import is_drill, result_of
 from core.labs.drills.session import UNAVAILABLE, DrillSession
 from core.labs.drills.steps import Cause, Repair
+from core.labs.model.hidden_parts import WHY_HIDDEN
 from core.labs.model.lab import Beginning, Lab
 from core.labs.model.step import Step
 from core.labs.pages.page import Actions, Page
+from core.labs.pages.step_state import announced_faults
 from core.labs.records import Record
 from core.labs.runner.jobs import Note
 from core.labs.runs.lab_run import LabSession
 from core.labs.runs.result import Result
-from core.labs.step_state import announced_faults
 from core.labs.steps import Broken
 from core.models import LabRun
+from core.readmodel.secrecy import EXPLANATIONS, INTERNALS, UNTIL_DEBRIEF
 
 
 class DrillPage(Page):
@@ -42,9 +44,23 @@ class DrillPage(Page):
         faults = announced_faults(session)
         return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
 
+    def poll(self, session: LabSession) -> tuple[object, ...]:
+        """Return the place of the run's check in the queue, and the instructor's actions."""
+        return page.poll(session.run), announced_faults(session)
+
 
 class DrillRules(Result):
     """A history cannot show that a repair lasts, or that a diagnosis was the first one."""
+
+    def is_finished(self, run: LabRun, lab: Lab) -> bool:
+        """Return whether the result can no longer change."""
+        return result_of(run).is_finished
+
+    def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
+        """Hide the internals until the diagnosis, and the explanations until the debrief."""
+        result = result_of(run)
+        internals = {} if result.is_answered else {INTERNALS: WHY_HIDDEN}
+        return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
 
     def stand_in(self, run: LabRun) -> Lab | None:
         """Return a lab that says that the drill is gone, because the learner still needs the page of the cluster."""

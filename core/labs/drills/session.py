@@ -18,11 +18,11 @@ from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.results import DrillResult, result_of
 from core.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
 from core.labs.model.lab import Lab
-from core.labs.records import Record, hidden_parts, record_of
+from core.labs.records import Record, record_of
 from core.labs.runner import checks
 from core.labs.runner.virtual_cluster import state_of
 from core.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
-from core.labs.runs.result import lab_of
+from core.labs.runs.result import hidden_parts, lab_of
 from core.labs.teacher_undo import without_instructor
 from core.language import phrase, tr
 from core.models import Cluster, DrillEvent, ExamTask, LabRun

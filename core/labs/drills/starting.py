@@ -21,7 +21,8 @@ from core.labs.drills.timeline import record_start
 from core.labs.loading.registry import UnknownLab, lab_named
 from core.labs.model.lab import Lab
 from core.labs.pages.forms import parse_index
-from core.labs.records import Record, hidden_parts
+from core.labs.records import Record
+from core.labs.runs.result import hidden_parts
 from core.language import marked, noted, tr
 from core.models import LabRun
 from core.models.turns import turn

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 
@@ -10,6 +11,7 @@ from core.labs.game_days import page, views
 from core.labs.model.lab import Lab
 from core.labs.pages.page import Actions, Page
 from core.labs.runner.jobs import Note
+from core.labs.runs.lab_run import LabSession
 
 
 class GameDayPage(Page):
@@ -22,6 +24,10 @@ class GameDayPage(Page):
     def actions(self, of_lab: Actions) -> Actions:
         """Add the actions of the experiment."""
         return {**of_lab, **page.ACTIONS}
+
+    def panel(self, session: LabSession) -> dict[str, Any] | None:
+        """Return the state of the experiment, or None at another kind of step."""
+        return page.panel_of(session)
 
 
 class GameDayCheck(Check):

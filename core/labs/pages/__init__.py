@@ -2,6 +2,7 @@
 
     views, forms                    the lab catalog, and the lab page with its actions
     page                            what a kind of exercise shows differently
+    step_state                      the judged step, and a cache that tells when it is unchanged
     picture_views, upload_views     the pictures of a lesson, and the page *Your labs*
 
 Start with: `views.py`.

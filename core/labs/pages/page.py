@@ -29,6 +29,14 @@ class Page:
         """Return the context of `template`, or None to use that of a lab."""
         return None
 
+    def panel(self, session: LabSession) -> dict[str, Any] | None:
+        """Return the context of the kind's panel in a lab's column, or None. It is called before the step is judged."""
+        return None
+
+    def poll(self, session: LabSession) -> tuple[object, ...] | None:
+        """Return what the column depends on besides the stored steps, or None to judge the step like that of a lab."""
+        return None
+
 
 def page_of(lab: Lab) -> Page:
     """Return the page of the lab's kind."""

@@ -31,22 +31,22 @@ from core.engine.creation import clusters
 from core.engine.history.clusterfile import SUFFIX
 from core.engine.lifecycle import suspension
 from core.journal.events import KINDS
-from core.labs import step_state
 from core.labs.answer_types import BadAnswer, Number, Order, Say
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
 from core.labs.model.step import Step, StepResult, StepStatus
+from core.labs.pages import step_state
 from core.labs.pages.forms import DraftForm, StepActionForm, parse_index
 from core.labs.pages.page import page_of
+from core.labs.pages.step_state import StepState
 from core.labs.parsing.pictures import picture_urls
 from core.labs.parsing.text import html
-from core.labs.records import Fact, has_passed, is_finished
+from core.labs.records import Fact, has_passed
 from core.labs.runner import jobs
 from core.labs.runs import submissions
 from core.labs.runs.lab_run import CheckpointGone, LabSession
 from core.labs.runs.points import awaits_grading, maximum_of, points_of, step_points
 from core.labs.runs.progress import own_runs, progress_of
-from core.labs.runs.result import lab_of
-from core.labs.step_state import StepState
+from core.labs.runs.result import is_finished, lab_of
 from core.labs.steps import Diagnose
 from core.language import language, retold, tr
 from core.models import Cluster, LabRun
@@ -241,7 +241,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "text": html(say(session.step.text), pictures),
         "verdict": state.verdict,
         "record": record,
-        "game_day": state.game_day,
+        "game_day": state.panel,
         "question": question,
         "locked": state.locked,
         "teacher_faults": state.teacher_faults,

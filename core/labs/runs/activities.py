@@ -20,9 +20,9 @@ from core.dashboard import gallery
 from core.labs.kinds import paths_of
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
 from core.labs.model.lab import Lab
-from core.labs.records import is_finished
 from core.labs.runs.lab_run import LabSession
 from core.labs.runs.points import maximum_of, points_of
+from core.labs.runs.result import is_finished
 from core.language import marked
 from core.models import Cluster, LabRun, Student
 from core.models.turns import turn

@@ -24,8 +24,9 @@ from core.labs.expressions import BadExpression
 from core.labs.inputs import Inputs
 from core.labs.model.lab import Lab
 from core.labs.model.step import Finding, StepResult, StepStatus
-from core.labs.records import Fact, Record, has_passed, hidden_parts, record_of
+from core.labs.records import Fact, Record, has_passed, record_of
 from core.labs.runs import setup_runner
+from core.labs.runs.result import hidden_parts
 from core.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
 from core.labs.steps.broken import broken_result
 from core.language import marked, phrase, tr

@@ -15,7 +15,7 @@ from core.dashboard.access.visitor import visitor_of
 from core.labs.loading.curriculum import Part, lab_parts
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named, lab_names
 from core.labs.model.lab import Lab
-from core.labs.records import is_finished
+from core.labs.runs.result import is_finished
 from core.models import LabRun
 
 

@@ -1,15 +1,46 @@
-"""What the catalog and the grader do differently with the stored runs of each kind of exercise."""
+"""How the stored runs of each kind of exercise count, and what they hide."""
 
 from core.labs.kinds import part_of, paths_of
 from core.labs.loading.registry import UnknownLab, lab_named
+from core.labs.model.hidden_parts import WHY, WHY_HIDDEN, covered
 from core.labs.model.lab import Lab
 from core.labs.model.step import Step
-from core.labs.records import Record
+from core.labs.records import Record, has_passed, record_of
+from core.labs.steps import Broken, Diagnose, Predict
 from core.models import LabRun
 
 
 class Result:
     """The rules for a lab. A kind of exercise can replace them with a subclass."""
+
+    def is_finished(self, run: LabRun, lab: Lab) -> bool:
+        """Return whether every step is passed. A prediction or a broken step may be impossible, so a visit is enough."""
+        return all(
+            step.id in run.steps and (isinstance(step, Predict | Broken) or has_passed(run.steps[step.id]))
+            for step in lab.steps
+        )
+
+    def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
+        """Return which of the cluster's `parts` are hidden, each with the reason.
+
+        The farthest step decides, so going back shows no more. The suspects of a skipped diagnose step stay hidden too,
+        because the student can still return and answer it.
+        """
+        begun = [(step, record_of(run.steps[step.id])) for step in lab.steps if run.steps.get(step.id)]
+        diagnoses = [(step, record) for step, record in begun if isinstance(step, Diagnose)]
+        found = {
+            step.id: record.given
+            for step, record in diagnoses
+            if record.given == step.target(run.cluster.seed, record.draw)
+        }
+        suspects = [target for step, record in diagnoses if record.given is None for target in step.targets]
+        hidden = {part: WHY_HIDDEN for part in covered(suspects, parts) if part not in found.values()}
+        step, record = begun[-1]
+        if record.passed is not None or step.id in found:
+            return hidden
+        if isinstance(step, Diagnose):
+            return hidden | dict.fromkeys(covered((*step.fog, *lab.fog, *step.targets), parts), WHY_HIDDEN)
+        return hidden | dict.fromkeys(covered(step.fog, parts), WHY.format(title=step.title))
 
     def stand_in(self, run: LabRun) -> Lab | None:
         """Return a lab to show for a run of this kind whose files are gone, or None."""
@@ -27,6 +58,16 @@ class Result:
 def result_rules(lab: Lab) -> Result:
     """Return the rules of the lab's kind."""
     return part_of(lab.kind, "result", Result)()
+
+
+def is_finished(run: LabRun, lab: Lab) -> bool:
+    """Return whether a run is finished, by the rules of the lab's kind."""
+    return result_rules(lab).is_finished(run, lab)
+
+
+def hidden_parts(run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
+    """Return what a run hides, each with the reason, by the rules of the lab's kind."""
+    return result_rules(lab).hidden_parts(run, lab, parts)
 
 
 def lab_of(run: LabRun) -> Lab:

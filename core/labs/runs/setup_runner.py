@@ -18,9 +18,10 @@ from core.journal.events import Continued
 from core.labs.cel_context import Mark
 from core.labs.model.lab import Lab
 from core.labs.model.setups import Setup
-from core.labs.records import Record, hidden_parts, record_of
+from core.labs.records import Record, record_of
 from core.labs.runner import jobs
 from core.labs.runner.virtual_cluster import VirtualCluster
+from core.labs.runs.result import hidden_parts
 from core.labs.steps import Step
 from core.models import Cluster, Fault, JournalEntry, LabRun, SavedCheckpoint
 from core.models.turns import turn

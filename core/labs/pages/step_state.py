@@ -11,15 +11,14 @@ from hashlib import sha256
 from time import monotonic
 from typing import Any
 
-from core.labs.drills import page as drill_page
-from core.labs.drills.session import lab_of
-from core.labs.game_days import page as game_day_page
 from core.labs.inputs import Inputs
 from core.labs.loading.registry import is_current
 from core.labs.model.lab import Lab
 from core.labs.model.step import StepResult
+from core.labs.pages.page import page_of
 from core.labs.records import Fact
 from core.labs.runs.lab_run import LabSession, is_revealed
+from core.labs.runs.result import lab_of
 from core.labs.steps import Predict
 from core.models import LabRun
 
@@ -32,7 +31,7 @@ MAX_AGE = 60.0  # wall seconds; nothing else shows that old journal entries were
 class StepState:
     """The judged step of a lab or game day."""
 
-    game_day: dict[str, Any] | None
+    panel: dict[str, Any] | None
     verdict: StepResult
     locked: str
     facts: list[Fact]
@@ -41,9 +40,9 @@ class StepState:
 
 def judge(session: LabSession) -> StepState:
     """Judge the current step, and store a pass and the predictions that have become known."""
-    game_day = game_day_page.panel_of(session)
+    panel = page_of(session.lab).panel(session)
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
-    return StepState(game_day, verdict, locked, facts, faults)
+    return StepState(panel, verdict, locked, facts, faults)
 
 
 def announced_faults(session: LabSession) -> list[str]:
@@ -84,14 +83,13 @@ def cached_digest(run: LabRun) -> str | None:
 
 
 def check(run: LabRun) -> tuple[LabSession, StepState | None, str]:
-    """Judge the run. Return its session, the state of its step and their digest. A drill has no such state."""
+    """Judge the run. Return its session, the state of its step and their digest. A page that polls has no such state."""
     lab = lab_of(run)
-    if lab.drill:
-        session = LabSession(run, lab)
-        return session, None, _digest(session, (drill_page.poll(run), announced_faults(session)))
     # Both are taken first, so that a change during judging outdates the entry. That includes a pass that it stores.
     key, position = _key(run, lab), (run.cluster.revision, run.cluster.journal_seq)
     session = LabSession(run, lab)
+    if (polled := page_of(lab).poll(session)) is not None:
+        return session, None, _digest(session, polled)
     state = judge(session)
     digest = _digest(session, state)
     if not session.inputs.is_volatile:
