@@ -74,6 +74,12 @@ class DrillFormat(Format):
         return replace(lab, kind=KIND.name, drill=self.drill)
 
     @classmethod
+    def sort_key(cls, lab: Lab) -> int:
+        """Return the drill's number."""
+        number: int = lab.drill.number
+        return number
+
+    @classmethod
     def source_texts(cls, lab: Lab, lesson: str, texts_with: Callable[[str], list[Text]]) -> list[Text]:
         """Keep the variables in the texts."""
         stand_ins = lab.drill.variant.stand_ins()

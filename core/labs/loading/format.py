@@ -62,6 +62,11 @@ class Format:
         """Return the texts that a translator sees. `texts_with` returns those of the lab with a given lesson."""
         return texts_with(lesson)
 
+    @classmethod
+    def sort_key(cls, lab: Lab) -> int:
+        """Return the lab's position in the kind's catalog. Labs with the same key keep the order of their folders."""
+        return 0
+
 
 @cache
 def formats() -> dict[str, type[Format]]:
@@ -69,6 +74,13 @@ def formats() -> dict[str, type[Format]]:
     found = {name: part_of(name, "format", Format) for name in kinds()}
     steps.KINDS.update({step.kind: step for each in found.values() for step in each.steps})
     return found
+
+
+def catalog_folder(kind: str) -> Path:
+    """Return the folder of a kind's built-in exercises. The kind's format must have a `catalog`."""
+    folder = formats()[kind].catalog
+    assert folder is not None, f"the kind {kind!r} has no catalog"
+    return folder
 
 
 def kind_of(found: Sequence[Step]) -> str:

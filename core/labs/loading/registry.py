@@ -19,7 +19,7 @@ from django.http import Http404
 
 from core.labs.kinds import LAB
 from core.labs.loading.curriculum import ORDER
-from core.labs.loading.format import formats
+from core.labs.loading.format import catalog_folder, formats
 from core.labs.loading.loader import CARD, LESSON, folder_slug, lab_name, read_lab
 from core.labs.model.lab import Lab
 from core.labs.parsing.fields import BadLab, find_file
@@ -28,8 +28,8 @@ from core.labs.steps import Broken
 from core.language import phrase, tr
 
 CATALOGUE = Path(__file__).parents[1] / "catalogue"
-DRILLS = Path(__file__).parents[1] / "drills" / "catalogue"
-GAME_DAYS = Path(__file__).parents[1] / "game_days" / "catalogue"
+DRILLS = catalog_folder("drill")
+GAME_DAYS = catalog_folder("game-day")
 PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
 RECHECK = 1.0  # wall seconds for which `is_current` relies on the last look at a lab's files
 LOOKUPS_MAX = 256
@@ -78,17 +78,22 @@ def _is_plain(lab: Lab) -> bool:
 
 
 def drill_catalog() -> LabCatalog:
-    """Return all drills with the seed 0: the built-in ones and then the added ones, each ordered by number."""
-    labs, problems = _catalog(folders())
-    built_in = {lab_name(folder) for folder in _folders_in(DRILLS, "")}
-    places = {name: (name not in built_in, lab.drill.number) for name, lab in labs.items() if lab.drill}
-    return LabCatalog({name: labs[name] for name in sorted(places, key=places.__getitem__)}, problems)
+    """Return all drills with the seed 0. The problems include those of every other kind."""
+    return _catalog_of("drill", folders())
 
 
 def game_day_catalog() -> dict[str, Lab]:
-    """Return the game days by name: the built-in ones, and then the added ones."""
-    labs = _catalog([*_folders_in(GAME_DAYS, ""), *_added_folders("")]).labs
-    return {name: lab for name, lab in labs.items() if lab.experiment}
+    """Return the game days by name."""
+    return _catalog_of("game-day", [*_folders_in(GAME_DAYS, ""), *_added_folders("")]).labs
+
+
+def _catalog_of(kind: str, candidates: Iterable[Path]) -> LabCatalog:
+    """Return the exercises of one kind: the built-in ones and then the added ones, each in the kind's order."""
+    labs, problems = _catalog(candidates)
+    built_in = {lab_name(folder) for folder in _folders_in(catalog_folder(kind), "")}
+    found = [lab for lab in labs.values() if lab.kind == kind]
+    found.sort(key=lambda lab: (lab.name not in built_in, formats()[kind].sort_key(lab)))
+    return LabCatalog({lab.name: lab for lab in found}, problems)
 
 
 def _catalog(candidates: Iterable[Path]) -> LabCatalog:
