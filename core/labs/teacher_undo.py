@@ -50,7 +50,7 @@ def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undon
     teacher = attribution.teacher_faults(view)
     objects = {name: teacher.writes.own[name] for name in sorted(teacher.writes.edited)}
     undo = Undo(list(_actions(teacher.faults)), teacher.faults.plugins, objects)
-    has_experiment = any(each["ended"] is None for each in state.parts[Programme])
+    has_experiment = any(each["ended"] is None for each in state.parts.get(Programme, ()))
     return call(apply_undo, state, undo) if any(undo) or has_experiment else (state, [])
 
 

@@ -8,6 +8,7 @@ from core.journal.actors import TEACHER
 from core.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
 from core.labs.drills.results import result_of
 from core.models import LabRun
+from tests.drills.test_exams import Candidate, four_tasks, outcomes  # noqa: F401
 from tests.drills.test_runs import learner  # noqa: F401
 from tests.world import World
 
@@ -42,3 +43,13 @@ def test_instructors_damage_does_not_fail_a_repair(learner):  # noqa: F811
     act(world.cluster, "kill", "scheduler", by=TEACHER, now=lambda _: world.now)
     learner.check()
     assert result_of(learner.run).is_repaired
+
+
+def test_exam_is_judged_without_the_instructor(four_tasks, client):  # noqa: F811
+    candidate = Candidate(client)
+    candidate.open(1)
+    candidate.repair()
+    name = candidate.values["namespace"], candidate.values["app"]
+    send(world_of(candidate.run), "delete", "deployments.apps", *name)
+    client.post(f"{candidate.page}end")
+    assert outcomes()[0] == (False, "passed")

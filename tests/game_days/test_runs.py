@@ -10,6 +10,7 @@ from core.classroom import assignments, courses, roster
 from core.engine.clock import ManualClock
 from core.engine.injection import chaos
 from core.engine.injection.dispatch import do
+from core.kube.requests import PatchType
 from core.labs.drills import jobs
 from core.labs.drills.proofs import START
 from core.labs.drills.script import read_script
@@ -19,6 +20,7 @@ from core.labs.game_days.measuring import measure
 from core.labs.loading.registry import GAME_DAYS, lab_named
 from core.labs.runner import checks
 from core.models import Cluster, Component, ExperimentRun, LabRun, Programme
+from tests.drills.test_instructor import send
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -120,6 +122,19 @@ def test_learner_misses_rewinds_meets_and_compares(client):
     assert changed["deployment/web", "replicas"] == ("1", "4")
     assert page.text.count("<polyline") == 2
     assert [client.get(f"{learner.url}runs?left={bad}").status_code for bad in ("3", "x", "")] == [404] * 3
+
+
+@pytest.mark.long
+def test_instructors_design_does_not_count(client):
+    learner = Learner(client, client.post("/labs/short/").url)
+    LabRun.objects.update(has_teacher_faults=True)
+    world, body = learner.world(), {"spec": {"replicas": 4}}
+    for name in ("web", "api"):
+        send(world, "patch", "deployments.apps", "default", name, body=body, patch_type=PatchType.MERGE)
+    learner.run(world, 15)
+    learner.do("start-experiment")
+    learner.do("skip-experiment")
+    assert "Objective missed" in learner.column()
 
 
 def test_changing_what_is_measured_does_not_count(lab):
