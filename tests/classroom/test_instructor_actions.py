@@ -8,11 +8,15 @@ import pytest
 import yaml
 from django.test import Client as Browser
 
+from core.apiserver.access.kubeconfig import issue_token
 from core.apiserver.access.shells import record_shell
+from core.apiserver.http.door import Door
+from core.apiserver.http.incoming import Incoming
 from core.classroom import roster
 from core.engine.injection import chaos, node_drain
 from core.engine.lifecycle.servers import server_of
 from core.journal.actors import STUDENT, TEACHER, author
+from core.journal.events import ShellUsed
 from core.kube.errors import Forbidden
 from core.kube.requests import BY_INSTRUCTOR, PatchType, Request
 from core.kubectl.client import Client, user_of
@@ -22,7 +26,7 @@ from core.labs.expressions import Expression
 from core.labs.loading.registry import lab_named
 from core.labs.pages.step_state import announced_faults
 from core.labs.runner.virtual_cluster import state_of
-from core.models import Cluster, ClusterObject, DrillEvent, Fault, LabRun, Revision
+from core.models import Cluster, ClusterObject, DrillEvent, Fault, JournalEntry, LabRun, Revision
 from core.processes.streams import attributed
 from tests.classroom.people import student_in
 from tests.classroom.test_fairness import begun, goals, graded, play, with_goals
@@ -191,6 +195,17 @@ def test_drill_has_no_shell_for_an_instructor(desk):
     record_shell(desk.on.cluster, STUDENT, "node/worker-1", lambda _: desk.on.now)
     with pytest.raises(Forbidden, match="fork the cluster"):
         record_shell(desk.on.cluster, "grace", "node/worker-1", lambda _: desk.on.now)
+
+
+@pytest.mark.parametrize(("groups", "commands"), [((), 0), (("system:masters",), 1)])
+def test_only_an_authorized_exec_is_a_command(desk, groups, commands):
+    cluster, pod = desk.on.cluster, desk.on.all("pods", "default")[0]["metadata"]["name"]
+    token = issue_token(cluster, "grace", groups, 0.0, is_instructor=True)
+    path = f"/clusters/{cluster.name}/api/v1/namespaces/default/pods/{pod}/exec"
+    headers = [(b"authorization", f"Bearer {token}".encode()), (b"upgrade", b"websocket")]
+    request = Incoming("GET", path.encode(), b"command=true&stdout=true", headers, is_websocket=True)
+    Door(lambda _: desk.on.host.server, lambda: 0.0, None).answer(request)
+    assert JournalEntry.objects.filter(kind=ShellUsed.kind).count() == commands
 
 
 def test_kubeconfig_and_login_say_who_acts(client):

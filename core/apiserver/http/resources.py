@@ -155,10 +155,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         return passed_on(asked, request, lambda server: podlogs.answer(server, cluster, request, readers))
     if path.subresource in STREAMING and path.subresource in row.subresources:
         verbs = subresources.verbs_needed(asked.incoming, path.subresource, verb)
-        if path.subresource in ("exec", "attach"):
-            sender = TEACHER if user.is_instructor else STUDENT
-            record_shell(cluster, sender, f"pod/{path.namespace}/{path.name}", server.now)
-        return passed_on(asked, request, lambda server: subresources.answer(server, asked.incoming, path), verbs)
+        return passed_on(asked, request, partial(_open_stream, asked, user), verbs)
     try:
         told = bodies.decode_into(request, row, asked.incoming)
     except ApiError as error:
@@ -270,6 +267,16 @@ def passed_on(
         raise
     server.tell(request, {}, at)
     return found
+
+
+def _open_stream(asked: Asked, user: User, server: ApiServer) -> Answer:
+    """Respond to an authorized request for a stream, and journal it if it runs a command. Raises ApiError."""
+    path = asked.path
+    response = subresources.answer(server, asked.incoming, path)
+    if path.subresource in ("exec", "attach"):
+        sender = TEACHER if user.is_instructor else STUDENT
+        record_shell(asked.entry.cluster, sender, f"pod/{path.namespace}/{path.name}", server.now)
+    return response
 
 
 def watch(asked: Asked, request: Request, readers: Executor) -> Answer:
