@@ -12,12 +12,12 @@ from core.faults import NothingToDo, UnknownTarget, act
 from core.faults.programmes.running import steps_of
 from core.journal.effects import action_of, undo_of
 from core.journal.fault_verbs import ADDED, REMOVED
-from core.kube.objects import Obj, is_deleting
+from core.kube.objects import Obj, controller_of, is_deleting
 from core.kube.requests import PatchType, Request
 from core.labs import attribution
 from core.labs.runner.virtual_cluster import VirtualCluster
 from core.labs.teacher_faults import NODE_RECOVERY, TeacherFaults
-from core.labs.teacher_writes import Name
+from core.labs.teacher_writes import Name, TeacherWrites
 from core.models import Cluster, LabRun, Programme
 from core.readmodel.cluster_view import ClusterView
 
@@ -48,8 +48,7 @@ def without_instructor(run: LabRun, state: Checkpoint, call: Callable[..., Undon
     (row,) = state.cluster
     view = ClusterView.then(Cluster.read(run.cluster_id), Then(state.time, row["revision"], row["journal_seq"]))
     teacher = attribution.teacher_faults(view)
-    objects = {name: teacher.writes.own[name] for name in sorted(teacher.writes.edited)}
-    undo = Undo(list(_actions(teacher.faults)), teacher.faults.plugins, objects)
+    undo = Undo(list(_actions(teacher.faults)), teacher.faults.plugins, _objects(teacher.writes))
     has_experiment = any(each["ended"] is None for each in state.parts.get(Programme, ()))
     return call(apply_undo, state, undo) if any(undo) or has_experiment else (state, [])
 
@@ -85,6 +84,14 @@ def _actions(faults: TeacherFaults) -> Iterator[Action]:
         elif override.own is None and (undo := undo_of(override.effect)):
             yield undo
     yield from filter(None, (action_of(override.own) for override in overrides if override.own))
+
+
+def _objects(writes: TeacherWrites) -> dict[Name, Obj | None]:
+    """Return the student's version of each object that the instructor wrote, or deleted with its namespace."""
+    deletions = (write for write in writes.direct if write.new is None or is_deleting(write.new))
+    namespaces = {write.name[2] for write in deletions if write.resource == "namespaces"}
+    contents = {name for name, own in writes.own.items() if name[1] in namespaces and own and not controller_of(own)}
+    return {name: writes.own[name] for name in sorted(writes.edited | contents)}
 
 
 def _restore(copy: VirtualCluster, name: Name, own: Obj | None) -> Obj | None:

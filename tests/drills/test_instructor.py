@@ -7,7 +7,7 @@ from core.faults import act
 from core.journal.actors import TEACHER
 from core.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
 from core.labs.drills.results import result_of
-from core.models import LabRun
+from core.models import Cluster, LabRun
 from tests.drills.test_exams import Candidate, four_tasks, outcomes  # noqa: F401
 from tests.drills.test_runs import learner  # noqa: F401
 from tests.world import World
@@ -43,6 +43,16 @@ def test_instructors_damage_does_not_fail_a_repair(learner):  # noqa: F811
     act(world.cluster, "kill", "scheduler", by=TEACHER, now=lambda _: world.now)
     learner.check()
     assert result_of(learner.run).is_repaired
+
+
+def test_deleted_namespace_comes_back_with_its_objects(learner):  # noqa: F811
+    learner.repair()
+    world = world_of(learner.run)
+    send(world, "delete", "namespaces", "", learner.values["namespace"])
+    world.run(60)
+    Cluster.objects.update(paused=True, clock_base=world.now)
+    learner.check()
+    assert learner.run.steps["repair"]["verdict"] == ["passed"]
 
 
 def test_exam_is_judged_without_the_instructor(four_tasks, client):  # noqa: F811
