@@ -13,7 +13,7 @@ from core.faults.programmes.running import steps_of
 from core.journal.effects import action_of, undo_of
 from core.journal.fault_verbs import ADDED, REMOVED
 from core.kube.objects import Obj, controller_of, is_deleting
-from core.kube.requests import PatchType, Request
+from core.kube.requests import APISERVER, PatchType, Request
 from core.labs import attribution
 from core.labs.runner.virtual_cluster import VirtualCluster
 from core.labs.teacher_faults import NODE_RECOVERY, TeacherFaults
@@ -91,7 +91,8 @@ def _objects(writes: TeacherWrites) -> dict[Name, Obj | None]:
     deletions = (write for write in writes.direct if write.new is None or is_deleting(write.new))
     namespaces = {write.name[2] for write in deletions if write.resource == "namespaces"}
     contents = {name for name, own in writes.own.items() if name[1] in namespaces and own and not controller_of(own)}
-    return {name: writes.own[name] for name in sorted(writes.edited | contents)}
+    derived = {write.name for write in writes.direct if write.actor == APISERVER.name}  # a Service's IPAddress
+    return {name: writes.own[name] for name in sorted((writes.edited | contents) - derived)}
 
 
 def _restore(copy: VirtualCluster, name: Name, own: Obj | None) -> Obj | None:

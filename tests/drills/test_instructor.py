@@ -55,11 +55,12 @@ def test_deleted_namespace_comes_back_with_its_objects(learner):  # noqa: F811
     assert learner.run.steps["repair"]["verdict"] == ["passed"]
 
 
-def test_exam_is_judged_without_the_instructor(four_tasks, client):  # noqa: F811
+@pytest.mark.parametrize("resource", ["deployments.apps", "services"])
+def test_exam_is_judged_without_the_instructor(four_tasks, client, resource):  # noqa: F811
     candidate = Candidate(client)
     candidate.open(1)
     candidate.repair()
     name = candidate.values["namespace"], candidate.values["app"]
-    send(world_of(candidate.run), "delete", "deployments.apps", *name)
+    send(world_of(candidate.run), "delete", resource, *name)
     client.post(f"{candidate.page}end")
     assert outcomes()[0] == (False, "passed")
