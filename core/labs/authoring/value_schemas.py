@@ -7,6 +7,8 @@ from typing import Any, get_origin
 
 from core.apimachinery.cel.types import Type
 from core.apimachinery.cel.values import TYPE_NAMES
+from core.apimachinery.validation import claims, common, cronjobs, ingresses, pods, services, volumes
+from core.apimachinery.validation.pods import containers, scheduling
 from core.journal.events import KINDS
 from core.journal.happening import wire_name
 from core.kube.definitions import Definition, definition_name, definitions, resolve, type_of
@@ -22,6 +24,23 @@ ROLES = ("leader", "follower", "candidate", "pre-candidate")
 STATES = ("running", "stopped", "paused")
 PHASES = ("Pending", "Running", "Succeeded", "Failed", "Unknown", "Available", "Bound", "Released", "Lost", "Active")
 USUAL_FIELD_VALUES = {"phase": (*PHASES, "Terminating"), "status": ("True", "False", "Unknown"), "role": ROLES}
+ENUMS: dict[tuple[str, str], tuple[str, ...]] = {
+    ("Container", "imagePullPolicy"): common.PULL_POLICIES,
+    ("ContainerPort", "protocol"): containers.PROTOCOLS,
+    ("CronJobSpec", "concurrencyPolicy"): cronjobs.CONCURRENCY_POLICIES,
+    ("HTTPIngressPath", "pathType"): ingresses.PATH_TYPES,
+    ("PersistentVolumeClaimSpec", "volumeMode"): claims.VOLUME_MODES,
+    ("PersistentVolumeSpec", "persistentVolumeReclaimPolicy"): volumes.RECLAIM_POLICIES,
+    ("PodSpec", "dnsPolicy"): pods.DNS_POLICIES,
+    ("PodSpec", "restartPolicy"): pods.RESTART_POLICIES,
+    ("ServicePort", "protocol"): containers.PROTOCOLS,
+    ("ServiceSpec", "externalTrafficPolicy"): services.POLICIES,
+    ("ServiceSpec", "internalTrafficPolicy"): services.POLICIES,
+    ("ServiceSpec", "type"): services.TYPES,
+    ("Taint", "effect"): scheduling.EFFECTS,
+    ("Toleration", "effect"): scheduling.EFFECTS,
+}
+"""The values that validation accepts for common fields, by type and field. The API's schemas do not list them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +74,7 @@ class Schema:
         if self.definition is None:
             return self.fields
         properties = self.definition["properties"].items()
-        return {name: replace(_from_api(each), usual=USUAL_FIELD_VALUES.get(name, ())) for name, each in properties}
+        return {name: _field_schema(self.label, name, each) for name, each in properties}
 
 
 ANY, STRING, DOUBLE, BOOL = Schema(), Schema("string"), Schema("double"), Schema("bool")
@@ -68,6 +87,11 @@ def from_type(type_: Type) -> Schema:
     if type_.name == "map":
         return Schema("map", key=from_type(type_.parameters[0]), item=from_type(type_.parameters[1]))
     return ANY if type_.is_parameter else Schema(type_.name)
+
+
+def _field_schema(owner: str, name: str, reference: Definition) -> Schema:
+    schema = _from_api(reference)
+    return replace(schema, allowed=ENUMS.get((owner, name), schema.allowed), usual=USUAL_FIELD_VALUES.get(name, ()))
 
 
 def _from_api(reference: Definition) -> Schema:
