@@ -74,8 +74,11 @@ class Attribution:
         later = _student_writes(self.view.cluster.pk).filter(revision__gt=lasting[-1].revision)
         return not later.filter(time__lte=self.view.now).exists()
 
-    def announcements(self, seq: int, revision: int, hidden: Mapping[str, str]) -> list[str]:
-        """Describe the actions after a position in the history, and earlier ones that are still in force."""
+    def announcements(self, seq: int, revision: int, hidden: Mapping[str, str], limit: int) -> list[str]:
+        """Describe the actions after a position in the history, and earlier ones that are still in force.
+
+        If there are more than `limit`, keep the faults that are in force, and then the newest actions.
+        """
         since = min([seq + 1, *(override.seq for override in self.faults.active.values())])
         faults = [entry for entry in self.faults.faults if entry.seq >= since and is_told(entry.event, hidden)]
         messages = {entry.event.message: entry.time for entry in faults}
@@ -84,8 +87,14 @@ class Attribution:
                 text = CREATED if write.old is None else CHANGED
                 if write.new is None or is_deleting(write.new):
                     text = DELETED
-                messages[text.format(kind=write.obj.get("kind", ""), name=write.name[2])] = write.time
-        return sorted(messages, key=messages.__getitem__)
+                names = {"kind": write.obj.get("kind", ""), "name": write.name[2]}
+                if text == DELETED:  # an eviction changes the Pod first
+                    messages.pop(CHANGED.format(**names), None)
+                messages[text.format(**names)] = write.time
+        starts = {override.time for override in self.faults.active.values()}
+        in_force = {entry.event.message for entry in faults if entry.time in starts}
+        ranked = sorted(messages, key=lambda message: (message in in_force, messages[message]))
+        return sorted(ranked[-limit:], key=messages.__getitem__)
 
     def explains_event(self, entry: Entry[Any], *, is_invariant: bool) -> bool:
         """Return whether a journal entry is due to the instructor."""

@@ -24,7 +24,7 @@ from core.labs import teacher_undo
 from core.labs.clauses import Never
 from core.labs.expressions import Expression
 from core.labs.loading.registry import lab_named
-from core.labs.pages.step_state import announced_faults
+from core.labs.pages.step_state import ANNOUNCED_MAX, announced_faults
 from core.labs.runner.virtual_cluster import state_of
 from core.models import Cluster, ClusterObject, DrillEvent, Fault, JournalEntry, LabRun, Revision
 from core.processes.streams import attributed
@@ -130,6 +130,20 @@ def test_drain(desk):
     assert holds(play(desk, "run 60s"), *drained) == [False] * 3
     node_drain.drain(desk.on.host.server, "worker-2", STUDENT)
     assert holds(play(desk, "run 60s"), *drained) == [True] * 3
+
+
+def test_notice_names_an_evicted_pod_once(desk):
+    node_drain.drain(desk.on.host.server, "worker-1", TEACHER)
+    messages = announced_faults(play(desk, "run 60s").at)
+    assert {message.split()[-1] for message in messages if "the Pod" in message} == {"deleted"}
+
+
+def test_notice_keeps_a_fault_that_is_in_force(desk):
+    (fault,) = announced_faults(play(desk, "push kill scheduler").at)
+    for number in range(ANNOUNCED_MAX):
+        send(desk, "grace", "create", "configmaps", body={"metadata": {"name": f"map-{number}"}})
+    newest = [f"the ConfigMap map-{number} was created" for number in range(1, ANNOUNCED_MAX)]
+    assert announced_faults(desk.at) == [fault, *newest]
 
 
 def test_forged_drain_is_the_students(desk):

@@ -22,7 +22,7 @@ from core.labs.runs.result import lab_of
 from core.labs.steps import Predict
 from core.models import LabRun
 
-ANNOUNCED_MAX = 5  # faults, the newest
+ANNOUNCED_MAX = 5  # actions
 RUNS_MAX = 1024  # in the cache
 MAX_AGE = 60.0  # wall seconds; nothing else shows that old journal entries were deleted
 
@@ -51,7 +51,7 @@ def announced_faults(session: LabSession) -> list[str]:
         return []
     teacher, record = session.teacher_faults(session.moment), session.record(session.step)
     seq, revision = (record.began.seq, record.began.revision) if record else (0, 0)
-    return teacher.announcements(seq, revision, session.run.fog)[-ANNOUNCED_MAX:]
+    return teacher.announcements(seq, revision, session.run.fog, ANNOUNCED_MAX)
 
 
 @dataclass(frozen=True, slots=True)
