@@ -41,7 +41,7 @@ class Lying(NamedTuple):
 
     path: str
     name: str
-    files: dict[str, int] | None
+    files: dict[str, int | None] | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +108,7 @@ def projected_paths(container: Container, volumes: Volumes) -> Iterator[str]:
 
 
 def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterator[Lying]:
-    """Yield the container's volumes with their files. The service account's token is not issued for this."""
+    """Yield the container's volumes with their files. The service account's token is not issued, so it has no size."""
     accounts = {each["name"]: each for each in pod["spec"].get("volumes") or () if is_service_account(each)}
     for index, mount in enumerate(made.config.volume_mounts):
         if (volume := accounts.get(mount.name)) is not None:
@@ -117,7 +117,8 @@ def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterato
         else:
             files = _files_of(made, index, volumes)
         sizes = {to_text(name) or basename(mount.path): len(each.data) + each.zeros for name, each in files.items()}
-        yield Lying(mount.path, mount.name, sizes)
+        known = {name: None if volume and not size else size for name, size in sizes.items()}
+        yield Lying(mount.path, mount.name, known)
 
 
 def _files_of(container: Container, index: int, volumes: Volumes) -> Files:

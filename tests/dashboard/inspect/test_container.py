@@ -134,3 +134,5 @@ def test_a_server_that_reads_no_files_has_them_all_the_same() -> None:
     world.run(5)
     panel = container(moment_of(world), "default/web/app")
     assert ("/usr/share/nginx/html", "site", "index.html 4 B") in panel.rows["mounts"]
+    (account,) = (files for path, _, files in panel.rows["mounts"] if path.endswith("/serviceaccount"))
+    assert account.endswith("namespace 7 B, token")

@@ -65,7 +65,8 @@ def lying(volume: Lying) -> str:
     """`index.html 23 B, cache 100 MiB`."""
     if volume.files is None:
         return tr("contents unknown")
-    named = [f"{name} {sized(size)}" for name, size in sorted(volume.files.items())[:FILES_SHOWN]]
+    shown = sorted(volume.files.items())[:FILES_SHOWN]
+    named = [name if size is None else f"{name} {sized(size)}" for name, size in shown]
     if more := len(volume.files) - len(named):
         named.append(trc("files", "{count} more", count=more))
     return ", ".join(named) or tr("empty")
