@@ -63,13 +63,13 @@ def test_step_that_cannot_be_read_says_where_and_is_skipped(client: Client, less
 
 def test_expression_that_fails_at_a_desk_is_told_there(client: Client, lesson: Path) -> None:
     ten, loops = str(list(range(10))), "true"
-    for name in "abcde":  # a hundred thousand passes, which is more than anybody has
+    for name in "abcdefgh":  # a hundred million passes
         loops = f"{ten}.all({name}, {loops})"
     rewrite(lesson, "objects.pods.size() == 1", f"true && {loops}")
     desk = client.post("/labs/mine/").headers["Location"]
     page = client.get(desk).content.decode()
     assert (
-        "This step contains an error, so skip it. Details for the author: lesson.md:5: Iteration budget exceeded"
+        "This step contains an error, so skip it. Details for the author: lesson.md:5: this expression exceeded its"
     ) in page
 
 
