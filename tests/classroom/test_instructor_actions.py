@@ -1,6 +1,5 @@
 """Nothing that an instructor does in a student's cluster counts, and what the student does still counts."""
 
-from contextlib import closing
 from dataclasses import replace
 from operator import call
 
@@ -31,6 +30,7 @@ from core.processes.streams import attributed
 from tests.classroom.people import student_in
 from tests.classroom.test_fairness import begun, goals, graded, play, with_goals
 from tests.dashboard.hand import client_of
+from tests.workstation.learner import learner_at
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 
@@ -198,8 +198,8 @@ def test_copy_for_a_check_is_without_the_instructor(desk):
 def test_command_on_a_node(desk, monkeypatch):
     monkeypatch.setattr(attributed.WallClock, "now", lambda *_: desk.on.now)
     stopped = "parts['kubelet/worker-1'] == 'stopped'"
-    with closing(desk):
-        assert desk.shell.run("ssh worker-1 systemctl stop kubelet").status == 0  # without a login, so not the student
+    with learner_at(desk.on, step=2.0) as shell:
+        assert shell.run("ssh worker-1 systemctl stop kubelet").status == 0  # without a login, so not the student
     assert holds(play(desk, "run 70s"), stopped, POD_WRITES) == [False, False]
     assert holds(play(desk, "restart kubelet/worker-1", "run 5s", "kill kubelet/worker-1"), stopped) == [True]
 
