@@ -6,10 +6,12 @@ After a share link is revoked, a user logs out or a student leaves, messages pas
 import time
 from collections.abc import Awaitable, Callable, MutableMapping
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from importlib import import_module
 from types import SimpleNamespace
 from typing import Any, cast
 
+from autobahn.exception import Disconnected
 from channels.sessions import CookieMiddleware  # type: ignore[import-untyped]
 from django.conf import settings
 from django.contrib.auth import get_user
@@ -72,7 +74,8 @@ class GuardedSocket:
     async def send(self, message: Message) -> None:
         """Send the message, unless the visitor has lost the permission."""
         if await self.is_still_allowed():
-            await self.ends[1](message)
+            with suppress(Disconnected):  # daphne raises it while a socket closes, and reports the disconnect afterward
+                await self.ends[1](message)
 
     async def is_still_allowed(self) -> bool:
         """Repeat the permission check if it is due, and close the socket if it fails."""

@@ -1,0 +1,16 @@
+"""A browser can close its socket while a message is on its way."""
+
+from autobahn.exception import Disconnected
+
+from core.dashboard.guards.sockets import GuardedSocket
+
+
+async def test_a_message_to_a_closing_socket_is_dropped():
+    attempts = []
+
+    async def send(message):
+        attempts.append(message["text"])
+        raise Disconnected("Attempt to send on a closed protocol")
+
+    await GuardedSocket({}, None, send).send({"type": "websocket.send", "text": "late"})
+    assert attempts == ["late"]
