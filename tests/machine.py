@@ -178,6 +178,10 @@ class ClusterClient:
         self.session.headers["Authorization"] = f"Bearer {config['users'][0]['user']['token']}"
         self.session.verify = self._authority(config)
 
+    def use_kubeconfig(self, text: str) -> None:
+        """Act as the user of a downloaded kubeconfig. In a student's cluster, the stored one acts as the instructor."""
+        self.session.headers["Authorization"] = f"Bearer {yaml.safe_load(text)['users'][0]['user']['token']}"
+
     def _authority(self, config: dict[str, Any]) -> str:
         import base64
 

@@ -117,6 +117,9 @@ def diagnose(page: Page, machine: Machine) -> str:
 
 def solve_drill(page: Page, machine: Machine) -> None:
     cluster = machine.cluster(diagnose(page, machine))
+    cluster.use_kubeconfig(
+        page.request.get(f"http://127.0.0.1:{machine.port}/clusters/{cluster.name}/kubeconfig").text()
+    )
     services = f"/api/v1/namespaces/{page.locator('#ticket code').first.inner_text()}/services"
     for service in cluster.get(services)["items"]:
         url, patch = f"{cluster.url}{services}/{service['metadata']['name']}", {"spec": {"selector": {"tier": None}}}
