@@ -61,9 +61,10 @@ def test_step_that_cannot_be_read_says_where_and_is_skipped(client: Client, less
     assert "Here it goes on" in client.post(f"{desk}do/on", follow=True).content.decode()
 
 
-def test_expression_that_fails_at_a_desk_is_told_there(client: Client, lesson: Path) -> None:
+def test_expression_that_fails_at_a_desk_is_told_there(client: Client, lesson: Path, monkeypatch) -> None:
+    monkeypatch.setattr("core.labs.expressions.STEPS_MAX", 10_000)
     ten, loops = str(list(range(10))), "true"
-    for name in "abcdefgh":  # a hundred million passes
+    for name in "abcde":  # a hundred thousand passes
         loops = f"{ten}.all({name}, {loops})"
     rewrite(lesson, "objects.pods.size() == 1", f"true && {loops}")
     desk = client.post("/labs/mine/").headers["Location"]

@@ -7,6 +7,7 @@ import pytest
 
 from core.dashboard.inspect.container import facts
 from core.kube.objects import Obj
+from core.models import Cluster
 from core.runtime.accounts import user_of
 from core.runtime.capabilities import CAPABILITY_NUMBERS, DEFAULT_CAPABILITIES
 from core.runtime.images import resolve
@@ -21,6 +22,7 @@ def config(container: Obj | None = None, *, image: str = "nginx:1.27", **spec: A
     """Of a running container `c` with these fields, in a pod whose spec has these."""
     container = {"name": "c", "image": image, **(container or {})}
     spec["volumes"] = [{"name": mount["name"], "emptyDir": {}} for mount in container.get("volumeMounts", ())]
+    Cluster.objects.all().delete()  # a test may compare two
     world = World("demo", members=1, workers=1)
     world.create(
         "pods", {"metadata": {"name": "web", "namespace": "default"}, "spec": {"containers": [container], **spec}}

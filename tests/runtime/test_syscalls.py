@@ -10,6 +10,8 @@ from core.runtime.snapshots import Mount
 from core.runtime.syscalls import ABOUT, Syscall, Who, sequence
 from tests.runtime.test_oci import config
 
+pytestmark = pytest.mark.django_db
+
 
 def calls(container: Obj | None = None, **spec: Any) -> list[Syscall]:
     mount = Mount(("/below",), "/own/fs", "/own/work", "/run/k8s.io/c/rootfs")
@@ -72,7 +74,7 @@ def test_every_call_says_what_it_is_for() -> None:
             {"securityContext": {"readOnlyRootFilesystem": True}}, '"/", NULL, MS_BIND|MS_REMOUNT', id="read-only"
         ),
         pytest.param({"workingDir": "/srv"}, "mkdirat(", id="a-working-directory"),
-        pytest.param({"volumeMounts": [{"name": "v", "mountPath": "/data"}]}, "volumes/v", id="a-volume"),
+        pytest.param({"volumeMounts": [{"name": "v", "mountPath": "/data"}]}, "empty-dir/v", id="a-volume"),
     ],
 )
 def test_only_what_is_asked_for_is_called(asked: Obj, piece: str) -> None:
