@@ -84,8 +84,8 @@ def test_a_client_computes_the_age_that_the_cluster_has_counted(world, wall):
 
 def test_panels_and_terminal_show_the_timestamps_of_the_api(world, wall):
     pod = world.all("pods", "default")[0]["metadata"]["name"]
-    created = f"creationTimestamp: '{timestamp(wall.now - 60)}'"
-    assert created.replace("'", '"') in kubectl(world, f"get pod {pod} -o yaml")
+    created = f'creationTimestamp: "{timestamp(wall.now - 60)}"'
+    assert created in kubectl(world, f"get pod {pod} -o yaml")
     assert time_text(timestamp(wall.now - 60)) in kubectl(world, "describe deploy web")
     assert kubectl(world, "get deploy web").split()[-1] == "60s"
     first = kubectl(world, f"logs {pod} --timestamps --since-time={timestamp(wall.now - 61)}").split()[0]

@@ -115,7 +115,7 @@ def test_a_file_holds_the_raft_messages_in_flight_unless_they_are_invalid():
 
 def test_what_the_program_itself_wrote_is_never_refused():
     world = World(workers=3)
-    for example in sorted((ROOT / "docs" / "examples").glob("*.yaml")):
+    for example in sorted({path.resolve() for path in (ROOT / "docs" / "examples").glob("*.yaml")}):  # one is a link
         world.apply(example)
     world.create("horizontalpodautoscalers.autoscaling", make_hpa("new"))  # whose metrics are null at first
     world.run(40)
