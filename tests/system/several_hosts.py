@@ -156,7 +156,6 @@ def start(stack: ExitStack, folder: Path, east: Host, west: Host) -> tuple[Brows
             for port in (8000, 6443)
         },
         **{line: f"{line} proxy_connect_timeout 2s;" for line in ("proxy_pass http://dashboard;", "proxy_pass api;")},
-        "\nevents {": "\nuser root;\nevents {",  # a user namespace has no other
     }
     authority = stack.enter_context(run_nginx(folder, BRIDGE, 443, changes))
     broker = redis.Redis.from_url(east.environment["REDIS_URL"])
