@@ -1,6 +1,7 @@
 """Streams into a `World`, through the real client and relay but without Redis or a worker."""
 
 import asyncio
+import contextvars
 
 from asgiref.sync import sync_to_async
 
@@ -30,7 +31,8 @@ class InlineBridge(Bridge):
             while is_busy:
                 is_busy = self.relay.serve(self.world.host)
 
-        await sync_to_async(drive)()
+        # A task that began during another `sync_to_async` call has its context, in which asgiref suspects a deadlock.
+        await asyncio.create_task(sync_to_async(drive)(), context=contextvars.Context())
 
     async def _send_waiting(self):
         while self._outbox:
