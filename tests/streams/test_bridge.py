@@ -93,6 +93,7 @@ async def test_output_is_not_sent_if_its_effects_cannot_be_saved(bridge, monkeyp
     bridge.world.clock.time += 2
     with pytest.raises(Fenced):
         await bridge.work()
+    monkeypatch.undo()  # the client still sends a last frame
     await sync_to_async(bridge.relay.abandon)()
     assert await stream.read() == End(error=WORKER_LOST)
 
