@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 from core.kernel.errors import Signal
 from core.kernel.processes import DEFAULT_PATH
 from core.kube.remembering import remembered
+from core.runtime.descriptions.library import shipped_descriptions
 from core.runtime.descriptions.parser import KEY, SIZE_MAX, configmap_name, entry_of
 from core.runtime.layers import description_of, filled, release_of
 from core.runtime.references import DOCKER_HUB, REFERENCE_MAX, BadReference, Reference, parse_reference
@@ -125,11 +126,16 @@ def resolve(reference: str) -> Image:
 
 
 def find_description(reference: str, find: Callable[[str, str], Entry | None]) -> str:
-    """Return what a ConfigMap in the Pod's namespace says about an image outside the catalog. Raises PullError."""
-    if resolve(reference).known:
+    """Return the description in a ConfigMap of the Pod's namespace, or else the shipped one. Raises PullError.
+
+    An image of the catalog has none, unless one is shipped for it.
+    """
+    parsed = _parse(reference)
+    shipped = shipped_descriptions().get(_repository(parsed), "")
+    if resolve(reference).known and not shipped:
         return ""
-    found = find("configmaps", configmap_name(_parse(reference).repository)) or {}
-    return str((found.get("data") or {}).get(KEY, ""))[: SIZE_MAX + 1]
+    found = find("configmaps", configmap_name(parsed.repository)) or {}
+    return str((found.get("data") or {}).get(KEY, ""))[: SIZE_MAX + 1] or shipped
 
 
 def pull(reference: str, description: str = "", logins: Iterable[str] = ()) -> Image:
