@@ -22,7 +22,7 @@ GROUPS = {
     "Simulator": ("engine", "processes", "faults", "impairments", "cost", "journal"),
     "Kubernetes": ("etcd", "apiserver", "client", "controllers", "scheduler", "kubelet", "proxy", "cloud", "kubeadm"),
     "Simulated Linux": ("kernel", "programs", "runtime", "network"),
-    "Shared": ("kube", "apimachinery", "models", "language"),
+    "Shared": ("kube", "apimachinery", "metrics", "models", "language"),
 }
 
 

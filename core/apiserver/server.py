@@ -15,6 +15,7 @@ from django.db.models import Q, QuerySet
 from core.apiserver.access.authentication import authenticate, by_certificate
 from core.apiserver.access.authorization import Authorizer
 from core.apiserver.clientclock import ClientClock, ClockReading
+from core.apiserver.counting import RequestCounts
 from core.apiserver.section import pipeline
 from core.apiserver.section.admitted import AdmissionCache
 from core.apiserver.section.asides import Asides
@@ -22,7 +23,7 @@ from core.apiserver.section.batch import Batch
 from core.apiserver.section.decisions import Decision, decide_all, settle, want_newest, withdraw_reads
 from core.apiserver.section.deferred import BATCH_STEPS
 from core.apiserver.section.in_flight import Awaited, InFlight, WebhookWait, track
-from core.apiserver.section.trace import Counts, Stage, Stopwatch, Trace, standing
+from core.apiserver.section.trace import Stage, Stopwatch, Trace, standing
 from core.apiserver.section.waits import Waits, conclude
 from core.apiserver.section.webhook_calls import Dispatcher, StoredDispatcher
 from core.apiserver.store.kubelets import Kubelets
@@ -93,7 +94,7 @@ class ApiServer:
         self.stopwatch = stopwatch
         self.watched = watched
         self.has_deferred = False  # whether a request has needed work outside its transaction
-        self.counts = Counts()
+        self.counts = RequestCounts()
         self.waits = Waits()
         self.asides = Asides()
         self.watches: set[Watch] = set()
@@ -230,7 +231,7 @@ class ApiServer:
 
     def _answered_aside(self, trace: Trace, answer: Obj | ApiError) -> None:
         trace.conclude(answer)
-        self.counts.add(trace.request, trace.code)
+        self.counts.add(trace.request, answer)
         self.asides.add(trace)
 
     def _is_confirmed(self) -> bool:
@@ -381,7 +382,7 @@ class ApiServer:
 
     def conclude(self, request: Request, answer: ApiError) -> None:
         """A request that waited is not tried again, and answered as its last try was: told to whom it was told to wait."""
-        self.counts.add(request, answer.code)
+        self.counts.add(request, answer)
         waiting = request.waiting
         if waiting is None or not waiting.entry:
             return
@@ -398,4 +399,4 @@ class ApiServer:
                 continue
             decision.trace.conclude(decision.answer)
             if self.waits.tell(section, decision.trace, decision.answer):
-                self.counts.add(decision.request, decision.trace.code)
+                self.counts.add(decision.request, decision.answer)

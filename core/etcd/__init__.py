@@ -7,7 +7,7 @@ consensus algorithm, without I/O. `membership`, `space` and `restore` are the op
 
 An import contract limits this package to the API server, the faults, the engine and the processes.
 
-May import: `impairments`, `journal`, `kube`, `language`, `models`. Start with: `section.py`.
+May import: `impairments`, `journal`, `kube`, `language`, `metrics`, `models`. Start with: `section.py`.
 """
 
 from core.etcd.group import Group

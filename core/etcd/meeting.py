@@ -56,6 +56,12 @@ def leader_of(members: Sequence[Member]) -> Member | None:
     return leading[0] if len(leading) == 1 else max(leading, key=attrgetter("hard_state.term"), default=None)
 
 
+def known_leader(member: Member, members: Sequence[Member], cut: Collection[Wire]) -> Member | None:
+    """Return the leader that a member follows and reaches, which may be the member itself."""
+    reached = (each for each in members if each.leads and are_joined(each, member, cut))
+    return next((each for each in reached if member.raft and each.id == member.raft.leader), None)
+
+
 def working_leader(members: Sequence[Member], conditions: Conditions) -> Member | None:
     """Return the leader, if it has committed in its term and a majority responds to it in time."""
     leader, standing = leader_of(members), standings(members, conditions)

@@ -37,6 +37,7 @@ class Member:
     inbox    the messages in flight to it, oldest first
     synced   virtual seconds at which its last slow fsync ends
     numbered the highest message ID that it knows of
+    leader_changes   how often it has seen a new leader since it started
     """
 
     def __init__(self, row: Row, seed: str) -> None:
@@ -58,12 +59,14 @@ class Member:
         self.inbox: list[Envelope] = []
         self.synced = 0.0
         self.numbered = 0
+        self.leader_changes = 0
         if self.state != State.STOPPED:
             stored = orjson.loads(memory)
             self.start(_recalled(stored) if stored else None)
             self.ticked, self.heard = stored.get("ticked"), stored.get("heard")
             self.inbox = [Envelope.restored(stored) for stored in stored.get("inbox", ())]
             self.synced, self.numbered = stored.get("synced", 0.0), stored.get("numbered", 0)
+            self.leader_changes = stored.get("leader_changes", 0)
 
     @property
     def hard_state(self) -> HardState:
@@ -103,7 +106,7 @@ class Member:
         self._disk = self.hard_state
         self.raft = None
         self.ticked = self.heard = None
-        self.inbox, self.synced = [], 0.0
+        self.inbox, self.synced, self.leader_changes = [], 0.0, 0
 
     def wipe(self) -> None:
         """A new, empty disk. Term and vote are kept, as an operator who replaces a member's disk gives it a new id."""
@@ -148,6 +151,7 @@ class Member:
         stored: dict[str, Any] = {
             "heard": self.heard,
             "leader": leader,
+            "leader_changes": self.leader_changes,
             "progress": {},
             "role": role,
             "ticked": self.ticked,

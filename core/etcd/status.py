@@ -17,7 +17,7 @@ from core.etcd.roster import members_of, read_rows
 from core.etcd.waiting import hears_leader, timer_of
 from core.journal.reading import undone
 from core.language import noted
-from core.models import Fault, Revision
+from core.models import Cluster, Fault, Revision
 from core.models.prepared import prepared
 
 GONE = noted("a removed member")
@@ -95,6 +95,15 @@ def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions
             for member in members
         ],
     }
+
+
+def applied_revision(cluster: Cluster, member: Member, members: Sequence[Member]) -> int:
+    """Return the newest revision that a member has applied."""
+    commit = member.log.commit
+    if commit == max(each.log.commit for each in members):
+        return cluster.revision
+    applied = Revision.objects.filter(cluster=cluster, index__lte=commit, revision__isnull=False).order_by("-index")
+    return max(applied.values_list("revision", flat=True).first() or 0, cluster.compacted)
 
 
 def _message(envelope: Envelope, names: Mapping[int, str], *, is_held: bool) -> dict[str, Any]:

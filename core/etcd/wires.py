@@ -187,6 +187,8 @@ class Wires:
         is_elected = raft.role is Role.LEADER and before is not Role.LEADER
         if is_elected:
             self.opened.append((raft.term, raft.log.last_index))
+        if raft.leader:
+            member.leader_changes += 1
         leader = self.by_id[raft.leader].name if raft.leader in self.by_id else None
         self.record(RoleChanged(member.name, raft.role, raft.term, leader))
         if is_elected:

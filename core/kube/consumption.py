@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 METRICS = "metrics.k8s.io"
+METRICS_PATHS = ("metrics", "metrics/cadvisor", "metrics/resource")  # of a kubelet, in Prometheus's format
 WINDOW = 15.0  # seconds over which use is measured: metrics-server's --metric-resolution
 
 

@@ -5,8 +5,8 @@ decides and performs the next actions for one Pod through the container runtime.
 `startup/` the configuration. Pure modules cover admission, backoff, probes and environment variables.
 `serving.py` and `inspection.py` handle requests to the kubelet, such as for logs.
 
-May import: `apimachinery`, `client`, `journal`, `kernel`, `kube`, `kubeadm`, `language`, `network`, `programs`,
-`runtime`. Start with: `podworker.py`.
+May import: `apimachinery`, `client`, `journal`, `kernel`, `kube`, `kubeadm`, `language`, `metrics`, `network`,
+`programs`, `runtime`. Start with: `podworker.py`.
 """
 
 from core.client import Reconciler

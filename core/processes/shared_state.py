@@ -1,4 +1,4 @@
-"""Short-lived state that the web processes share through Redis: counters, flags, and claims on background jobs.
+"""Short-lived state that the processes share through Redis: counters, flags, and claims on background jobs.
 
 It only adds to what each process knows. While Redis is unavailable, every counter is 0 and every claim succeeds, so a
 process behaves as if it were the only one.
@@ -6,7 +6,7 @@ process behaves as if it were the only one.
 
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import cache
 from math import ceil
 from typing import Any
@@ -41,6 +41,25 @@ class SharedState:
     def get(self, key: str) -> int:
         """Return a counter, or whether a flag is set or a job is claimed."""
         return int((self._run(lambda commands: commands.get(key)) or [None])[0] or 0)
+
+    def add_counts(self, key: str, counts: Mapping[bytes, int], seconds: int, most: int) -> bool:
+        """Add to a set of counters, and return whether that worked. The set expires `seconds` after its last change,
+        and is emptied if it has more than `most` counters."""
+
+        def add(commands: Any) -> None:
+            for name, number in counts.items():
+                commands.hincrby(key, name, number)
+            commands.expire(key, seconds).hlen(key)
+
+        results = self._run(add)
+        if results and results[-1] > most:
+            self._run(lambda commands: commands.delete(key))
+        return bool(results)
+
+    def counts(self, key: str) -> dict[bytes, int]:
+        """Return a set of counters."""
+        found = (self._run(lambda commands: commands.hgetall(key)) or [{}])[0]
+        return {name: int(number) for name, number in found.items()}
 
     def claim(self, key: str) -> bool:
         """Claim a job until `release` or the end of this process. Return False if a process already has it."""

@@ -31,6 +31,7 @@ from core.models.prepared import prepared
 from core.models.refusals import NotWritable, Said
 from core.models.turns import turn
 from core.processes.listing import host_name
+from core.processes.request_totals import request_totals
 from core.processes.role_backoff import RoleBackoffs
 from core.processes.streams.frames import Frame, Kind
 from core.processes.streams.worker import Relay
@@ -190,6 +191,7 @@ def driver_of(cluster_id: int, role: str, *, is_opening: bool = False) -> Driver
         let_go(key)
         let_go_of_others()
         driver = drivers[key] = Driver(Host(cluster_id, (role,), WallClock(), owner()))
+        request_totals().include(driver.host.server)
         if len(drivers) > HOSTS_MAX:
             let_go(next(iter(drivers)))
     drivers.move_to_end(key)

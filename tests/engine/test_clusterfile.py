@@ -323,3 +323,13 @@ def test_no_damage_makes_a_half_cluster_or_one_that_cannot_be_looked_at(lines, d
         assert cluster_status(copy)["etcd"]["members"]
     finally:
         copy.delete()
+
+
+@pytest.mark.parametrize("count", ["many", -1, 2**63])
+def test_a_members_count_of_leader_changes_must_be_a_count(count):
+    world = World(workers=0, members=1)
+    member = world.cluster.members.get()
+    member.memory["leader_changes"] = count
+    member.save()
+    with pytest.raises(BadFile, match="the member's Raft state is invalid"):
+        examine(checkpoint.take(world.cluster))

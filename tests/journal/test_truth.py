@@ -106,7 +106,7 @@ def test_reads_are_counted_also_when_nobody_watches() -> None:
     world.host.server.read(Request("list", "pods", user=ADMIN))
     world.host.server.tell_asides()
     assert requests_of(world) == []
-    assert world.host.server.counts["list", "pods", 200] == 1
+    assert world.host.server.counts.own["LIST", "pods", "", "", "cluster", False, 200] == 1
 
 
 def test_raft_messages_that_were_too_many_are_told_as_a_number() -> None:

@@ -1,14 +1,20 @@
 """What one web process knows of another, through a real Redis."""
 
+import gc
 import threading
+from math import inf
 from types import SimpleNamespace
 
 import pytest
 
+from core.apiserver.server import ApiServer
 from core.dashboard.guards import attempts
 from core.dashboard.guards.attempts import Tries
+from core.kube.requests import Request
 from core.labs.runner import checks
+from core.models import Cluster
 from core.processes import prediction_requests, shared_state
+from core.processes.request_totals import RequestTotals
 from core.processes.shared_state import SharedState
 from core.processes.wakeups import Wakeups
 from tests.machine import eventually
@@ -77,3 +83,31 @@ def test_without_redis_a_process_works_alone(tmp_path):
     state.increment("counter", 60)
     assert (state.get("counter"), state.claim("job")) == (0, True)
     state.release("job")
+
+
+def count_a_request(totals: RequestTotals, name: str) -> ApiServer:
+    cluster, _ = Cluster.objects.get_or_create(name=name, clock_base=0, clock_anchor=0)
+    server = ApiServer(cluster.pk, lambda _: 0.0)
+    totals.include(server)
+    server.counts.add(Request("list", "pods"), {})
+    return server
+
+
+@pytest.mark.slow
+def test_requests_of_all_processes_are_counted_once_and_outlive_their_server(other, db):
+    web, worker = RequestTotals(other), RequestTotals(other)
+    server, _elsewhere = count_a_request(web, "a"), count_a_request(web, "b")
+    count_a_request(worker, "a")
+    gc.collect()
+    worker.send()
+    worker.send()
+    assert server.counts.totals() == server.counts.totals() == {("LIST", "pods", "", "", "cluster", False, 200): 2}
+
+
+@pytest.mark.slow
+def test_request_counts_wait_while_redis_is_unavailable(other, db):
+    server = count_a_request(RequestTotals(other), "a")
+    other._retry_at = inf
+    assert server.counts.totals() == {}
+    other._retry_at = 0.0
+    assert list(server.counts.totals().values()) == [1]

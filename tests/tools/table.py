@@ -41,6 +41,7 @@ TOOLS: dict[str, CondaTool | DebianTool] = {
     "PostgreSQL": CondaTool("postgresql", "17", ("initdb", "pg_ctl", "createdb", "pg_dump", "psql")),
     "nginx": CondaTool("nginx", "1", ("nginx",)),
     "Redis": CondaTool("redis-server", "8", ("redis-server",)),  # `make test` uses the Valkey from PyPI
+    "Prometheus": CondaTool("prometheus", "2", ("prometheus",)),
     "jq": CondaTool("jq", "1.6", ("jq",)),  # the version that the simulated jq follows
     "curl": CondaTool("curl", "8", ("curl",)),
     "OpenSSL": CondaTool("openssl", "3", ("openssl",)),

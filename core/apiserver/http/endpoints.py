@@ -22,6 +22,7 @@ from core.kube.errors import MethodNotAllowed, NotAcceptable
 from core.kube.objects import Obj
 from core.kube.registry import Registry
 from core.kubeadm import versions
+from core.metrics.exposition import CONTENT_TYPE
 from core.models import Cluster, State
 
 RANGE = re.compile(r"bytes=(\d{0,12})-(\d{0,12})")
@@ -214,14 +215,9 @@ def file(visit: Visit, document: openapi.Document, kind: str, headers: list[Head
 
 
 def measured(visit: Visit) -> Answer | None:
-    """`/metrics`, in the text form of Prometheus."""
-    match visit.rest:
-        case ():
-            return Response(200, metrics.text(visit.entry), metrics.CONTENT_TYPE)
-        case ("slis",):
-            return Response(200, metrics.slis(visit.entry), metrics.CONTENT_TYPE)
-        case _:
-            return None
+    """`/metrics` and the pages below it, in the text format of Prometheus."""
+    page = metrics.page(visit.entry, visit.rest, version_of(visit.entry.cluster))
+    return None if page is None else Response(200, page.encode(), CONTENT_TYPE)
 
 
 def status_page(visit: Visit) -> Answer | None:

@@ -1,42 +1,96 @@
-"""`/metrics`: what the server knows about itself, in the Prometheus text format and under the real names."""
+"""The pages below `/metrics`: the API server's own metrics, and those of etcd and kube-state-metrics.
+
+A real cluster serves the last two from Pods. A client outside cannot reach a simulated Pod's address, so they are below
+`/metrics/cluster-viz` here. RBAC authorizes all of them as non-resource URLs.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
 
 from core.apiserver.http import health
 from core.apiserver.http.directory import Entry
+from core.apiserver.server import ApiServer
+from core.etcd import space
+from core.etcd.metrics import member_metrics
+from core.metrics import kube_state
+from core.metrics.exposition import Family, Sample, render, single
+from core.models import Cluster
 
-CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
+OWN_NOTICE = "request durations are not measured"
+STATE_NOTICE = "the API server computes these series; in a real cluster, a Deployment of kube-state-metrics serves them"
+BUILD_LABELS = {
+    "build_date": "buildDate",
+    "compiler": "compiler",
+    "git_commit": "gitCommit",
+    "git_tree_state": "gitTreeState",
+    "git_version": "gitVersion",
+    "go_version": "goVersion",
+    "major": "major",
+    "minor": "minor",
+    "platform": "platform",
+}
 
 
-def text(entry: Entry) -> bytes:
-    """Requests are those that this process answered."""
+def page(entry: Entry, path: tuple[str, ...], version: Mapping[str, str]) -> str | None:
+    """Return the page at the `path` below `/metrics`, or None. `version` is that of `/version`. Raises ApiError."""
     server = entry.server
-    lines = [
-        "# HELP apiserver_storage_objects Number of stored objects at the time of last check split by kind.",
-        "# TYPE apiserver_storage_objects gauge",
-    ]
-    for resource, objects in sorted(server.cache.objects.items()):
-        lines.append(f'apiserver_storage_objects{{resource="{resource}"}} {len(objects)}')
-    lines += [
-        "# HELP apiserver_request_total Counter of apiserver requests broken out for each verb, resource and code.",
-        "# TYPE apiserver_request_total counter",
-    ]
-    for (verb, resource, code), number in sorted(server.counts.copy().items()):
-        lines.append(f'apiserver_request_total{{code="{code}",resource="{resource}",verb="{verb.upper()}"}} {number}')
-    lines += [
-        "# HELP etcd_revision The newest revision this server has seen.",
-        "# TYPE etcd_revision gauge",
-        f"etcd_revision {server.cache.revision}",
-        "",
-    ]
-    return "\n".join(lines).encode()
+    server.cache.catch_up()
+    match path:
+        case ():
+            return render(_own(server, version), OWN_NOTICE)
+        case ("slis",):
+            return render([_health_checks(entry)])
+        case ("cluster-viz", "kube-state-metrics"):
+            return render(kube_state.families(server.cache.all, server.offset(entry.cluster)), STATE_NOTICE)
+        case ("cluster-viz", "etcd", member):
+            return member_metrics(Cluster.read(server.cluster_id), member)
+        case _:
+            return None
 
 
-def slis(entry: Entry) -> bytes:
-    """`/metrics/slis`: what each check of health says now. How often it said so is not counted."""
-    lines = [
-        "# HELP kubernetes_healthcheck [STABLE] This metric records the result of a single healthcheck.",
-        "# TYPE kubernetes_healthcheck gauge",
+def _own(server: ApiServer, version: Mapping[str, str]) -> Iterator[Family]:
+    yield Family("apiserver_request_total", "The requests that were answered.", _requests(server), "counter")
+    stored = [row for row in server.cache.registry.by_name.values() if row.is_stored and not row.stored_as]
+    counts = [(row, server.cache.count(row.name)) for row in sorted(stored, key=lambda row: row.name)]
+    by_group = [({"group": row.group, "resource": row.plural}, number) for row, number in counts]
+    yield Family("apiserver_resource_objects", "The number of stored objects.", by_group)
+    by_name = [({"resource": row.name}, number) for row, number in counts]
+    yield Family("apiserver_storage_objects", "The number of stored objects. Use apiserver_resource_objects.", by_name)
+    size = max(each.total for each in space.sizes(Cluster.read(server.cluster_id)).values())
+    sizes = [({"storage_cluster_id": "etcd-0"}, size)]  # the number is that of the etcd cluster, not of a member
+    yield Family("apiserver_storage_size_bytes", "The size of etcd's database file.", sizes)
+    yield single("etcd_revision", "The newest revision. Only cluster-viz has this metric.", server.cache.revision)
+    build = {label: version[name] for label, name in BUILD_LABELS.items()}
+    yield Family("kubernetes_build_info", "The server's version, in the labels.", [(build, 1)])
+
+
+def _requests(server: ApiServer) -> Iterator[Sample]:
+    """A request for a custom resource may or may not name its version, so two counts can belong to one series."""
+    totals: Counter[tuple[tuple[str, str], ...]] = Counter()
+    for (verb, resource, version, subresource, scope, is_dry_run, code), number in server.counts.totals().items():
+        row = server.cache.registry.find(resource, version)
+        plural, _, group = (row.title if row else resource).partition(".")
+        labels = {
+            "group": group,
+            "resource": plural,
+            "subresource": subresource,
+            "version": row.version if row else version,
+            "verb": verb,
+            "scope": scope,
+            "dry_run": "All" if is_dry_run else "",
+            "code": str(code),
+            "component": "apiserver",
+        }
+        totals[tuple(labels.items())] += number
+    return ((dict(labels), number) for labels, number in sorted(totals.items()))
+
+
+def _health_checks(entry: Entry) -> Family:
+    """The current result of each check. The results are not counted."""
+    passes = {name: not check(entry) for name, check in health.CHECKS.items()}
+    samples = [
+        ({"name": name, "type": endpoint}, passes[name])
+        for endpoint, names in health.ENDPOINTS.items()
+        for name in names
     ]
-    said = {name: int(not check(entry)) for name, check in health.CHECKS.items()}
-    for endpoint, names in health.ENDPOINTS.items():
-        lines += [f'kubernetes_healthcheck{{name="{name}",type="{endpoint}"}} {said[name]}' for name in names]
-    return "\n".join([*lines, ""]).encode()
+    return Family("kubernetes_healthcheck", "[STABLE] This metric records the result of a single healthcheck.", samples)

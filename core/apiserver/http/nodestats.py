@@ -1,29 +1,39 @@
-"""`GET /api/v1/nodes/NAME/proxy/stats/summary`: the one path of a kubelet's own server that is passed on to it."""
+"""`GET /api/v1/nodes/NAME/proxy/PATH`: the pages of a kubelet's server that the API server passes on."""
 
 from typing import Any
 
+from core.apiserver.http.negotiation import Form
 from core.apiserver.http.podlogs import NO_LINE
+from core.apiserver.http.responses import Response, of_object
 from core.apiserver.server import ApiServer
+from core.kube.consumption import METRICS_PATHS
 from core.kube.errors import Unavailable, not_found
-from core.kube.objects import Obj
-from core.kube.requests import Request
 from core.kube.times import shift_timestamp
+from core.metrics.exposition import CONTENT_TYPE
 from core.models import Cluster
 
-SUMMARY = ("stats", "summary")
+SUMMARY = "stats/summary"
+PATHS = (SUMMARY, *METRICS_PATHS)
 TIME_FIELDS = ("time", "startTime")
 
 
-def answer(server: ApiServer, cluster: Cluster, request: Request) -> Obj:
-    """`request` is authorized; its name may have the kubelet's port behind it. Raises ApiError."""
+def find_node(server: ApiServer, id: str) -> str:
+    """Return the name in `[SCHEME:]NAME[:PORT]`. Raises NotFound."""
+    name = id.removeprefix("https:").removeprefix("http:").partition(":")[0]
     server.cache.catch_up()
-    name = request.name.partition(":")[0]
     if server.cache.get("nodes", "", name) is None:
         raise not_found("nodes", name)
+    return name
+
+
+def answer(cluster: Cluster, id: str, path: str, server: ApiServer) -> Response:
+    """Respond to an authorized request for one of `PATHS`. Raises ApiError."""
+    name, offset = find_node(server, id), server.offset(cluster)
     if server.kubelets is None:
         raise Unavailable(NO_LINE)
-    summary: Obj = _in_client_time(server.kubelets.summary(name), server.offset(cluster))
-    return summary
+    if path == SUMMARY:
+        return of_object(_in_client_time(server.kubelets.summary(name), offset), Form())
+    return Response(200, server.kubelets.metrics(name, path, offset, server.cache.get).encode(), CONTENT_TYPE)
 
 
 def _in_client_time(value: Any, offset: int) -> Any:

@@ -22,7 +22,7 @@ from core.apiserver.section.trace import Stage
 from core.apiserver.server import ApiServer
 from core.journal.actors import STUDENT, TEACHER
 from core.kube.customresources import CustomResource
-from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotAcceptable, NotFound, not_found, qualified
+from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotAcceptable, NotFound, qualified
 from core.kube.objects import Obj
 from core.kube.requests import Credential, Request, User, client_cause
 from core.kube.resources import REGISTRY, Resource, find_by_path
@@ -141,14 +141,15 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         if not is_known_version(path):
             return page_not_found()
         raise NotFound
-    is_summary = (row.name, path.subresource, path.rest, verb) == ("nodes", "proxy", nodestats.SUMMARY, "get")
-    if not is_summary:
+    page = "/".join(path.rest)
+    is_kubelet_page = page in nodestats.PATHS and (row.name, path.subresource, verb) == ("nodes", "proxy", "get")
+    if not is_kubelet_page:
         check_scope(row, path, verb, user, asked)
     request = request_of(asked.incoming, path, verb)
     request.user, request.cause, request.options = user, client_cause(user), asked.options
     server, cluster = asked.entry.server, asked.entry.cluster
-    if is_summary:
-        return passed_on(asked, request, lambda server: of_object(nodestats.answer(server, cluster, request), Form()))
+    if is_kubelet_page:
+        return passed_on(asked, request, partial(nodestats.answer, cluster, path.name, page))
     if verb == "watch":
         return watch(asked, request, readers)
     if (row.name, path.subresource, verb) == ("pods", "log", "get"):
@@ -240,11 +241,8 @@ def check_scope(row: Resource, path: ResourcePath, verb: str, user: User, asked:
     if verb == "create" and path.name and not path.subresource:
         raise MethodNotAllowed
     if (row.name, path.subresource) == ("nodes", "proxy"):
-        server, name = asked.entry.server, path.name.removeprefix("https:").removeprefix("http:").partition(":")[0]
-        authorize(server.authorizer, user, attributes(verb, path))
-        server.cache.catch_up()
-        if server.cache.get(row.name, "", name) is None:
-            raise not_found(row.name, name)
+        authorize(asked.entry.server.authorizer, user, attributes(verb, path))
+        nodestats.find_node(asked.entry.server, path.name)
         raise MethodNotAllowed(NOT_SERVED.format(resource=row.plural, subresource=path.subresource))
 
 

@@ -4,7 +4,6 @@ A line is (stage, verdict, who, microseconds since the line before). The stopwat
 that stands still, so that the same seed and inputs give the same journal byte for byte.
 """
 
-from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from enum import StrEnum
@@ -17,7 +16,6 @@ from core.language import noted
 
 Stopwatch = Callable[[], int]  # nanoseconds from any origin
 
-COUNTS_MAX = 10_000  # more than there are verbs, resources and codes; who is refused may have made up his own
 REFUSED = noted("refused: {message}")
 MESSAGE_MAX = 2_000  # characters of an answer's message that are kept: some repeat what a client sent
 
@@ -135,13 +133,3 @@ class Trace:
 def shortened(message: str) -> str:
     """As much of an answer's message as is kept."""
     return message if len(message) <= MESSAGE_MAX else f"{message[:MESSAGE_MAX]}…"
-
-
-class Counts(Counter[tuple[str, str, int]]):
-    """How many requests a process answered, by verb, resource and code."""
-
-    def add(self, request: Request, code: int) -> None:
-        """Count one that was answered."""
-        kind = (request.verb, request.resource, code)
-        if kind in self or len(self) < COUNTS_MAX:
-            self[kind] += 1

@@ -1,11 +1,14 @@
 """The line to the kubelets, for the few questions that the API server cannot answer from its store."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Protocol
 
 from core.kube.consumption import NodeUse
 from core.kube.objects import Obj
 from core.kube.podlogs import LogOptions, LogPiece
+
+Find = Callable[[str, str, str], Obj | None]
+"""Resource, namespace and name → the object."""
 
 
 class Kubelets(Protocol):
@@ -16,6 +19,9 @@ class Kubelets(Protocol):
 
     def summary(self, node: str) -> Obj:
         """`/stats/summary`: all that the node knows of what is used on it."""
+
+    def metrics(self, node: str, path: str, offset: int, find: Find) -> str:
+        """The page at one of `METRICS_PATHS`. `offset` converts its times to client time."""
 
     def uses(self, nodes: Iterable[str]) -> Mapping[str, NodeUse]:
         """What is used on those of the nodes that answer."""

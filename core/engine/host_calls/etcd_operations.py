@@ -8,15 +8,16 @@ from typing import Any
 from core.engine.host_calls.call import Call
 from core.etcd import Section, membership, space
 from core.etcd.impact import slowdown
-from core.etcd.meeting import are_joined, belonging, leader_of
+from core.etcd.meeting import are_joined, belonging, known_leader, leader_of
 from core.etcd.members import MEMBERS_MAX, Member
 from core.etcd.membership import Refused
 from core.etcd.metadata import Metadata, key_of
+from core.etcd.status import applied_revision
 from core.journal import announce
 from core.journal.events import EtcdChanged
 from core.kube import controlplane
 from core.language import noted
-from core.models import Cluster, Revision
+from core.models import Cluster
 from core.programs.servers.web import split_url
 
 Response = dict[str, Any]
@@ -70,11 +71,7 @@ class Serving:
     @property
     def revision(self) -> int:
         """The newest revision that the member has applied."""
-        cluster, commit = self.section.cluster, self.member.log.commit
-        if commit == max(each.log.commit for each in self.section.members):
-            return cluster.revision
-        applied = Revision.objects.filter(cluster=cluster, index__lte=commit, revision__isnull=False).order_by("-index")
-        return max(applied.values_list("revision", flat=True).first() or 0, cluster.compacted)
+        return applied_revision(self.section.cluster, self.member, self.section.members)
 
     def id_of(self, member: Member) -> int:
         """Return the ID that clients know a member by."""
@@ -168,8 +165,7 @@ def status(serving: Serving) -> Response:
     """Return what the member knows about itself."""
     section, member = serving.section, serving.member
     size = space.sizes(section.cluster)[member.name]
-    heard = (each for each in section.members if each.leads and are_joined(each, member, section.wires.cut))
-    leader = next((each for each in heard if member.raft and each.id == member.raft.leader), None)
+    leader = known_leader(member, section.members, section.wires.cut)
     alarms = [f"memberID:{id} alarm:NOSPACE " for id in _alarms(serving)]
     return {
         "header": serving.header(),

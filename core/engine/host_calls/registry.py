@@ -34,6 +34,7 @@ FOR_ROOT: dict[str, str] = {
 FOR_ANYONE: dict[str, str] = {
     "dns/access": "dns:access",
     "dns/lookup": "dns:lookup",
+    "etcd/metrics": "etcd_metrics:read",
     "etcd/request": "etcd_requests:request",
     "etcd/start": "etcd_startup:start",
     "serve": "component:serve",

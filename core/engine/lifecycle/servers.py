@@ -6,6 +6,7 @@ deletion is lost, the stale server is dropped when the next one is created.
 
 import threading
 import time
+from collections.abc import Callable
 
 from core.apiserver.section.webhook_calls import StoredDispatcher
 from core.apiserver.server import ApiServer
@@ -20,6 +21,7 @@ WINDOWS_BYTES = 16 << 20  # of JSON in the older changes of all clusters; parsed
 WINDOW_BYTES_MIN = 512 << 10  # of each cluster: about one rollout of ten Pods
 
 _servers: dict[int, ApiServer] = {}
+_listeners: list[Callable[[ApiServer], None]] = []
 _lock = threading.Lock()
 _trimmed_at: dict[int, int] = {}  # cluster → its revision at the last `trim_windows`
 
@@ -41,7 +43,17 @@ def server_of(cluster_id: int) -> ApiServer:
                 followed=lambda: suspension.keep_awake(cluster_id),
             )
             server.webhooks = StoredDispatcher(server.group, may_block=True)
+            for listener in _listeners:
+                listener(server)
         return server
+
+
+def on_server(listener: Callable[[ApiServer], None]) -> None:
+    """Call `listener` with each API server of this process, now and when one is created."""
+    with _lock:
+        _listeners.append(listener)
+        for server in tuple(_servers.values()):
+            listener(server)
 
 
 def server_by_name(name: str) -> ApiServer:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from django.db.models import QuerySet
 
 from core.apiserver.availability import serving_settings
+from core.apiserver.store.kubelets import Find
 from core.engine.nodes.account_files import stored_object
 from core.engine.nodes.disks import load_container, load_disk
 from core.engine.nodes.volume_contents import volumes_beside
@@ -20,6 +21,7 @@ from core.kube.objects import Obj
 from core.kube.podlogs import LogOptions, LogPiece
 from core.kube.quantities import whole
 from core.kube.storage import CLAIMS, DISK_DRIVER, VOLUMES, claims_of, driver_of
+from core.kubelet.metrics import Scrape, page
 from core.kubelet.node import internal_ip
 from core.kubelet.serving import PORT, container_id, read_log
 from core.kubelet.summary import Claimed, summary, use_of
@@ -54,8 +56,25 @@ class Kubelets:
         self._reach(node, "stats/summary")
         disk = load_disk(self.cluster_id, node)
         return summary(
-            disk, volumes_beside(self.cluster_id, disk), self._moment(), lambda pod: dict(self._claimed(pod))
+            disk,
+            volumes_beside(self.cluster_id, disk),
+            self._moment(),
+            lambda pod: dict(self._claimed(pod, self._object)),
         )
+
+    def metrics(self, node: str, path: str, offset: int, find: Find) -> str:
+        """A page of a node's metrics. Raises ApiError when its kubelet is not reached."""
+        self._reach(node, path)
+        disk = load_disk(self.cluster_id, node)
+        scrape = Scrape(
+            disk,
+            volumes_beside(self.cluster_id, disk),
+            self._moment(),
+            offset,
+            find_pod=lambda pod: find("pods", *pod.split("/")),
+            claims=lambda pod: dict(self._claimed(pod, find)),
+        )
+        return page(path, scrape)
 
     def uses(self, nodes: Iterable[str]) -> dict[str, NodeUse]:
         """What is used on the nodes whose kubelets are reached."""
@@ -67,13 +86,13 @@ class Kubelets:
         """Whether the cluster has the add-on that serves `metrics.k8s.io`."""
         return METRICS_SERVER not in Cluster.read(self.cluster_id).missing_addons
 
-    def _claimed(self, pod: str) -> Iterator[tuple[str, Claimed]]:
+    def _claimed(self, pod: str, find: Find) -> Iterator[tuple[str, Claimed]]:
         """The simulated disks that a pod has claimed: a kubelet knows them from the API server."""
         namespace, _, name = pod.partition("/")
-        found = self._object("pods", namespace, name)
+        found = find("pods", namespace, name)
         for volume, claim in claims_of(found).items() if found is not None else ():
-            wanted = self._object(CLAIMS, namespace, claim)
-            bound = self._object(VOLUMES, "", wanted["spec"].get("volumeName", "")) if wanted is not None else None
+            wanted = find(CLAIMS, namespace, claim)
+            bound = find(VOLUMES, "", wanted["spec"].get("volumeName", "")) if wanted is not None else None
             if bound is not None and driver_of(bound) == DISK_DRIVER:
                 capacity = whole(bound["spec"]["capacity"]["storage"])
                 yield bound["spec"]["csi"]["volumeHandle"], Claimed(volume, f"{namespace}/{claim}", capacity)

@@ -9,6 +9,7 @@ Start with: `component.py`.
 PROGRAMS: dict[str, str] = {
     "etcd": "etcd:main",
     "etcd/client": "etcd:client_connection",
+    "etcd/metrics": "etcd:metrics_connection",
     "kube-apiserver": "apiserver:main",
     "kube-apiserver/connection": "apiserver:connection",
     "kube-controller-manager": "controller_manager:main",

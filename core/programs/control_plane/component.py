@@ -138,10 +138,11 @@ def health_connection(system: System) -> None:
     web.answer(system, health)
 
 
-def health(system: System, request: Request) -> Response:
-    """Respond to a health check."""
+def health(system: System, request: Request, also: tuple[str, ...] = ()) -> Response:
+    """Respond to a health check. `also` are the other paths that the port serves."""
     if request.path not in HEALTH_PATHS:
-        return web.text("cluster-viz: only /healthz, /livez and /readyz are simulated on this port\n", 404)
+        *others, last = *also, *HEALTH_PATHS
+        return web.text(f"cluster-viz: only {', '.join(others)} and {last} are simulated on this port\n", 404)
     if (failing := published(system, "failing")) and (failing, request.path) != (READINESS_ONLY, "/livez"):
         return web.text(f"[+]ping ok\n[-]{failing} failed: reason withheld\n{request.path[1:]} check failed\n", 500)
     return web.text("ok")

@@ -8,15 +8,17 @@ from contextlib import suppress
 from typing import NoReturn
 
 from core.kernel.calls import System
-from core.kernel.errors import SystemCallError
+from core.kernel.errors import HostCallError, SystemCallError
 from core.kernel.sockets import CONNECTION_FD
 from core.kube.controlplane import ETCD
+from core.metrics.exposition import CONTENT_TYPE
 from core.programs.control_plane import component, credentials
 from core.programs.control_plane import flags as command_line
 from core.programs.control_plane.component import Condition, StartError
 from core.programs.control_plane.flags import HELP, VERSION, FlagError, Flags
 from core.programs.control_plane.formats import FATAL, INFO, WARNING, zap
 from core.programs.etcdctl.startup import start_member
+from core.programs.http import Request, Response
 from core.programs.servers import web
 from core.programs.servers.lifecycle import is_running, log, publish, published, start_running
 
@@ -60,7 +62,7 @@ def client_connection(system: System) -> None:
             web.send(system, request, web.text("remote error: tls: bad certificate", 400))
             return
     if request.path != HANDSHAKE:
-        web.send(system, request, component.health(system, request))
+        web.send(system, request, _metrics_or_health(system, request))
         return
     if published(system, "failing"):
         web.send(system, request, web.text("etcdserver: no leader", 400))
@@ -68,6 +70,20 @@ def client_connection(system: System) -> None:
     web.send(system, request, web.text(tls.get("cert", "")))
     with suppress(SystemCallError):
         system.wait_for_update(lambda: bool(system.server.get("failing")), CONNECTION_FD)
+
+
+def metrics_connection(system: System) -> None:
+    """Serve a request to one of `--listen-metrics-urls`."""
+    web.answer(system, _metrics_or_health)
+
+
+def _metrics_or_health(system: System, request: Request) -> Response:
+    if request.path != "/metrics":
+        return component.health(system, request, also=("/metrics",))
+    try:
+        return web.text(str(system.host_call("etcd/metrics")), kind=CONTENT_TYPE)
+    except HostCallError as error:
+        return web.text(f"cluster-viz: {error}\n", 503)
 
 
 def _read_flags(system: System) -> Flags:
@@ -92,7 +108,7 @@ def _start(system: System, flags: Flags) -> None:
     for name, default, handler in (
         ("listen-peer-urls", "http://localhost:2380", "component/health"),
         ("listen-client-urls", CLIENT_URLS, "etcd/client"),
-        ("listen-metrics-urls", "", "component/health"),
+        ("listen-metrics-urls", "", "etcd/metrics"),
     ):
         for url in flags.items_of(name, default):
             host, port, _, is_tls = web.split_url(url)

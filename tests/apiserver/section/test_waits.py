@@ -16,6 +16,7 @@ from tests.world import World
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 PATIENCE = 0.6  # wall seconds: three tries
+FAILED_CREATE = ("POST", "configmaps", "", "", "resource", False, 500)
 
 
 @pytest.fixture
@@ -44,7 +45,7 @@ def told() -> list[dict[str, Any]]:
 
 
 def test_a_write_without_a_quorum_is_told_as_one_request_and_answered_once(lost: World) -> None:
-    before = lost.host.server.counts["create", "configmaps", 500]
+    before = lost.host.server.counts.own[FAILED_CREATE]
     batcher = Batcher(lost.host.server, time.monotonic, patience=PATIENCE)
     answer = batcher.submit(create("a"))
     batcher.close()
@@ -52,16 +53,16 @@ def test_a_write_without_a_quorum_is_told_as_one_request_and_answered_once(lost:
     waits, answered = told()
     assert (waits["waits"], waits["patience"], waits["code"]) == ("etcd", PATIENCE, 0)
     assert (answered["of"], answered["code"], answered["message"]) == (waits["seq"], 500, answer.message)
-    assert lost.host.server.counts["create", "configmaps", 500] == before + 1
+    assert lost.host.server.counts.own[FAILED_CREATE] == before + 1
 
 
 def test_what_fails_in_the_end_is_counted_though_nobody_watches(lost: World) -> None:
     Cluster.objects.filter(pk=lost.cluster.pk).update(watched_until=0)
-    before = lost.host.server.counts["create", "configmaps", 500]
+    before = lost.host.server.counts.own[FAILED_CREATE]
     batcher = Batcher(lost.host.server, time.monotonic, patience=PATIENCE)
     batcher.submit(create("a"))
     batcher.close()
-    assert lost.host.server.counts["create", "configmaps", 500] == before + 1
+    assert lost.host.server.counts.own[FAILED_CREATE] == before + 1
     assert told() == []
 
 

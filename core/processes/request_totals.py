@@ -1,0 +1,81 @@
+"""Adds up in Redis the requests that the web processes and workers have counted for each cluster.
+
+A thread sends the new counts every few seconds, so no request waits for Redis. If Redis loses the totals, they start
+again at zero, as when a real API server restarts.
+"""
+
+import threading
+import time
+import weakref
+from collections import Counter
+from dataclasses import dataclass, field
+from functools import cache, partial
+
+import orjson
+
+from core.apiserver.counting import SERIES_MAX, Series
+from core.apiserver.server import ApiServer
+from core.engine.lifecycle.servers import on_server
+from core.processes.shared_state import SharedState, shared
+
+SEND_EVERY = 2.0  # wall seconds
+KEPT = 86_400  # wall seconds after a cluster's last request
+
+
+@dataclass(eq=False)
+class Source:
+    """The counts of one API server, which outlive it until they are sent."""
+
+    server: weakref.ref[ApiServer]
+    key: str
+    counted: Counter[Series]
+    sent: Counter[Series] = field(default_factory=Counter)
+
+
+class RequestTotals:
+    """This process's part in the totals."""
+
+    def __init__(self, state: SharedState) -> None:
+        self._state = state
+        self._sources: list[Source] = []
+        self._sending = threading.Lock()
+
+    def start(self) -> None:
+        """Send the counts regularly from now on."""
+        threading.Thread(target=self._keep_sending, name="request totals", daemon=True).start()
+
+    def include(self, server: ApiServer) -> None:
+        """Add a server's requests to its cluster's totals, and have it report those totals."""
+        key = f"requests:{server.cluster_id}"
+        self._sources.append(Source(weakref.ref(server), key, server.counts.own))
+        server.counts.totals = partial(self._read, key)
+
+    def send(self) -> None:
+        """Send what is new. While Redis is unavailable, the counts wait."""
+        with self._sending:
+            for source in tuple(self._sources):
+                is_gone, counted = source.server() is None, source.counted.copy()
+                new = {orjson.dumps(series): number for series, number in (counted - source.sent).items()}
+                if new and self._state.add_counts(source.key, new, KEPT, SERIES_MAX):
+                    source.sent = counted
+                if is_gone:
+                    self._sources.remove(source)
+
+    def _read(self, key: str) -> dict[Series, int]:
+        """Return nothing while Redis is unavailable: this process's counts alone would look like a restart."""
+        self.send()
+        return {tuple(orjson.loads(series)): number for series, number in self._state.counts(key).items()}
+
+    def _keep_sending(self) -> None:
+        while True:
+            time.sleep(SEND_EVERY)
+            self.send()
+
+
+@cache
+def request_totals() -> RequestTotals:
+    """Return this process's part. The first call starts it, so make that call after any fork."""
+    totals = RequestTotals(shared())
+    on_server(totals.include)
+    totals.start()
+    return totals
