@@ -25,7 +25,7 @@ from core.engine.clock import WallClock
 from core.engine.lifecycle.servers import server_by_name
 from core.hosting.bodies import BoundedPages
 from core.hosting.forwarding import behind_proxy
-from core.processes.request_totals import request_totals
+from core.processes.request_totals import start_sharing
 from core.processes.streams.client import open_stream
 from core.processes.wakeups import start_listening
 
@@ -42,7 +42,7 @@ sockets = behind_proxy(guarded(websocket_application))
 async def application(scope: Scope, receive: Receive, send: Send) -> None:
     """Both doors: which one it is tells the port that was listened on."""
     start_listening()
-    request_totals()
+    start_sharing()
     server = scope.get("server") or ("", 0)
     if server[1] == settings.API_PORT:
         await kubernetes(scope, receive, send)

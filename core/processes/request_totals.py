@@ -9,7 +9,7 @@ import time
 import weakref
 from collections import Counter
 from dataclasses import dataclass, field
-from functools import cache, partial
+from functools import partial
 
 import orjson
 
@@ -72,10 +72,19 @@ class RequestTotals:
             self.send()
 
 
-@cache
-def request_totals() -> RequestTotals:
-    """Return this process's part. The first call starts it, so make that call after any fork."""
-    totals = RequestTotals(shared())
-    on_server(totals.include)
-    totals.start()
-    return totals
+_totals: RequestTotals | None = None
+
+
+def start_sharing(**_: object) -> None:
+    """Make this process take part. Call it after any fork; only the first call does something."""
+    global _totals
+    if _totals is None:
+        _totals = RequestTotals(shared())
+        on_server(_totals.include)
+        _totals.start()
+
+
+def share_counts(server: ApiServer) -> None:
+    """Include the API server of a driver, if this process takes part."""
+    if _totals is not None:
+        _totals.include(server)

@@ -31,7 +31,7 @@ from core.models.prepared import prepared
 from core.models.refusals import NotWritable, Said
 from core.models.turns import turn
 from core.processes.listing import host_name
-from core.processes.request_totals import request_totals
+from core.processes.request_totals import share_counts, start_sharing
 from core.processes.role_backoff import RoleBackoffs
 from core.processes.streams.frames import Frame, Kind
 from core.processes.streams.worker import Relay
@@ -82,6 +82,7 @@ def enable_watchdog(**_: object) -> None:
 
 
 worker_init.connect(enable_watchdog)
+worker_init.connect(start_sharing)
 
 
 @app.task(name="core.processes.tasks.drive")
@@ -191,7 +192,7 @@ def driver_of(cluster_id: int, role: str, *, is_opening: bool = False) -> Driver
         let_go(key)
         let_go_of_others()
         driver = drivers[key] = Driver(Host(cluster_id, (role,), WallClock(), owner()))
-        request_totals().include(driver.host.server)
+        share_counts(driver.host.server)
         if len(drivers) > HOSTS_MAX:
             let_go(next(iter(drivers)))
     drivers.move_to_end(key)
