@@ -91,6 +91,7 @@ TEMPLATES = [
                 "core.dashboard.templatetags.addresses",
                 "core.dashboard.templatetags.extensions",
                 "core.dashboard.templatetags.formatting",
+                "core.dashboard.templatetags.navigation",
                 "core.dashboard.templatetags.translation",
                 "core.dashboard.templatetags.glossary",
                 "core.labs.parsing.translations",

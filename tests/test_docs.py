@@ -9,6 +9,7 @@ from django.core.management import get_commands, load_command_class
 
 from bench.budgets import BUDGETS, Budget
 from cluster_viz.paths import SCRIPT_PATH
+from core.dashboard.manual.rendering import anchor_of
 from docs.packages import GROUPS
 from tests.world import World
 
@@ -41,7 +42,7 @@ def test_links_lead_somewhere(path):
 
 def anchors_of(path):
     headings = re.findall(r"^#+ (.+)$", path.read_text(), re.MULTILINE)
-    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    return set(map(anchor_of, headings))
 
 
 def test_readme_lists_every_page_of_the_manual():
@@ -114,7 +115,8 @@ def test_source_files_and_tests_that_a_document_names_exist(path):
 def test_labels_in_italics_are_in_the_user_interface():
     sources = (("templates", "*.html"), ("static/js", "*.js"), ("core/dashboard", "*.py"), ("core/cost", "*.py"))
     interface = "".join(path.read_text() for folder, names in sources for path in (ROOT / folder).rglob(names))
-    for page in ("classroom", "concepts", "dashboard", "deployment", "faults", "limitations", "time-travel"):
+    tasks = ("first-failure", "own-kubectl", "first-demo", "first-class")
+    for page in (*tasks, "classroom", "concepts", "dashboard", "deployment", "faults", "limitations", "time-travel"):
         prose = CODE.sub("", (ROOT / "docs" / f"{page}.md").read_text())
         labels = {" ".join(label.split()) for label in re.findall(r"(?<!\*)\*(\w[^*]*)\*(?!\*)", prose)}
         assert labels

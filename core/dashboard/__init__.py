@@ -9,6 +9,7 @@ diagram.
 - `inspect/` builds the panels.
 - `feed/` sends a snapshot, and then the changes, to each open dashboard.
 - `terminal/` connects the browser terminal to `core.workstation`.
+- `manual/` serves the pages of docs/.
 - `hooks.py` lists the places where labs extend the dashboard.
 
 May import: `apimachinery`, `apiserver`, `client`, `cloud`, `controllers`, `cost`, `engine`, `faults`, `glossary`,

@@ -7,6 +7,7 @@ from core.dashboard import trouble
 from core.dashboard.api.copies import download
 from core.dashboard.api.urls import routes
 from core.dashboard.converters import ClusterName
+from core.dashboard.manual import views as manual
 from core.dashboard.views import commands, editor, trials
 from core.dashboard.views.compare import compare
 from core.dashboard.views.glossary import glossary
@@ -23,6 +24,8 @@ urlpatterns = [
     path("", home, name="home"),
     path("open", open_file, name="open-file"),
     path("glossary/", glossary, name="glossary"),
+    path("manual/", manual.index, name="manual"),
+    path("manual/<path:address>", manual.page, name="manual-page"),
     path("trouble", trouble.banner, name="trouble"),
     path("clusters/<cluster:name>/", stage, name="stage"),
     path("clusters/<cluster:name>/delete", commands.delete, name="delete"),

@@ -103,6 +103,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "validation": "Validierung",
 "waiting": "wartet",
 "Namespace {name}": "Namespace {name}",
+"Copy": "Kopieren",
 "between a number and its tenths\u0004.": ",",
 "hidden": "verborgen",
 "Nothing was changed because this page has expired. Reload it and try again.": "Es wurde nichts geändert, weil diese Seite abgelaufen ist. Lade sie neu und versuche es noch einmal.",

@@ -4,6 +4,7 @@ The doors come from the program's own tables: routes, sockets, the control API a
 one is tried as soon as it is there, and fails the first test until `guards/permissions.py` lists its permission.
 """
 
+import re
 from collections.abc import Iterator
 from itertools import product
 from typing import Any
@@ -102,6 +103,7 @@ LISTS = {
     # where one sees what there is → who may go there besides the teacher
     "/": ("ada", "bob"),
     "/labs/": ("ada", "bob"),
+    "/demos/": ("ada", "bob"),
     "/api/clusters": ("ada", "bob"),
     "/class/": (),
     "/class/{code}/": (),
@@ -121,6 +123,25 @@ def test_lists_show_nobody_more_than_they_may_open(people: People) -> None:
             assert "/clusters/his/" not in answer.content.decode() or who == "bob"
         else:
             assert is_refused(answer) or answer.headers["Location"].endswith("/lab/"), (door, who)
+
+
+SECTIONS = {
+    "grace": ["/", "/labs/", "/drills/", "/demos/", "/class/", "/manual/"],
+    "ada": ["/", "/labs/", "/drills/", "/demos/", "/join/", "/manual/"],
+    "eve": ["/me/labs/", "/manual/"],
+    "sam": ["/join/", "/manual/"],
+    "vic": ["/manual/"],
+}
+
+
+def test_everyone_reads_the_manual_and_is_offered_only_sections_that_open(people: People) -> None:
+    for who, sections in SECTIONS.items():
+        browser = people.browsers[who]
+        below = f"/shared/{people.his.cluster.link.door}" if who == "vic" else ""
+        navigation = browser.get(f"{below}/manual/labs/").text.partition('class="sections"')[2].partition("</nav>")[0]
+        assert re.findall(r'href="([^"]+)"', navigation) == [below + section for section in sections]
+        for address in (*sections, "/manual/?q=class", "/manual/pictures/dashboard.png"):
+            assert browser.get(below + address).status_code == 200, (who, address)
 
 
 @pytest.mark.parametrize("route", SOCKETS, ids=lambda route: str(route.name))

@@ -59,6 +59,7 @@ LIKE_KUBECTL = {
 """They act through the Kubernetes API or on the whole cluster, and respond with a panel or a confirmation."""
 WITHOUT_CLUSTER_STATE = {
     *("login", "admin-login", "logout", "join", "join-class", "me", "my-labs", "word", "trouble", "glossary"),
+    *("manual", "manual-page", "demos"),
     *("check", "kinds", "schema", "nowhere", "nothing-here", "api-docs", "api-openapi"),
     *("open-file", "begin-lab", "begin-script", "showing", "do-showing", "lab-picture"),
     *("open-assignment", "wait-for-cluster", "hand-in-assignment", "game-day-runs", "ballot"),

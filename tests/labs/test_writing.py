@@ -1,4 +1,4 @@
-"""The first lab of docs/labs.md, written, checked, served and passed as it stands there."""
+"""The first lab of docs/first-lab.md, written, checked, served and passed as it stands there."""
 
 import re
 import shlex
@@ -12,7 +12,7 @@ from tests.machine import ROOT, Machine, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.system]
 
-FIRST = (ROOT / "docs" / "labs.md").read_text().partition("## A first lab")[2].partition("\n## ")[0]
+FIRST = (ROOT / "docs" / "first-lab.md").read_text()
 FILES = re.findall(r"`(\S+)`:\n\n```\w+\n(.*?)```", FIRST, re.DOTALL)
 CHECK, UP = (shlex.split(line) for line in re.findall(r"^\./manage\.py (.*)", FIRST, re.MULTILINE))
 

@@ -88,6 +88,10 @@ def check_pages(machine: Machine):
         page(path)
     assert len(set(re.findall(r'"/labs/([\w-]+)/', page("/labs/")))) >= 12
     assert ">Kopieren<" in page("/clusters/demo/?start=election&lang=de")
+    assert 'href="first-failure/"' in page("/manual/")
+    assert "type <code>cluster-viz</code> instead" in page("/manual/first-class/")
+    for address in ("readme/", "changelog/", "pictures/dashboard.png", "examples/guestbook.yaml", "?q=quorum"):
+        page(f"/manual/{address}")
     workers = page("/clusters/demo/inspect/workers/")
     assert all(str(machine.children()[role]) in workers for role in ("web", "beat", "nodes"))
 

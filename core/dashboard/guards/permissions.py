@@ -18,6 +18,8 @@ BY_ROUTE: Mapping[str, Permission] = {
     **dict.fromkeys(("shared", "shared-page", "nowhere", "nothing-here", "api-docs", "api-openapi"), Permission.ENTER),
     **dict.fromkeys(("embed", "embed-page"), Permission.ENTER),
     **dict.fromkeys(("check", "kinds", "schema", "glossary"), Permission.ENTER),
+    **dict.fromkeys(("manual", "manual-page"), Permission.ENTER),  # the same files in every installation
+    "demos": Permission.MAKE,
     **dict.fromkeys(("home", "open-file", "labs", "begin-lab", "begin-script", api.CLUSTERS), Permission.MAKE),
     **dict.fromkeys(("drills", "begin-drill", "begin-exam"), Permission.MAKE),
     **dict.fromkeys(("exam", "exam-timer", "exam-task", "end-exam"), Permission.ENTER),  # the views check the owner

@@ -5,6 +5,7 @@ from django.urls import path
 from core.labs.demos import views
 
 urlpatterns = [
+    path("demos/", views.demo_list, name="demos"),
     path("scripts/<slug:script>/", views.begin, name="begin-script"),
     path("clusters/<cluster:name>/showing/", views.showing, name="showing"),
     path("clusters/<cluster:name>/showing/do/<slug:deed>", views.do, name="do-showing"),

@@ -26,6 +26,12 @@ from core.models import Cluster, Showing
 TAG_OR_NAME = re.compile(r"<[^>]*>|(\w+(?:-\w+)+)")
 
 
+@require_GET
+def demo_list(request: HttpRequest) -> HttpResponse:
+    """List the demos."""
+    return render(request, "labs/demos.html")
+
+
 @require_POST
 def begin(request: HttpRequest, script: str) -> HttpResponse:
     """A cluster of its own, on a stage in large type."""

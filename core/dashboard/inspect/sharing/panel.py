@@ -15,7 +15,7 @@ SHARED = marked(
 )
 HERE_ONLY = marked(
     "The server accepts only local connections, so this link works only on this computer. To make the "
-    "server reachable on your network, see docs/deployment.md."
+    "server reachable on your network, see Deployment in the manual."
 )
 
 

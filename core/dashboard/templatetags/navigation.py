@@ -1,0 +1,57 @@
+"""Tags for the links that every page has: the site's sections, and the help for the page."""
+
+from dataclasses import dataclass
+
+from django import template
+from django.urls import reverse
+
+from core.dashboard.access.rights import Permission
+from core.dashboard.access.visitor import Visitor, visitor_of
+from core.dashboard.manual.topics import TOPICS
+from core.dashboard.routes import route_of
+from core.language import tr, trc
+
+register = template.Library()
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """A link to a section of the site."""
+
+    label: str
+    url: str
+    is_current: bool
+
+
+@register.simple_tag(takes_context=True)
+def site_sections(context: template.Context) -> list[Link]:
+    """Return the sections that the visitor may open. The page of a server error has no request."""
+    request = context.get("request")
+    visitor = visitor_of(request) if request else Visitor()
+    path = request.path if request else ""
+    urls = {label: reverse(route) for route, label in _sections_of(visitor).items()}
+    return [Link(label, url, path == url if url == "/" else path.startswith(url)) for label, url in urls.items()]
+
+
+@register.simple_tag(takes_context=True)
+def help_url(context: template.Context) -> str:
+    """Return the URL of the part of the manual that explains the page, or an empty string."""
+    request = context.get("request")
+    route = route_of(request) if request else None
+    topic = TOPICS.get(route.url_name or "") if route else None
+    return reverse("manual") + topic if topic else ""
+
+
+def _sections_of(visitor: Visitor) -> dict[str, str]:
+    """Map route names to labels."""
+    rights = visitor.rights()
+    sections = {}
+    if Permission.MAKE in rights:
+        sections = {"home": tr("Clusters"), "labs": tr("Labs"), "drills": tr("Drills"), "demos": tr("Demos")}
+    if Permission.TEACH in rights:
+        sections["classes"] = trc("in a class", "Classes")
+    elif visitor.enrollment:
+        sections["my-labs"] = tr("Assignments")
+    elif not visitor.link:
+        sections["join"] = tr("Join a class")
+    return sections | {"manual": tr("Manual")}

@@ -1,0 +1,34 @@
+// @ts-check
+// The manual: a Copy button for each code block, a link on each heading, and `/` to focus the search field.
+import './copy.js';
+import { tr } from './language.js';
+
+for (const listing of document.querySelectorAll('.listing')) {
+  const button = document.createElement('button');
+  button.type = 'button';
+  button.className = 'button small';
+  button.lang = document.documentElement.lang;
+  button.dataset.copy = listing.textContent ?? '';
+  button.textContent = tr('Copy');
+  listing.append(button);
+}
+
+for (const heading of document.querySelectorAll('article :is(h2, h3, h4):not(:has(a))')) {
+  const link = document.createElement('a');
+  link.href = `#${heading.id}`;
+  link.append(...heading.childNodes);
+  heading.append(link);
+}
+
+const field = /** @type {HTMLInputElement} */ (document.querySelector('.manual-search input'));
+document.addEventListener('keydown', (event) => {
+  if (event.key !== '/' || event.target === field || event.ctrlKey || event.metaKey) return;
+  event.preventDefault();
+  field.focus();
+  field.select();
+});
+
+// The table of contents scrolls on its own, so the current page may be out of sight in it.
+const contents = /** @type {HTMLElement} */ (document.querySelector('.manual-contents'));
+const current = contents.querySelector('[aria-current]');
+if (current instanceof HTMLElement) contents.scrollTop = current.offsetTop - contents.clientHeight / 2;
