@@ -1,4 +1,4 @@
-// Home: deleting a cluster is asked about first. The cards are renewed under the hand, so the question stands apart from them.
+// The home page. Deleting a cluster is asked about first. The cards are renewed under the hand, so the question stands apart from them.
 import './commands.js';
 
 const question = document.getElementById('question');
@@ -22,3 +22,9 @@ question.addEventListener('submit', (event) => {
 question.addEventListener('click', (event) => {
   if (event.target.closest('[data-keep]')) question.close();
 });
+
+// Over the live cluster, the wheel scrolls the page. It zooms the diagram only with Ctrl.
+const keepScrolling = (event) => event.ctrlKey || event.stopPropagation();
+const releaseWheel = () => document.getElementById('live-frame')?.contentWindow.addEventListener('wheel', keepScrolling, { capture: true, passive: true });
+document.addEventListener('load', releaseWheel, true);
+releaseWheel();

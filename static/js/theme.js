@@ -24,3 +24,9 @@ document.addEventListener('click', (event) => {
   apply(next);
   document.dispatchEvent(new Event('themechange'));
 });
+// A frame follows the page around it.
+addEventListener('storage', ({ key }) => {
+  if (key !== 'theme' || order.includes(asked)) return;
+  apply(read());
+  document.dispatchEvent(new Event('themechange'));
+});

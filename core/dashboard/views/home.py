@@ -1,4 +1,4 @@
-"""The home page: the ways to learn, demonstrate and teach; then the clusters, the examples, and the forms for a new one."""
+"""The home page: a live cluster, the ways to learn and teach, all clusters, the examples, and the forms for a new one."""
 
 from pathlib import Path
 from typing import Any
@@ -17,8 +17,9 @@ from core.dashboard.actions import CLUSTER_DEFAULTS, create_cluster, person
 from core.dashboard.errors import BadRequest
 from core.dashboard.forms import ImportForm
 from core.dashboard.inspect.etcd.words import survives
-from core.dashboard.security import HtmxHttpRequest
+from core.dashboard.security import BOTH, HtmxHttpRequest
 from core.dashboard.views.cards import card_of
+from core.dashboard.views.live_cluster import live_cluster
 from core.engine.creation import clusters
 from core.engine.history import forks
 from core.engine.lifecycle.etcd_status import SIZES
@@ -92,12 +93,14 @@ def page(request: HttpRequest, wish: dict[str, Any], problem: str = "") -> HttpR
         "starts": gallery.all_starts(),
         "sizes": [(str(size.members), survives(size)) for size in SIZES],
     }
-    return render(request, "dashboard/home.html", context, status=400 if problem else 200)
+    response = render(request, "dashboard/home.html", context, status=400 if problem else 200)
+    response.headers["Content-Security-Policy"] = BOTH
+    return response
 
 
 def cards(request: HttpRequest) -> HttpResponse:
-    """The clusters alone, as htmx puts them into the page."""
-    return render(request, "dashboard/cards.html", shown(visitor_of(request)))
+    """The cards and the live cluster, as htmx puts them into the page."""
+    return render(request, "dashboard/home_update.html", shown(visitor_of(request)))
 
 
 def shown(visitor: Visitor) -> dict[str, Any]:
@@ -107,8 +110,10 @@ def shown(visitor: Visitor) -> dict[str, Any]:
     own = [cluster for cluster in everything if not cluster.guest]
     others = () if visitor.is_host else Cluster.objects.exclude(pk__in=[one.pk for one in own]).exclude(owner=None)
     guided = set(Cluster.objects.exclude(run=None, showing=None).values_list("pk", flat=True))
+    unguided = [(card_of(cluster), visitor.whose(cluster)) for cluster in own if cluster.pk not in guided]
     return {
-        "cards": [(card_of(cluster), visitor.whose(cluster)) for cluster in own if cluster.pk not in guided],
+        "live": live_cluster(card for card, whose in unguided if not whose),
+        "cards": unguided,
         "guided_cards": [(card_of(cluster), visitor.whose(cluster)) for cluster in own if cluster.pk in guided],
         "guests": len(everything) - len(own),
         "others": [(cluster.name, visitor.whose(cluster)) for cluster in others],

@@ -77,6 +77,10 @@ PAGES = {
     "drills/exam_start.html": ("exams/ckad-short/", "phone"),
     "drills/save.html": (f"{STAGE}save-as-drill/", "laptop"),
     "glossary/page.html": ("glossary/", "phone"),
+    "labs/demos.html": ("demos/", "laptop"),
+    "manual/index.html": ("manual/", "laptop"),
+    "manual/page.html": ("manual/own-kubectl/", "phone"),
+    "manual/search.html": ("manual/?q=etcd+restore", "screen"),
     "classroom/login.html": ("login/", "laptop"),
     "classroom/no-link.html": ("shared/none/", "screen"),
     "404.html": ("nowhere", "laptop"),
@@ -163,11 +167,11 @@ def visit(album: str, browser: Browser) -> Iterator[Visit]:
 def test_no_panel_and_no_page_is_forgotten() -> None:
     folder, whole = (
         ROOT / "templates",
-        re.compile(r"{% extends .*(dashboard/(base|stage)|classroom/course|drills/base)\.html|<html"),
+        re.compile(r"{% extends .*(dashboard/(base|stage)|classroom/course|(drills|manual)/base)\.html|<html"),
     )
     pages = {str(path.relative_to(folder)) for path in folder.rglob("*.html") if whole.search(path.read_text())}
     on_the_way = re.findall(r'\.judge\("(\S+\.html)"\)', Path(__file__).read_text())
-    bases = {"dashboard/base.html", "classroom/course.html", "drills/base.html"}
+    bases = {"dashboard/base.html", "classroom/course.html", "drills/base.html", "manual/base.html"}
     assert pages - bases == {*PAGES, *MISHAPS, *on_the_way}
     assert SUBJECTS.keys() == PANELS.keys()
 
@@ -290,6 +294,7 @@ def test_two_endings_home_and_a_script(visit: Visit) -> None:
         side.content_frame.locator("#picture .hit").first.wait_for()
     one.judge("dashboard/compare.html")
     one.page.goto("")
+    one.page.frame_locator("#live-frame").locator("#picture .hit").first.wait_for()
     one.judge("dashboard/home.html")
     one.press("[data-delete] button", "#question")
     one.judge("really delete?", "#question")
