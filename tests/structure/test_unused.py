@@ -42,6 +42,7 @@ ENTRIES = {
     "core/dashboard/templatetags/addresses.py",
     "core/dashboard/templatetags/extensions.py",
     "core/dashboard/templatetags/glossary.py",
+    "core/dashboard/templatetags/navigation.py",
     "core/dashboard/templatetags/translation.py",
 }
 """Files that Django, a server or Python begin with."""
