@@ -23,11 +23,14 @@ def find_listener(
     kernel: KernelTables, pod: Pod, protocol: str, address: str, port: int
 ) -> tuple[Task, Listener] | None:
     """Return the socket that gets a connection to `address` and `port`."""
+    on_any_port = None
     for each in namespace_of(kernel, pod):
         for task, listener in each.listeners():
-            if (listener.protocol, listener.port) == (protocol, port) and listener.address in (ANY_ADDRESS, address):
-                return task, listener
-    return None
+            if listener.protocol == protocol and listener.accepts(port) and listener.address in (ANY_ADDRESS, address):
+                if listener.port == port:
+                    return task, listener
+                on_any_port = on_any_port or (task, listener)
+    return on_any_port
 
 
 def local_route(pod: Pod, address: str, port: int, source: str = "") -> Route | None:

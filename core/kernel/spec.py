@@ -51,7 +51,9 @@ class Spec:
 
     image, family   the image's full name, and whose tools it has
     layers          of the root file system, from the bottom up;  writable  paths that a read-only root does not cover
-    capabilities    that root has;  ports  that the Pod declares or probes, for a stand-in server
+    capabilities    that root has;  ports  on which a stand-in server listens
+    any_port_except  if set, a stand-in server also accepts every port but these
+    completes       an end is expected of the container;  is_batch  it is an init container or a Job's
     fallback        returns the program for a command that is not in the image's files, or None if the image lacks it
     application     what the catalog says about the image's own server (`core/runtime/catalogue.toml`)
     reserve         returns whether the cluster can store that many more bytes of files
@@ -78,7 +80,9 @@ class Spec:
     cpu_limit: int | None = None
     memory_limit: int | None = None
     ports: Sequence[int] = ()
+    any_port_except: Sequence[int] | None = None
     completes: bool = False
+    is_batch: bool = False
     fallback: Callable[[str], str | None] = lambda command: None
     application: Mapping[str, Any] = field(default_factory=dict)
     reserve: Callable[[int], bool] = lambda size: True

@@ -151,6 +151,10 @@ class OpenFile:
         return cls(**row | {"connection": Connection(**connection) if connection else None})
 
 
+ANY_PORT = 0
+"""The port of a stand-in whose real ports are unknown."""
+
+
 @dataclass(slots=True, eq=False)
 class Listener:
     """A listening socket of the process `pid`. Each connection starts a thread with the program `handler`."""
@@ -161,6 +165,16 @@ class Listener:
     pid: int
     handler: str
     tls: bool = False
+    excepted: list[int] = field(default_factory=list)  # the ports that one on ANY_PORT leaves to other containers
+
+    def accepts(self, port: int) -> bool:
+        """Return whether it gets a connection to a port, unless another socket has exactly that port."""
+        return self.port == port or (self.port == ANY_PORT and port not in self.excepted)
+
+    @property
+    def local(self) -> str:
+        """`address:port`, with `*` for ANY_PORT."""
+        return f"{self.address}:{self.port or '*'}"
 
 
 @dataclass(slots=True, eq=False)

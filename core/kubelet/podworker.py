@@ -43,6 +43,7 @@ from core.kubelet.volumemanager import VolumeManager
 from core.language import noted
 from core.runtime import NodeContext
 from core.runtime.cri import Runtime
+from core.runtime.descriptions.configmaps import SHARED_NAMESPACE
 from core.runtime.node_files import NodeFiles
 from core.runtime.systemd.journal import UnitJournal
 from core.runtime.systemd.records import KUBELET
@@ -237,6 +238,9 @@ class PodWorkers(Reconciler):
         due = [wait.until for wait in waits if isinstance(wait, Wait) and wait.until is not None and wait.needs_timer]
         return again(min(due) - self.now) if due else None
 
+    def _find_shared(self, resource: str, name: str) -> Obj | None:
+        return self.informers(resource).get(SHARED_NAMESPACE, name)
+
     def _bring_forward(self, pod: Obj, tokens: Mapping[str, str]) -> tuple[Look, list[Action]]:
         """Look, plan, perform, until nothing is left to be done now: the last look, and what is waited for."""
         services, find, key = self.informers("services"), self.volumes.finder(pod), str(key_of(pod))
@@ -251,6 +255,7 @@ class PodWorkers(Reconciler):
                 self._content,
                 tokens,
                 self.context.volumes.quota.has_room,
+                self._find_shared,
             )
             actions = plan(look)
             if not has_work(actions):

@@ -9,12 +9,14 @@ from typing import Any, NoReturn, TypeVar
 from core.kernel.calls import System
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.spec import BUSYBOX
+from core.programs.assumptions import FILES_UNKNOWN, is_unknown_image, report
 
 T = TypeVar("T")
 BUSYBOX_BANNER = "BusyBox v1.37.0 (2024-09-26 21:31:42 UTC) multi-call binary."
 BATCH = 16  # items for each iteration of a loop
 CANNOT_EXECUTE, NOT_FOUND = 126, 127
 FAILED_TO_RUN, NOT_ROOT = "failed to run command ", "permission denied (are you root?)"
+NO_SUCH_FILE = str(SystemCallError(Errno.ENOENT))
 INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 
 
@@ -39,6 +41,8 @@ class Tool:
         """Write an error message, and set the exit status."""
         with suppress(SystemCallError):
             self.system.print(f"{self.name}: {self.choose(busybox, gnu or busybox)}", 2)
+        if busybox.endswith(NO_SUCH_FILE) and is_unknown_image(self.system.spec):
+            report(self.system, FILES_UNKNOWN.format(image=self.system.spec.image))
         self.kept["status"] = status
 
     def cannot(self, action: str, path: str, error: object) -> None:

@@ -35,4 +35,4 @@ def ports_of(moment: ClusterView, pod: Obj) -> list[int]:
     """Return the TCP ports on which a Pod listens, and then those that it declares."""
     sockets = listeners_of(booted_disk(moment, node_of(pod)), str(key_of(pod))) if node_of(pod) else ()
     declared = [entry["containerPort"] for each in containers_of(pod["spec"]) for entry in each.get("ports") or ()]
-    return [each.port for each in sockets if each.protocol == TCP] + declared
+    return [each.port for each in sockets if each.protocol == TCP and each.port] + declared

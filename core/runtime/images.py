@@ -1,15 +1,14 @@
 """What registries have: from a reference to an image with its layers, its config and what its server does.
 
 The catalog (`catalogue.toml`) holds the well-known images, and the names of all others that Docker Hub calls official, so a
-typo in a short name fails. Those others, and images of other registries and users, are taken to exist with any tag. Their
-sizes are derived from the reference, and they contain a stand-in. Simplified: there is one platform (linux/amd64), a tag
-never moves, and a pinned digest is not checked.
+typo in a short name fails. Other images are described (`descriptions/`), or contain a stand-in (`unknown_images.py`).
+Simplified: there is one platform (linux/amd64), a tag never moves, and a pinned digest is not checked.
 """
 
 import hashlib
 import re
 import tomllib
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -18,14 +17,15 @@ from typing import Any, NamedTuple
 from core.kernel.errors import Signal
 from core.kernel.processes import DEFAULT_PATH
 from core.kube.remembering import remembered
+from core.runtime.descriptions.configmaps import Find, description_in, nothing_found
 from core.runtime.descriptions.library import shipped_descriptions
-from core.runtime.descriptions.parser import KEY, SIZE_MAX, configmap_name, entry_of
+from core.runtime.descriptions.parser import KEY, configmap_name, entry_of
 from core.runtime.layers import description_of, filled, release_of
 from core.runtime.references import DOCKER_HUB, REFERENCE_MAX, BadReference, Reference, parse_reference
+from core.runtime.unknown_images import UNKNOWN_BASE, assumed_entry, is_private, may_exist, may_have_tag
 
 CATALOGUE = Path(__file__).with_name("catalogue.toml")
 MB = 1_000_000
-UNKNOWN_BASE, UNKNOWN_ENTRYPOINT = "stand-in", "/.entrypoint"
 VERSION = re.compile(r"v?([0-9]+(?:\.[0-9]+)*)")
 
 Entry = Mapping[str, Any]
@@ -43,6 +43,12 @@ NO_SUCH_TAG = (
     'rpc error: code = NotFound desc = failed to pull and unpack image "{0}": '
     'failed to resolve reference "{0}": {0}: not found'
 )
+NO_SUCH_HOST = (
+    'failed to pull and unpack image "{0}": failed to resolve reference "{0}": failed to do request: '
+    'Head "https://{0.registry}/v2/{0.repository}/manifests/{1}": dial tcp: lookup {2}: no such host'
+)
+ASSUMED = " (cluster-viz assumes this from the image's name)"
+ONLY_KNOWN = " (cluster-viz: in this cluster, only known and described images exist)"
 INVALID_NAME = 'Failed to apply default image tag "{0}": couldn\'t parse image name "{0}": invalid reference format'
 
 
@@ -122,11 +128,11 @@ def resolve(reference: str) -> Image:
     """Return the image that `reference` names, whether or not its registry still has it. Raises PullError for a bad name."""
     parsed = _parse(reference)
     entry = _entry(_repository(parsed))
-    return _build(parsed, _for_tag(entry, parsed.tag) if entry else _made_up(parsed), known=entry is not None)
+    return _build(parsed, _for_tag(entry, parsed.tag) if entry else assumed_entry(parsed), known=entry is not None)
 
 
-def find_description(reference: str, find: Callable[[str, str], Entry | None]) -> str:
-    """Return the description in a ConfigMap of the Pod's namespace, or else the shipped one. Raises PullError.
+def find_description(reference: str, find: Find, find_shared: Find = nothing_found) -> str:
+    """Return the description in the Pod's namespace, or else the cluster's, or else the shipped one. Raises PullError.
 
     An image of the catalog has none, unless one is shipped for it.
     """
@@ -134,8 +140,7 @@ def find_description(reference: str, find: Callable[[str, str], Entry | None]) -
     shipped = shipped_descriptions().get(_repository(parsed), "")
     if resolve(reference).known and not shipped:
         return ""
-    found = find("configmaps", configmap_name(parsed.repository)) or {}
-    return str((found.get("data") or {}).get(KEY, ""))[: SIZE_MAX + 1] or shipped
+    return description_in(find, parsed.repository) or description_in(find_shared, parsed.repository) or shipped
 
 
 def pull(reference: str, description: str = "", logins: Iterable[str] = ()) -> Image:
@@ -150,9 +155,16 @@ def pull(reference: str, description: str = "", logins: Iterable[str] = ()) -> I
             raise PullError(ERR_IMAGE_PULL, NO_SUCH_TAG.format(parsed))
     elif repository not in _catalogue()["images"]:
         _refuse_what_is_not_official(parsed)
-    elif parsed.tag and not parsed.digest and not _tag_pattern(repository).fullmatch(parsed.tag):
+        _refuse_what_cannot_exist(parsed, logins)
+    elif parsed.tag and not parsed.digest and not _has_tag(repository, parsed.tag):
         raise PullError(ERR_IMAGE_PULL, NO_SUCH_TAG.format(parsed))
     return image_of(reference, description)
+
+
+def require_known(reference: str, description: str) -> None:
+    """Raises PullError for an image that is neither in the catalog nor described."""
+    if not description and not resolve(reference).known:
+        raise PullError(ERR_IMAGE_PULL, NO_SUCH_TAG.format(_parse(reference)) + ONLY_KNOWN)
 
 
 def full_name(reference: str) -> str:
@@ -195,14 +207,32 @@ def _for_tag(entry: Entry, tag: str) -> Entry:
 
 def _refuse_what_is_not_official(reference: Reference) -> None:
     """Raises PullError for a name under `library/` that Docker Hub does not have, and for a tag that is never made."""
-    group, _, name = reference.repository.partition("/")
-    if reference.registry != DOCKER_HUB or group != "library":
+    if not reference.is_official:
         return
-    official = _catalogue()["official"]
+    official, name = _catalogue()["official"], reference.repository.partition("/")[2]
     if name not in official["names"]:
         raise PullError(ERR_IMAGE_PULL, DENIED.format(reference))
     if reference.tag == "latest" and name in official["without_latest"]:
         raise PullError(ERR_IMAGE_PULL, NO_SUCH_TAG.format(reference))
+
+
+def _refuse_what_cannot_exist(reference: Reference, logins: Iterable[str]) -> None:
+    """Raises PullError for an unknown image whose name is visibly wrong, or private without a login."""
+    host, version = reference.registry.partition(":")[0], reference.digest or reference.tag
+    repository = _repository(reference)
+    if host.endswith(".invalid"):  # reserved by RFC 2606
+        raise PullError(ERR_IMAGE_PULL, NO_SUCH_HOST.format(reference, version, host))
+    if not reference.is_official and not may_exist(repository, [*_catalogue()["images"], *shipped_descriptions()]):
+        message = DENIED if reference.registry == DOCKER_HUB else NO_SUCH_TAG
+        raise PullError(ERR_IMAGE_PULL, message.format(reference) + ASSUMED)
+    if is_private(repository) and not any(logins):
+        raise PullError(ERR_IMAGE_PULL, UNAUTHORIZED.format(reference, version) + ASSUMED)
+    if not reference.digest and not may_have_tag(reference.tag):
+        raise PullError(ERR_IMAGE_PULL, NO_SUCH_TAG.format(reference) + ASSUMED)
+
+
+def _has_tag(repository: str, tag: str) -> bool:
+    return _tag_pattern(repository).fullmatch(tag) is not None and may_have_tag(tag)
 
 
 @cache
@@ -213,21 +243,6 @@ def _tag_pattern(repository: str) -> re.Pattern[str]:
         heads.append(entry["versions"])
     variants = "|".join(re.escape(name) for name in entry.get("variants", ()))
     return re.compile(f"(?:{'|'.join(heads)})" + (f"(?:-(?:{variants}))?" if variants else ""))
-
-
-def _made_up(reference: Reference) -> dict[str, Any]:
-    """A plausible image that nobody told us about: the same one every time."""
-    draw = hashlib.sha256(reference.repository_name.encode()).digest()
-    program = reference.repository.rpartition("/")[2]
-    return {
-        "base": ("alpine", "debian", "distroless", "distroless")[draw[0] % 4],
-        "size": 8 + draw[1] / 4,
-        "layers": 2 + draw[2] % 5,
-        "entrypoint": [UNKNOWN_ENTRYPOINT],
-        "program": program,
-        "cpu": 1 + draw[3] % 5,
-        "memory": 10 + draw[4] / 4,
-    }
 
 
 def _layers(entry: Entry, of_version: str) -> tuple[Layer, ...]:

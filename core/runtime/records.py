@@ -151,6 +151,8 @@ class Config:
     resolv_conf: str = ""
     image_description: str = ""  # of a teacher's own image, as it was when the container was created
     oom_score_adj: int | None = None  # None in records of earlier releases
+    any_port_except: tuple[int, ...] | None = None  # its stand-in accepts all ports but these; None: only `ports`
+    is_batch: bool = False  # it is an init container or a Job's, so it is no server
 
     @classmethod
     def from_row(cls, row: Row) -> Self:
@@ -158,7 +160,8 @@ class Config:
         words = {name: tuple(row.get(name, ())) for name in ("command", "args", "ports")}
         mounts = tuple(map(VolumeMount.from_row, row["volume_mounts"]))
         user = row["user"] and User(**{name: _value(value) for name, value in row["user"].items()})
-        return cls(**row | words | {"volume_mounts": mounts, "user": user})
+        excepted = _value(row.get("any_port_except"))
+        return cls(**row | words | {"volume_mounts": mounts, "user": user, "any_port_except": excepted})
 
 
 @dataclass(frozen=True, slots=True)

@@ -39,6 +39,11 @@ class Reference(NamedTuple):
         """With its registry: `docker.io/library/nginx`."""
         return f"{self.registry}/{self.repository}"
 
+    @property
+    def is_official(self) -> bool:
+        """Whether it is below `library/` on Docker Hub."""
+        return self.registry == DOCKER_HUB and self.repository.startswith("library/")
+
     def __str__(self) -> str:
         """In full, as containerd writes it: `docker.io/library/nginx:1.27`."""
         return self.repository_name + (f"@{self.digest}" if self.digest else f":{self.tag}")

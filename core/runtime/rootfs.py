@@ -1,5 +1,6 @@
 """The files of an image, as read-only layers that all its containers share."""
 
+from collections.abc import Sequence
 from functools import lru_cache
 
 from core.kernel.inodes import Layer
@@ -7,8 +8,9 @@ from core.kernel.processes import DEFAULT_PATH
 from core.programs.accounts import GROUP, PASSWD
 from core.programs.registry import PROGRAMS
 from core.programs.servers import ENTRYPOINT, INTERPRETERS, OWN_BINARY, OWN_TOOL, STAND_IN_ENTRYPOINT, WITH_OWN_FILES
-from core.runtime.images import UNKNOWN_ENTRYPOINT, Image
+from core.runtime.images import Image
 from core.runtime.layers import Description, base_layer, build, description_of, tool_path
+from core.runtime.unknown_images import UNKNOWN_ENTRYPOINT, may_have_command
 
 OWN_DIRECTORY = "/usr/local/bin"
 NOT_SIMULATED = "not-simulated"  # any name that the registry lacks
@@ -31,8 +33,11 @@ def file_of(image: Image, path: str) -> str:
     return next((layer.tree[path].data for layer in reversed(layers_of(image)) if path in layer.tree), "")
 
 
-def fallback_program(image: Image, command: str) -> str | None:
-    """Return the program for a command that is not among the image's files, or None if the image is known to lack it."""
+def fallback_program(image: Image, command: str, complete: Sequence[str] = ()) -> str | None:
+    """Return the program for a command that is not among the image's files, or None if the image lacks it.
+
+    `complete` are the directories whose files are all known, such as the mount of a ConfigMap.
+    """
     directory, _, name = command.rpartition("/")
     if not name or "has" in image.application:
         return None
@@ -40,7 +45,13 @@ def fallback_program(image: Image, command: str) -> str | None:
         return _tool(image, name) if "/" not in command or directory in DEFAULT_PATH.split(":") else None
     if command == UNKNOWN_ENTRYPOINT:
         return STAND_IN_ENTRYPOINT
-    return name if (name in PROGRAMS and name not in WITH_OWN_FILES) else _interpreter(name) or OWN_BINARY
+    if any(command.startswith(f"{each}/") for each in complete):
+        return None
+    if known := name if name in PROGRAMS and name not in WITH_OWN_FILES else _interpreter(name):
+        return known
+    if not may_have_command(command, image.program):
+        return None
+    return OWN_TOOL if image.application.get("is_base") else OWN_BINARY
 
 
 def _tool(image: Image, name: str) -> str:

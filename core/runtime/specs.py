@@ -17,6 +17,7 @@ from core.runtime.mounts import MountTable
 from core.runtime.records import ROOT, Config, Container, User
 from core.runtime.rootfs import fallback_program, layers_of
 from core.runtime.service_links import service_variables
+from core.runtime.volume_mounts import PROJECTIONS
 from core.runtime.volumes import Volumes
 
 
@@ -44,6 +45,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
     """Return the container's spec."""
     config, image = container.config, image_of(container.image, container.config.image_description)
     _, env, cwd, user, hostname = process_of(container)
+    projected = [mount.path.rstrip("/") for mount in config.volume_mounts if mount.kind in PROJECTIONS]
     return Spec(
         name=container.name,
         image=image.name,
@@ -63,8 +65,10 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         cpu_limit=config.cpu_limit,
         memory_limit=config.memory_limit,
         ports=config.ports,
+        any_port_except=config.any_port_except,
         completes=config.completes,
-        fallback=partial(fallback_program, image),
+        is_batch=config.is_batch,
+        fallback=partial(fallback_program, image, complete=projected),
         application=image.application,
         reserve=volumes.quota.reserve,
         settings=config.settings,

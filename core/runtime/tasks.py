@@ -26,6 +26,7 @@ from core.kernel.task import Pod, Task
 from core.programs.kubelet import ANNOTATIONS, LINGER, STOPPER
 from core.programs.kubelet.runc import exec_error
 from core.programs.registry import find_program
+from core.programs.servers.lifecycle import RUNNING, has_assumed_memory, memory_of
 from core.runtime.disk import Disk
 from core.runtime.images import image_of
 from core.runtime.mounts import mount_error
@@ -159,6 +160,7 @@ class Tasks:
             task.forget_spec()
             self.kernel.note_change(task)
             self._apply_annotations(task, container, now)
+            _fit_assumed_memory(task)
             self.kernel.check_memory(task)
 
     def stop(self, container: Container, now: float, signal: int, signal_at: float, kill_at: float) -> None:
@@ -329,3 +331,10 @@ def _create_working_directory(task: Task) -> None:
 def _copied(containers: Iterable[Container]) -> Iterable[Container]:
     for each in containers:
         yield replace(each, task=TaskState.from_row(orjson.loads(orjson.dumps(each.task)))) if each.task else each
+
+
+def _fit_assumed_memory(task: Task) -> None:
+    """A lower limit must not kill a server for an assumed figure."""
+    for process in task.state.processes if has_assumed_memory(task.spec) else ():
+        if RUNNING in process.state:
+            process.memory_mib = min(process.memory_mib, memory_of(task.spec))

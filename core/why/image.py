@@ -1,11 +1,13 @@
 """Image not pulled: the kubelet cannot pull the image of a container."""
 
+from collections.abc import Iterator
+
 from core.kube.pods import node_of
 from core.kube.podsummary import summary
 from core.kubelet.pod.look import Look
 from core.kubelet.pod.rules.images import latest_pull
 from core.language import tr, trc, trn
-from core.runtime.images import ERR_IMAGE_PULL, INVALID_IMAGE_NAME
+from core.runtime.images import ASSUMED, ERR_IMAGE_PULL, INVALID_IMAGE_NAME, ONLY_KNOWN
 from core.runtime.references import BadReference, parse_reference
 from core.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.why.containers import Reported, reported
@@ -17,7 +19,7 @@ from core.why.view import View
 NEVER = "ErrImageNeverPull"
 REASONS = frozenset({ERR_IMAGE_PULL, INVALID_IMAGE_NAME, NEVER, "ImagePullBackOff"})
 """What a container waits with that has no image."""
-DENIED = "pull access denied"
+DENIED = ("pull access denied", "401 Unauthorized")
 
 
 def why(view: View, pod: Thing) -> Answer | None:
@@ -33,6 +35,7 @@ def why(view: View, pod: Thing) -> Answer | None:
     return answer(
         in_status(summary(pod.obj).word),
         fails(missing(pod, lacking), pod.address, f"spec.containers[{lacking.name}].image"),
+        *assumed(pod, lacking),
         *asked(look, lacking),
         then=tries if named else (nothing,),
     )
@@ -51,13 +54,22 @@ def missing(pod: Thing, container: Reported) -> str:
         registry = parse_reference(image).registry
     except BadReference:
         return tr("{image!r} is not a valid image name", image=image)
-    if DENIED in container.waiting.get("message", ""):
+    if any(words in container.waiting.get("message", "") for words in DENIED):
         return tr(
             "{registry} denied access to {image}: the image does not exist or requires credentials",
             registry=registry,
             image=image,
         )
     return tr("The image {image} does not exist on {registry}", registry=registry, image=image)
+
+
+def assumed(pod: Thing, container: Reported) -> Iterator[Clause]:
+    """The simulator's part in a failed pull of an image that it does not know."""
+    message, shown = container.waiting.get("message", ""), (pod.address, "status.containerStatuses")
+    if message.endswith(ASSUMED):
+        yield holds(tr("This is an assumption, based on the image's name. If the image exists, describe it"), *shown)
+    elif message.endswith(ONLY_KNOWN):
+        yield holds(tr("In this cluster, only images that are in the catalog or described exist"), *shown)
 
 
 def asked(look: Look | None, container: Reported) -> tuple[Clause, ...]:

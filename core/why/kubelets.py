@@ -8,6 +8,7 @@ from core.kube.resources import home_of
 from core.kubelet.pod.actions import Action, Wait
 from core.kubelet.pod.look import Look, look_at
 from core.kubelet.pod.plan import plan
+from core.runtime.descriptions.configmaps import SHARED_NAMESPACE
 from core.why.answer import Next
 from core.why.silence import silence_of
 from core.why.view import View
@@ -25,6 +26,7 @@ def look_of(view: View, pod: Obj) -> Look | None:
         view.now,
         lambda resource, name: objects.get(resource, home_of(resource, namespace), name),
         lambda: objects.all("services"),
+        find_shared=lambda resource, name: objects.get(resource, SHARED_NAMESPACE, name),
     )
 
 

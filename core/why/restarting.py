@@ -24,6 +24,7 @@ from core.why.log_lines import last_line
 from core.why.spoken import ago, capitalized, quoted
 from core.why.subjects import Thing
 from core.why.symptoms import Symptom, in_status
+from core.why.unknown_image import assumptions
 from core.why.view import View
 
 RESTARTED = Symptom(marked("Why was it restarted?"), marked("{subject} was restarted"))
@@ -59,7 +60,7 @@ def why(view: View, pod: Thing) -> Answer | None:
             if (view.age(end.get("finishedAt")) or 0.0) > FORGIVEN_AFTER:
                 continue  # so does its kubelet begin anew
         clauses = (ended(view, pod, container, verdict), *last_words(view, pod, container), *who(view, pod, container))
-        return answer(symptom, *clauses, then=upcoming(look, pod, container))
+        return answer(symptom, *clauses, *assumptions(pod.obj), then=upcoming(look, pod, container))
     return None
 
 

@@ -21,6 +21,7 @@ from core.why.kubelets import look_of, then, waits_of
 from core.why.spoken import quoted, some
 from core.why.subjects import Thing, address_of
 from core.why.symptoms import NOT_READY, Symptom, in_status
+from core.why.unknown_image import port_assumption
 from core.why.view import View
 
 PLAN = marked("its kubelet’s plan")
@@ -94,13 +95,14 @@ def unanswered(pod: Thing, look: Look, slot: Slot, kind: str) -> tuple[Clause, .
     if action.get("host"):
         return ()
     tasks = (each.record.task for each in look.slots if each.record is not None and each.record.task is not None)
-    listening = sorted({each.port for task in tasks for each in task.listeners if each.protocol == TCP})
-    if (number := prober.port_of(slot.spec, action)) not in listening:
-        if ports := some([str(one) for one in listening]):
+    listeners = [each for task in tasks for each in task.listeners if each.protocol == TCP]
+    number = prober.port_of(slot.spec, action)
+    if not isinstance(number, int) or not any(each.accepts(number) for each in listeners):
+        if ports := some([str(one) for one in sorted({each.port for each in listeners if each.port})]):
             text = tr("Nothing is listening on port {port}; the container listens on {ports}", port=number, ports=ports)
         else:
             text = tr("Nothing is listening on port {port}; the container has no open ports", port=number)
-        return (fails(text, *shown),)
+        return (fails(text, *shown), *port_assumption(pod.obj))
     if record.task.refusal == Errno.ECONNREFUSED:
         age = span(look.now - record.started_at)
         return (waits(tr("Its process has been running for {span} and is still starting up", span=age), *shown),)

@@ -28,3 +28,8 @@ class Kubelets(Protocol):
 
     def has_metrics_server(self) -> bool:
         """Whether the cluster has the add-on that serves `metrics.k8s.io`."""
+
+    def image_warnings(
+        self, resource: str, new: Obj, old: Obj | None, find: Callable[[str, str, str], Obj | None]
+    ) -> list[str]:
+        """The warnings about the images that a written object names or describes."""

@@ -94,6 +94,7 @@ def _create(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
     strategy.prepare_create(obj, batch)
     _validate(batch, validate_create, row, obj)
     _warn_as_kubernetes(row, request, obj, None)
+    _warn_about_images(row, request, batch, obj, None)
     meta["creationTimestamp"] = timestamp(batch.now)
     if strategy.has_generation:
         meta["generation"] = 1
@@ -265,6 +266,7 @@ def replace(
         return old
     _validate(batch, validate_update, row, draft, old, subresource, new)
     _warn_as_kubernetes(row, request, new, old)
+    _warn_about_images(row, request, batch, new, old)
     admission.validate(attempt, batch)
     if finish_if_released(row, request, batch, old, new):
         return new
@@ -293,6 +295,12 @@ def _warn_as_kubernetes(row: Resource, request: Request, new: Obj, old: Obj | No
         request.warnings += warnings_for(row.name, new, old)
         if isinstance(row, CustomResource):
             request.warnings += finalizer_warnings(new, old)
+
+
+def _warn_about_images(row: Resource, request: Request, batch: Batch, new: Obj, old: Obj | None) -> None:
+    """Warn an external client of unknown images and invalid image descriptions in a valid object."""
+    if request.user_agent and batch.kubelets is not None:
+        request.warnings += batch.kubelets.image_warnings(row.name, new, old, batch.find)
 
 
 def _validate(batch: Batch, check: Callable[..., list[Cause]], row: Resource, obj: Obj, *more: object) -> None:

@@ -25,6 +25,7 @@ from core.kube.podsummary import summary
 from core.kube.quantities import milli, whole
 from core.kube.storage import phase_of as volume_phase
 from core.kube.times import parse_timestamp
+from core.kube.unknown_images import UNKNOWN_IMAGE
 from core.kube.wellknown import NODE_LEASES, SERVICE_NAME
 
 Compact = dict[str, Any]
@@ -48,6 +49,7 @@ def pod(obj: Obj) -> Compact:
         "created": int(created(obj)),
         "uses": used_by(obj),
         "warn_at": pod_deadline(obj, found),
+        **({"stand_in": True} if is_true(obj, UNKNOWN_IMAGE) else {}),
     }
 
 

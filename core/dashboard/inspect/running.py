@@ -80,7 +80,7 @@ def activity(moment: ClusterView, namespace: str, pod_name: str, name: str) -> d
             for each in processes[:PROCESSES_SHOWN]
         ],
         "more_processes": max(0, len(processes) - PROCESSES_SHOWN),
-        "ports": [PortRow(each.protocol, f"{each.address}:{each.port}", each.pid) for each in state.listeners],
+        "ports": [PortRow(each.protocol, each.local, each.pid) for each in state.listeners],
     }
 
 

@@ -99,7 +99,7 @@ class Traffic:
             if disk is None or pod.get("kind") != "Pod" or (endpoint.get("conditions") or {}).get("ready") is False:
                 continue
             for container in disk.containers.of_pod(f"{pod['namespace']}/{pod['name']}"):
-                if container.task is not None and any(each.port == port for each in container.task.listeners):
+                if container.task is not None and any(each.accepts(port or 0) for each in container.task.listeners):
                     yield disk.node, container
                     break
 

@@ -155,7 +155,7 @@ class ClusterTopology(Network):
 
     def _listens(self, node: str, sandbox: Sandbox, protocol: str, port: int) -> bool:
         return protocol == ICMP or any(
-            (each.protocol, each.port) == (protocol, port) and each.address in (ANY_ADDRESS, sandbox.ip)
+            each.protocol == protocol and each.accepts(port) and each.address in (ANY_ADDRESS, sandbox.ip)
             for each in listeners_of(self.sources.disk(node), sandbox.pod)
         )
 

@@ -1,7 +1,7 @@
 """Calls for listening and connecting. Addresses are IPv4; resolving names is the work of a program's library."""
 
 import random
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
 from core.kernel import sockets, streams, usage
@@ -13,7 +13,7 @@ from core.kernel.interfaces import REFUSED, TCP, TIMED_OUT, UNREACHABLE, Certifi
 from core.kernel.limits import CONNECT_UNITS, HOST_CALL_UNITS
 from core.kernel.processes import CHILD, SIGNALS
 from core.kernel.sockets import CONNECTION_FD
-from core.kernel.state import SOCKET, Connection, Listener, OpenFile
+from core.kernel.state import ANY_PORT, SOCKET, Connection, Listener, OpenFile
 from core.kernel.task import ANY_ADDRESS, LOOPBACK
 
 SYN_RETRIES = (1, 3, 7, 15, 31, 63, 127)  # seconds after the first SYN; the last is when Linux gives up
@@ -61,6 +61,15 @@ class NetworkCalls(DescriptorCalls):
                     raise SystemCallError(Errno.EADDRINUSE)
             self.kernel.note_change(self.task)
             state.listeners.append(Listener(protocol, address, port, self.pid, handler, tls))
+
+        self.once(bind, "listen")
+
+    def listen_on_any_port(self, handler: str, excepted: Sequence[int]) -> None:
+        """Accept TCP connections to every port that no other socket has, but for `excepted`."""
+
+        def bind() -> None:
+            self.kernel.note_change(self.task)
+            self.task.state.listeners.append(Listener(TCP, ANY_ADDRESS, ANY_PORT, self.pid, handler, True, [*excepted]))
 
         self.once(bind, "listen")
 
@@ -212,7 +221,7 @@ class NetworkCalls(DescriptorCalls):
                 each for pod in sockets.namespace_of(self.kernel, self.task.pod) for each in pod.tasks.values()
             ):
                 for one in task.state.listeners:
-                    rows.append([one.protocol, f"{one.address}:{one.port}", "", None, one.pid * (task is self.task)])
+                    rows.append([one.protocol, one.local, "", None, one.pid * (task is self.task)])
                 connections = filter(None, (file.connection for file in task.state.open_files.values()))
                 rows += [[each.protocol, each.local, each.remote, each.tls, 0] for each in connections]
             return rows

@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from core.kube.conditions import new_condition, renewed
 from core.kube.objects import Obj
 from core.kube.pods import FINISHED
-from core.kubelet.pod.look import Kind
+from core.kube.unknown_images import STAND_IN, UNKNOWN_IMAGE, message_for
+from core.kubelet.pod.look import Kind, Slot
 from core.kubelet.pod.standing import ContainerFacts, inits_of, mains_of
+from core.runtime.images import resolve
 
 SUCCEEDED, FAILED = FINISHED
 COMPLETED = ("PodCompleted", "")
@@ -72,10 +74,18 @@ def conditions_of(
     wanted = [gate["conditionType"] for gate in pod["spec"].get("readinessGates") or ()]
     gates = [gate for gate in wanted if known.get(gate, {}).get("status") != "True"]
     facts = Facts(phase, standings, has_sandbox, gates)
-    result = [condition for kind, condition in known.items() if kind not in CONDITIONS]
+    result = [condition for kind, condition in known.items() if kind not in CONDITIONS and kind != UNKNOWN_IMAGE]
     written = {"observedGeneration": pod["metadata"].get("generation", 1), "lastProbeTime": None}
     for kind, judge in CONDITIONS.items():
         holds, doubt = judge(facts)
         entry = new_condition(kind, "True" if holds else "False", moment, *(doubt or ()), **written)
         result.append(renewed(entry, known.get(kind)))
+    if unknown := [each.slot.name for each in standings if _has_unknown_image(each.slot)]:
+        entry = new_condition(UNKNOWN_IMAGE, "True", moment, STAND_IN, message_for(unknown), **written)
+        result.append(renewed(entry, known.get(UNKNOWN_IMAGE)))
     return result
+
+
+def _has_unknown_image(slot: Slot) -> bool:
+    record = slot.record
+    return record is not None and not record.config.image_description and not resolve(record.image).known

@@ -7,14 +7,14 @@ from dataclasses import replace
 from posixpath import normpath
 from typing import Any
 
-from core.kube.objects import Obj, annotations_of
+from core.kube.objects import Obj, annotations_of, controller_of
 from core.kubelet.environment import ConfigError, expand, given_variables, hostname, linked_services, own_variables
 from core.kubelet.eviction.outofmemory import adjustment
 from core.kubelet.node import internal_ip
+from core.kubelet.pod.assumed_ports import any_port_except, assumed_ports
 from core.kubelet.pod.files import mounts_of
 from core.kubelet.pod.look import Kind, Look, Slot, policy_of
 from core.kubelet.pod.refusals import Refused, check_paths, check_security, security_of
-from core.kubelet.prober import probed_ports
 from core.network.pod_files import hosts_file, resolv_conf
 from core.runtime.accounts import user_of
 from core.runtime.annotations import settings_of, settings_of_image
@@ -31,7 +31,7 @@ def config_of(look: Look, slot: Slot) -> Config:
     """The container as it is asked for now. Raises Refused; the image must be one that exists."""
     pod, spec = look.pod, slot.spec
     try:
-        image = image_of(spec["image"], description := find_description(spec["image"], look.find))
+        image = image_of(spec["image"], description := find_description(spec["image"], look.find, look.find_shared))
     except PullError as error:
         raise Refused(error.message) from None
     check_security(pod, spec, image)
@@ -59,9 +59,11 @@ def config_of(look: Look, slot: Slot) -> Config:
         stdin_once=spec.get("stdinOnce", False),
         tty=spec.get("tty", False),
         completes=_completes(look, slot),
+        is_batch=slot.kind is Kind.INIT or (slot.kind is Kind.MAIN and _belongs_to_job(pod)),
         message_path=normpath(spec.get("terminationMessagePath") or TERMINATION_LOG),
         message_from_log=spec.get("terminationMessagePolicy") == "FallbackToLogsOnError",
-        ports=_ports(spec),
+        ports=assumed_ports(look, slot, env),
+        any_port_except=any_port_except(look, slot, image),
         host_network=host_network,
         shares_pids=bool(pod["spec"].get("shareProcessNamespace")),
         pid_target=_pid_target(look, spec),
@@ -87,6 +89,10 @@ def _completes(look: Look, slot: Slot) -> bool:
     return slot.kind is Kind.INIT or (slot.kind is Kind.MAIN and policy_of(look, slot) != "Always")
 
 
+def _belongs_to_job(pod: Obj) -> bool:
+    return (controller_of(pod) or {}).get("kind") == "Job"
+
+
 def _changeable(look: Look, slot: Slot, image: Image) -> dict[str, Any]:
     """What may change while the process runs, under the names of `Config`."""
     limits = limits_of(slot.spec)
@@ -96,12 +102,6 @@ def _changeable(look: Look, slot: Slot, image: Image) -> dict[str, Any]:
         "memory_limit": limits.memory_limit,
         "settings": settings_of_image(image.application) | settings_of(annotations_of(look.pod), slot.name),
     }
-
-
-def _ports(container: Obj) -> tuple[int, ...]:
-    """The TCP ports that the container declares, and those that its probes and hooks connect to."""
-    declared = (port["containerPort"] for port in container.get("ports") or () if port.get("protocol", "TCP") == "TCP")
-    return tuple(dict.fromkeys((*declared, *probed_ports(container))))
 
 
 def _pid_target(look: Look, container: Obj) -> str:

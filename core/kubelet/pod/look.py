@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from core.kube.objects import Obj, key_of
 from core.kube.pods import grace_period, is_sidecar, runtime_uid
+from core.runtime.descriptions.configmaps import nothing_found
 from core.runtime.disk import Disk
 from core.runtime.records import Container, Said, Sandbox, State, StoredImage
 from core.runtime.systemd.records import DEFAULT_SETTINGS, Settings
@@ -63,6 +64,7 @@ class Look:
     tokens       of service accounts that are to lie in volumes, by `volume/path`
     has_room     whether the cluster can store that many more bytes of files
     find, services   what the pod may refer to, of the API server's objects; asked only if it does
+    find_shared  reads the namespace that holds the cluster's image descriptions
     """
 
     pod: Obj
@@ -78,6 +80,7 @@ class Look:
     tokens: Mapping[str, str]
     has_room: Callable[[int], bool] = lambda size: True
     settings: Settings = DEFAULT_SETTINGS
+    find_shared: Find = nothing_found
 
     @property
     def uid(self) -> str:
@@ -121,6 +124,7 @@ def look_at(
     content: Callable[[str], Content | None] = lambda volume: None,
     tokens: Mapping[str, str] | None = None,
     has_room: Callable[[int], bool] = lambda size: True,
+    find_shared: Find = nothing_found,
 ) -> Look:
     """`said`: what was told before there was a sandbox to note it on."""
     uid, key, spec = runtime_uid(pod), str(key_of(pod)), pod["spec"]
@@ -152,6 +156,7 @@ def look_at(
         tokens=tokens or {},
         has_room=has_room,
         settings=disk.settings,
+        find_shared=find_shared,
     )
 
 

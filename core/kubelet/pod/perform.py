@@ -29,7 +29,8 @@ from core.kubelet.pod.actions import (
 from core.kubelet.pod.look import Look
 from core.kubelet.pod.pull_secrets import logins_for
 from core.runtime.cri import Runtime
-from core.runtime.images import INVALID_IMAGE_NAME, PullError, find_description
+from core.runtime.descriptions.configmaps import refuses_unknown_images
+from core.runtime.images import INVALID_IMAGE_NAME, PullError, find_description, require_known
 from core.runtime.records import Container, Pull, Said, Sandbox, State
 from core.runtime.signals import signal_named
 from core.runtime.tasks import START_ERROR
@@ -131,7 +132,10 @@ class Performer:
         answered = now + self.runtime.latencies.resolve
         try:
             logins = logins_for(what.image, look.pod, look.find)
-            image = self.runtime.pull_image(what.image, now, find_description(what.image, look.find), logins)
+            description = find_description(what.image, look.find, look.find_shared)
+            if refuses_unknown_images(look.find_shared):
+                require_known(what.image, description)
+            image = self.runtime.pull_image(what.image, now, description, logins)
             pull = Pull(what.image, now, max(image.done_at, answered))
         except PullError as error:
             before = sandbox.pulls.get(what.container)

@@ -8,7 +8,8 @@ from core.kernel.calls import System
 from core.kernel.calls.files import Stat
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.filesystem import WRITE
-from core.kernel.inodes import DEVICE, DIRECTORY, FILE, SYMLINK
+from core.kernel.inodes import DEVICE, DIRECTORY, EXECUTABLE, FILE, SYMLINK
+from core.programs.assumptions import assume_in_image
 from core.programs.files.create import make_parents
 from core.programs.files.modes import apply_mode
 from core.programs.files.owners import parse_owner
@@ -16,6 +17,7 @@ from core.programs.files.paths import base_name, directory_name, join
 from core.programs.files.remove import remove_tree
 from core.programs.files.walk import ANY_DEPTH, NEVER, OPERANDS, Entry, walk
 from core.programs.options import Options, parse
+from core.programs.servers import OWN_BINARY
 from core.programs.tool import Tool, program
 
 SHARED_OPTIONS = {"force": "f", "no-clobber": "n", "update": "u", "verbose": "v", "target-directory": "t:"}
@@ -37,6 +39,9 @@ class Copier:
         tool, system, options = self.tool, self.tool.system, self.options
         is_recursive = any(name in options for name in "rRa")
         chosen = (FOLLOWING[name] for name, _ in reversed(options.given) if name in FOLLOWING)
+        if assume_in_image(system, source):
+            self._create_placeholder(target, is_recursive)
+            return
         made = _real(system, target)
         for entry in walk(tool, source, next(chosen, NEVER if is_recursive else ANY_DEPTH)):
             path = join(target, entry.path[len(source) :].lstrip("/")) if entry.depth else target
@@ -53,6 +58,19 @@ class Copier:
                 tool.complain(f"recursion detected, omitting directory '{entry.path}'", gnu)
             else:
                 entry.descend = self._copy_entry(entry, path, is_recursive)
+
+    def _create_placeholder(self, target: str, is_directory: bool) -> None:
+        """Stand in for the copy of a file of an unknown image. It can be run, because it often is the image's program."""
+        system = self.tool.system
+        if "*" in base_name(target) or system.kind_of(target):
+            return
+        try:
+            if is_directory:
+                system.mkdir(target)
+            else:
+                system.write_file(target, f"{EXECUTABLE}{OWN_BINARY}\n", permissions=0o755)
+        except SystemCallError as error:
+            self.tool.cannot("create", target, error)
 
     def _copy_entry(self, entry: Entry, path: str, is_recursive: bool) -> bool:
         """Return whether `path` now is what `entry` is."""

@@ -4,6 +4,7 @@ from typing import NoReturn
 
 from core.kernel.calls import System
 from core.kernel.calls.processes import NOT_SIMULATED
+from core.programs.assumptions import report
 
 
 def package_manager(system: System) -> None:
@@ -24,6 +25,5 @@ def editor(system: System) -> None:
 
 
 def _refuse(system: System, message: str) -> NoReturn:
-    system.once(lambda: system.write_notice(message), "notice")
-    system.warn(message)
+    report(system, message)
     system.exit(NOT_SIMULATED)

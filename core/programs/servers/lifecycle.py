@@ -14,6 +14,7 @@ from typing import Any
 
 from core.kernel.calls import System
 from core.kernel.errors import Signal, SystemCallError
+from core.kernel.spec import Spec
 from core.kernel.state import CATCH
 from core.kernel.task import ANY_ADDRESS
 from core.programs.dns_messages import is_address
@@ -21,6 +22,7 @@ from core.programs.dns_messages import is_address
 RUNNING = "running"
 STOP_SIGNALS = (Signal.TERM, Signal.INT)
 PORT_MAX = 65535
+ASSUMED_SHARE_MAX = 0.25  # of the memory limit
 MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
 
@@ -46,12 +48,25 @@ def start_running(system: System, signals: Iterable[int] = STOP_SIGNALS) -> None
     def declare() -> None:
         for signal in signals:
             system.signal(signal, CATCH)
-        system.use(cpu_millis=application.get("cpu", 1), memory_mib=application.get("memory", 10))
+        system.use(cpu_millis=application.get("cpu", 1), memory_mib=memory_of(system.spec))
 
     application = system.spec.application
     system.once(declare, "declare")
     system.state[RUNNING] = True
     system.commit()
+
+
+def memory_of(spec: Spec) -> float:
+    """Return the MiB that the image's server uses. An assumed figure stays well below the container's limit."""
+    memory: float = spec.application.get("memory", 10)
+    if spec.memory_limit is None or not has_assumed_memory(spec):
+        return memory
+    return min(memory, spec.memory_limit / (1 << 20) * ASSUMED_SHARE_MAX)
+
+
+def has_assumed_memory(spec: Spec) -> bool:
+    """Return whether neither the catalog nor a description says how much memory the image's server uses."""
+    return not (spec.application.get("known") and "memory" in spec.application)
 
 
 def next_signal(system: System, timeout: float | None = None) -> int:

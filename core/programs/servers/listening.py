@@ -19,7 +19,15 @@ def listen(system: System, handler: str, chosen: Sequence[int] = (), taken: str 
             log(system, taken or f"{system.name}: listen tcp :{port}: bind: {str(error).lower()}")
             system.exit(1)
     guessed = [port for port in _ports_of_pod(system, chosen) if port not in own]
-    return own + [port for port in guessed if _try_to_listen(system, port, handler)]
+    ports = own + [port for port in guessed if _try_to_listen(system, port, handler)]
+    if accepts_any_port(system) and not own:
+        system.listen_on_any_port(handler, system.spec.any_port_except or ())
+    return ports
+
+
+def accepts_any_port(system: System) -> bool:
+    """Return whether neither the image nor the container names a port, so that any could be the right one."""
+    return system.spec.any_port_except is not None
 
 
 def _ports_of_image(system: System) -> Sequence[int]:

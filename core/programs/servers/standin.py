@@ -1,14 +1,17 @@
 """The stand-in for a server that the simulator does not have. It says what it is, in its log and in each response."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from itertools import pairwise
 
 from core.kernel.calls import System
 from core.kernel.calls.processes import CONTAINER, KUBELET
-from core.kernel.errors import SystemCallError
+from core.kernel.errors import Errno, SystemCallError
+from core.programs.assumptions import is_deliberately_wrong, is_unknown_image, report
 from core.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, described, listening, web
-from core.programs.servers.lifecycle import log
+from core.programs.servers.entrypoints import refuse
+from core.programs.servers.lifecycle import is_running, log
+from core.programs.shell.lookahead import is_in_middle_of_script
+from core.programs.tool import NOT_FOUND
 
 COMMANDS = INTERPRETERS | {
     "sh",
@@ -26,24 +29,49 @@ COMMANDS = INTERPRETERS | {
 }
 COMMANDS |= {"id", "ls", "nc", "nslookup", "ping", "printenv", "printf", "sleep", "tail", "true", "wget", "whoami"}
 """As the first argument of an unknown image, these are a command, and not a subcommand of its entry point."""
+SERVER_WORDS = frozenset({"serve", "server"})
+"""A command with such a name or subcommand is a server, wherever it stands in a script."""
+WORK_SECONDS = 1
 
 
 def entrypoint(system: System) -> None:
     """The entry point of an image outside the catalog, which may have none: then its arguments are the command."""
     arguments, name = list(system.argv[1:]), system.spec.application["program"]
+    if not arguments and not system.spec.ports and system.isatty(0):
+        report(system, f"the image {system.spec.image} is unknown; a shell runs in place of its command")
+        system.exec(["/bin/sh"])
     if not arguments:
-        system.exec([name], program=STAND_IN)
+        system.exec([name], program=OWN_BINARY if system.spec.is_batch else STAND_IN)
     if arguments[0].startswith(("/", "./")) or arguments[0].rstrip("0123456789.") in COMMANDS:
-        with suppress(SystemCallError):
+        try:
             system.exec(arguments)
+        except SystemCallError as error:  # a file that cannot be run is an argument of the image's program
+            if error.errno == Errno.ENOENT:
+                refuse(system, f"exec: {arguments[0]}: not found", NOT_FOUND)
     system.exec([name, *arguments], program=OWN_BINARY)
 
 
 def own_binary(system: System) -> int:
-    """A command that starts the image's server, or that may do so. Where an end is expected, it cannot be a server."""
+    """A command that starts the image's server, or that may do so. Where an end is expected, it does nothing and ends."""
+    if system.origin != CONTAINER:
+        return own_tool(system)
+    if is_running(system) or not is_unknown_image(system.spec) or not _is_expected_to_end(system):
+        return serve(system)
+    report(
+        system,
+        f"{system.name} of the image {system.spec.image} is not simulated; it does no real work and exits with 0",
+    )
+    system.sleep(WORK_SECONDS)
+    return 0
+
+
+def _is_expected_to_end(system: System) -> bool:
     spec = system.spec
-    is_server = spec.application.get("known") or spec.ports or not spec.completes or "exit-after" in spec.settings
-    return serve(system) if system.origin == CONTAINER and is_server else own_tool(system)
+    if "exit-after" not in spec.settings and (spec.is_batch or (spec.completes and not spec.ports)):
+        return True
+    if not SERVER_WORDS.isdisjoint([system.name, *system.argv[1:2]]):
+        return False
+    return system.once(lambda: is_in_middle_of_script(system.task, system.process), "script")
 
 
 def own_tool(system: System) -> int:
@@ -67,10 +95,10 @@ def connection(system: System) -> None:
         described.connection(system)
     elif (request := web.receive(system, lambda _: web.text(_notice(system), 400))) is not None:
         is_grpc = request.target == web.GRPC_HEALTH
-        web.send(
-            system, request, web.text(web.SERVING if is_grpc else f"{_notice(system)}\nPod: {system.spec.hostname}\n")
-        )
-        log(system, f"{request.method} {request.target} 200", 1)
+        body = web.SERVING if is_grpc else f"{_notice(system)}\nPod: {system.spec.hostname}\n"
+        status = 404 if is_deliberately_wrong(request.path) else 200
+        web.send(system, request, web.text(body, status))
+        log(system, f"{request.method} {request.target} {status}", 1)
 
 
 def option(command: Sequence[str], *names: str) -> str:
@@ -87,6 +115,8 @@ def _listen(system: System, chosen: Sequence[int], taken: str) -> Sequence[int]:
     ports = listening.listen(system, "stand-in/connection", chosen, taken)
     listed = ", ".join(map(str, ports))
     where = f"It answers HTTP requests on port {listed}." if ports else "The container declares no port to listen on."
+    if listening.accepts_any_port(system) and not chosen:
+        where = "The container declares no port, so it answers HTTP requests on any port."
     system.print(f"{_notice(system)} {where}")
     if not system.spec.application.get("known"):
         system.warn(f"{system.name} of the image {system.spec.image} is not simulated; a stand-in server runs instead")

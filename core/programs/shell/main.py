@@ -6,6 +6,8 @@ from core.kernel.inodes import EXECUTABLE, FILE
 from core.kernel.processes import DEFAULT_PATH
 from core.kernel.spec import DEBIAN
 from core.kernel.state import CATCH
+from core.programs.assumptions import assume_in_image
+from core.programs.servers import OWN_BINARY
 from core.programs.shell import interpreter, prompts, variables
 from core.programs.shell.builtins.options import parse_options
 from core.programs.shell.flavors import ASH, BASH, DASH, Message, NotSimulatedError, ShellError
@@ -70,6 +72,8 @@ def _start(shell: Shell) -> None:
         shell.source, shell.name, shell.arguments = "c", (operands[1:] or [shell.name])[0], operands[2:]
         shell.stack = [["script", len(system.argv) - len(operands), 0, int(shell.flavor != ASH), ""]]
     elif operands and "s" not in letters:
+        if assume_in_image(system, operands[0]):
+            system.exec(operands, program=OWN_BINARY)
         shell.run_text(_read_script(shell, operands[0]), 1)
         shell.name, shell.arguments = operands[0], operands[1:]
     else:

@@ -9,13 +9,13 @@ from core.runtime.descriptions.entries import runs_server, to_entry
 from core.runtime.descriptions.keys import DESCRIPTION, OF_SERVER
 from core.runtime.descriptions.values import QUOTED_MAX, InvalidValue, Path
 
-KEY, SIZE_MAX = "image.toml", 64 << 10
+PREFIX, KEY, SIZE_MAX = "image.", "image.toml", 64 << 10
 LINE_MARK = "--at-line-"
 
 
 def configmap_name(repository: str) -> str:
     """Return the name of the ConfigMap that can describe an image."""
-    return "image." + repository.rpartition("/")[2].replace("_", "-")
+    return PREFIX + repository.rpartition("/")[2].replace("_", "-")
 
 
 def parse(description: str) -> dict[str, Any]:

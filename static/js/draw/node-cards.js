@@ -64,7 +64,7 @@ function drawPart(pen, state, node, { kind, name, x, y, w, h }, { machine }) {
 /** What follows a Pod's status, the most important first. */
 function podNotes(pod, key, isUnready, duty) {
   const namespace = key.split('/')[0];
-  return [isUnready && tr('not ready'), pod.restarts && trn('restarted {count}×', 'restarted {count}×', pod.restarts), duty[0] ?? (namespace !== 'default' && namespace)].filter(Boolean);
+  return [isUnready && tr('not ready'), pod.restarts && trn('restarted {count}×', 'restarted {count}×', pod.restarts), pod.stand_in && tr('stand-in'), duty[0] ?? (namespace !== 'default' && namespace)].filter(Boolean);
 }
 
 function drawPod(pen, state, { key, x, y, w, h }, style, belief) {

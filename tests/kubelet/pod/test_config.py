@@ -28,9 +28,11 @@ def test_all_variables_are_kept_and_expanded_in_the_command() -> None:
     assert (found.env, found.command) == ({"A": "1", "B": "12"}, ("echo", "12"))
 
 
-def test_ports_are_the_declared_tcp_ports_and_the_probed_ones() -> None:
+def test_ports_are_the_declared_tcp_ports_and_the_probed_ones_that_options_could_open() -> None:
     ports = [{"containerPort": 80}, {"containerPort": 53, "protocol": "UDP"}]
-    assert asked(ports=ports, livenessProbe={"httpGet": {"port": 9090}}).ports == (80, 9090)
+    probe = {"httpGet": {"port": 9090}}
+    assert asked(ports=ports, livenessProbe=probe).ports == (80,)
+    assert asked(ports=ports, livenessProbe=probe, args=["--metrics"]).ports == (80, 9090)
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,6 @@
 """The two panels in which something can be written. While one is open, nobody else's change renews it."""
 
+from core.dashboard.inspect.editor import image_description
 from core.dashboard.inspect.panel import Panel, well
 from core.kube.errors import BadRequest
 from core.kubectl.examples import examples
@@ -19,15 +20,19 @@ SAVED_IF = marked(
 
 
 def apply(moment: ClusterView, subject: str) -> Panel:
-    """There is one; `subject` is the example it begins with, or empty."""
+    """There is one; `subject` is the example it begins with, a container whose image is to be described, or empty."""
     found = examples()
+    if subject.startswith(image_description.SUBJECT):
+        begin = image_description.manifest_for(moment, subject)
+    else:
+        begin = next((one.text for one in found if one.slug == subject), "")
     return Panel(
         kick=tr("editor"),
         title=tr("Apply"),
         tone="api",
         why=well(tr(WANTED)),
         commands=("kubectl apply --server-side -f FILE", "kubectl diff --server-side -f FILE"),
-        rows={"examples": found, "begin": next((one.text for one in found if one.slug == subject), "")},
+        rows={"examples": found, "begin": begin},
     )
 
 

@@ -6,6 +6,7 @@ from core.dashboard.inspect.panel import Act, Panel
 from core.dashboard.inspect.pod import facts, words
 from core.dashboard.inspect.widgets.yaml import highlighted
 from core.dashboard.templatetags.formatting import ago
+from core.kube.unknown_images import unknown_containers
 from core.language import tr, trc
 from core.readmodel.cluster_view import ClusterView
 
@@ -37,6 +38,7 @@ def pod(moment: ClusterView, subject: str) -> Panel:
             "steps": [
                 (tr(words.STEPS[step.type]), step) for step in found.steps if not (step.is_done and found.life.first)
             ],
+            "unknown_images": unknown_containers(moment.find("pods", namespace, name)),
             "upcoming": words.upcoming(found.next),
         },
         yaml=highlighted(moment.served(moment.find("pods", namespace, name))),

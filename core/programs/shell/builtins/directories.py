@@ -4,6 +4,7 @@ import posixpath
 import re
 
 from core.kernel.errors import SystemCallError
+from core.programs.assumptions import assume_in_image
 from core.programs.shell import variables
 from core.programs.shell.builtins.arguments import split_options
 from core.programs.shell.flavors import Message, NotSimulatedError, ShellError
@@ -34,6 +35,8 @@ def cd(shell: Shell, arguments: list[str]) -> int:
     try:
         shell.system.chdir(target or "." if "P" in options else path)
     except SystemCallError as error:
+        if assume_in_image(shell.system, path):
+            return 0
         raise ShellError(CANNOT_ENTER.of(shell.flavor, target, error)) from None
     variables.store(shell, "OLDPWD", before, "x")
     variables.store(shell, "PWD", shell.system.getcwd() if "P" in options else path, "x")

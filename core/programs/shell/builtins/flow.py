@@ -2,6 +2,7 @@
 
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.inodes import FILE
+from core.programs.assumptions import assume_in_image
 from core.programs.shell import children, control, redirection
 from core.programs.shell.builtins.arguments import natural, split_options
 from core.programs.shell.flavors import ASH, BAD_NUMBER, BASH, DASH, Message, ShellError
@@ -81,6 +82,8 @@ def dot(shell: Shell, arguments: list[str]) -> int | None:
     try:
         text = shell.system.read_file(path or name)
     except SystemCallError as error:
+        if assume_in_image(shell.system, name):
+            return 0
         reason = "No such file" if shell.flavor == DASH and error.errno == Errno.ENOENT else error
         shell.builtin = "" if shell.flavor == BASH else shell.builtin
         raise ShellError(CANNOT_OPEN.of(shell.flavor, name, reason)) from None

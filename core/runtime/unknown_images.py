@@ -1,0 +1,70 @@
+"""What the simulator assumes about an image that is neither in the catalog nor described, from its name alone.
+
+An assumption lets correct work succeed. It fails only what a name visibly contradicts. `unknown_images.toml` has the lists.
+"""
+
+import hashlib
+import re
+import tomllib
+from collections.abc import Iterable
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from core.programs.assumptions import is_deliberately_wrong, is_misspelled
+from core.runtime.references import Reference
+
+UNKNOWN_BASE, UNKNOWN_ENTRYPOINT = "stand-in", "/.entrypoint"
+ARCHITECTURE = re.compile(r"-(?:amd64|arm64|arm|ppc64le|s390x)$")
+IMPOSSIBLE_VERSION = re.compile(r"v?9{2,}(?:\.\d+)*")
+PRIVATE = re.compile(r"(?<![a-z])private(?![a-z])|\.dkr\.ecr\.")
+
+
+@cache
+def _lists() -> dict[str, Any]:
+    return tomllib.loads(Path(__file__).with_suffix(".toml").read_text(encoding="utf-8"))
+
+
+def assumed_entry(reference: Reference) -> dict[str, Any]:
+    """Return an entry like those of the catalog. Its figures are derived from the name, so they never change."""
+    draw = hashlib.sha256(reference.repository_name.encode()).digest()
+    program = reference.repository.rpartition("/")[2]
+    entry = {
+        "base": ("alpine", "debian", "distroless", "distroless")[draw[0] % 4],
+        "size": 8 + draw[1] / 4,
+        "layers": 2 + draw[2] % 5,
+        "entrypoint": [UNKNOWN_ENTRYPOINT],
+        "program": program,
+        "cpu": 1 + draw[3] % 5,
+        "memory": 10 + draw[4] / 4,
+    }
+    if program in _lists()["base_images"] or (reference.is_official and program in _lists()["official_base_images"]):
+        entry |= {"entrypoint": [], "cmd": ["/bin/bash"], "is_base": True}
+    return entry
+
+
+def may_have_command(command: str, program: str) -> bool:
+    """Return False for a command that is visibly wrong. `program` is the last part of the image's name."""
+    name = command.rpartition("/")[2]
+    if name == program:
+        return True
+    return not (" " in command or is_deliberately_wrong(command) or is_misspelled(name, _lists()["common_commands"]))
+
+
+def may_have_tag(tag: str) -> bool:
+    """Return False for a tag that is visibly wrong."""
+    return not (is_deliberately_wrong(tag) or IMPOSSIBLE_VERSION.fullmatch(tag))
+
+
+def may_exist(repository: str, known: Iterable[str]) -> bool:
+    """Return False for a repository that is visibly wrong, or whose name is a misspelling of a known neighbor's."""
+    parent, _, name = ARCHITECTURE.sub("", repository).rpartition("/")
+    neighbors = [each.rpartition("/")[2] for each in known if each.rpartition("/")[0] == parent]
+    if (listed := _lists()["top_level_names"].get(parent)) is not None:
+        return name in (*listed, *neighbors)
+    return name in neighbors or not (is_deliberately_wrong(repository) or is_misspelled(name, neighbors))
+
+
+def is_private(repository: str) -> bool:
+    """Return whether a repository's name says that a pull needs credentials."""
+    return PRIVATE.search(repository) is not None

@@ -1,0 +1,44 @@
+"""Target port closed: a Service has ready Pods, but none of them listens on the port to which it forwards."""
+
+from core.controllers.network.endpointfacts import pods_behind, ports_of, selector_of
+from core.kernel.interfaces import TCP
+from core.kernel.state import Listener
+from core.kube.objects import Obj, key_of, labels_of
+from core.kube.pods import is_ready, node_of
+from core.language import marked, tr
+from core.why.answer import Answer, answer, fails
+from core.why.spoken import some
+from core.why.subjects import Thing
+from core.why.symptoms import Symptom
+from core.why.unknown_image import port_assumption
+from core.why.view import View
+
+REFUSES = Symptom(marked("Why are connections refused?"), marked("{subject} refuses connections"))
+PODS_MAX = 3  # that are examined, because each may need its node's disk
+
+
+def why(view: View, service: Thing) -> Answer | None:
+    """Of the past, nobody knows the open ports."""
+    if view.is_past or not (selector := selector_of(service.obj)):
+        return None
+    pods = [
+        pod for pod in view.objects.all("pods", service.key.namespace) if selector.items() <= labels_of(pod).items()
+    ]
+    ready = [pod for pod in pods_behind(service.obj, pods) if is_ready(pod)][:PODS_MAX]
+    listeners = [each for pod in ready for each in _listeners(view, pod)]
+    if not listeners:
+        return None  # also where the simulator itself serves the port, as for the cluster's DNS
+    for _, port, protocol, _ in ports_of(service.obj, ready[0]):
+        if protocol == "TCP" and not any(each.accepts(port) for each in listeners):
+            text = tr(
+                "It forwards to port {port}, but its Pods listen on {ports}",
+                port=port,
+                ports=some([str(each) for each in sorted({each.port for each in listeners if each.port})]),
+            )
+            return answer(REFUSES, fails(text, service.address, "spec.ports"), *port_assumption(ready[0]))
+    return None
+
+
+def _listeners(view: View, pod: Obj) -> list[Listener]:
+    tasks = (each.task for each in view.disk(node_of(pod)).containers.of_pod(str(key_of(pod))))
+    return [each for task in tasks if task is not None for each in task.listeners if each.protocol == TCP]

@@ -1,0 +1,87 @@
+"""An unknown image in a whole cluster: what works, what fails, and where the learner is told."""
+
+import shlex
+
+import pytest
+import yaml
+
+from core.dashboard.feed import compact
+from core.dashboard.inspect.editor.panel import apply
+from tests.dashboard.demo import moment_of
+from tests.kubectl.virtual import run_kubectl
+from tests.why.asked import asked
+from tests.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+IMAGE = "acme/ledger:1"
+PROBE = {"readinessProbe": {"httpGet": {"port": 9999}}, "ports": [{"containerPort": 8080}]}
+
+
+@pytest.fixture
+def world():
+    return World(members=1, workers=1)
+
+
+def kubectl(world, line, **options):
+    return run_kubectl(world, shlex.split(line), **options).output
+
+
+def create_pod(world, name, *others, **container):
+    containers = [{"name": "app", "image": IMAGE, **container}, *others]
+    world.create("pods", {"metadata": {"name": name, "namespace": "default"}, "spec": {"containers": containers}})
+
+
+def why(world, address):
+    return asked(moment_of(world), address)[0]
+
+
+def test_a_service_reaches_it_unless_it_contradicts_a_declared_port(world):
+    assert f'Warning: cluster-viz does not know the image "{IMAGE}"' in kubectl(world, f"run open --image={IMAGE}")
+    kubectl(world, f"run declared --image={IMAGE} --port=8080")
+    assert "Warning" not in kubectl(world, "run client --image=busybox -- sleep 999")
+    for name in ("open", "declared"):
+        assert "Warning" not in kubectl(world, f"expose pod {name} --port=80 --target-port=3000")
+    world.run(15)
+    assert "this is a stand-in server" in kubectl(world, "exec client -- wget -qO- open")
+    assert "Connection refused" in kubectl(world, "exec client -- wget -qO- declared")
+    assert why(world, "service/default/open") == ""
+    text = why(world, "service/default/declared")
+    assert "It forwards to port 3000, but its Pods listen on 8080. [holds] This is an assumption" in text
+    assert "a stand-in runs in its place" in why(world, "pod/default/open")
+    cards = [compact.pod(world.get("pods", "default", name)) for name in ("open", "client")]
+    assert [card.get("stand_in") for card in cards] == [True, None]
+
+
+def test_mistakes_fail_and_why_names_the_assumption(world):
+    create_pod(world, "probe", **PROBE)
+    create_pod(world, "options", **PROBE, args=["--leader-elect"])
+    create_pod(world, "variable", **PROBE, env=[{"name": "HEALTH", "value": ":9999"}])
+    create_pod(world, "command", command=["slep", "10"])
+    create_pod(world, "tag", image="acme/ledger:does-not-exist")
+    sleeper = {"name": "web", "image": "busybox", "command": ["sleep", "999"]}
+    create_pod(
+        world, "neighbor", sleeper | {"ports": [{"containerPort": 9999}]}, readinessProbe=PROBE["readinessProbe"]
+    )
+    kubectl(world, f"create job report --image={IMAGE}")
+    world.run(20)
+    ready = {pod["metadata"]["name"] for pod in world.all("pods") if compact.pod(pod)["dots"] in ("r", "rr")}
+    assert ready == {"options", "variable"}
+    assert "listens on 8080. [holds] This is an assumption" in why(world, "pod/default/probe")
+    assert "That the image lacks the command is an assumption" in why(world, "pod/default/command")
+    assert "This is an assumption, based on the image's name" in why(world, "pod/default/tag")
+    assert world.get("jobs.batch", "default", "report")["status"]["succeeded"] == 1
+    assert "does no real work" in why(world, "object/jobs.batch/default/report")
+
+
+def test_the_offered_description_replaces_the_stand_in(world):
+    create_pod(world, "before", ports=[{"containerPort": 81}])
+    world.run(5)
+    manifest = apply(moment_of(world), "image/default/before/app").rows["begin"]
+    assert "Warning" not in kubectl(world, "apply -f -", stdin=manifest.encode())
+    assert "Warning" not in kubectl(world, f"run after --image={IMAGE}")
+    world.run(5)
+    assert kubectl(world, "exec after -- wget -qO- localhost:81") == "Hello from after\n"
+    assert why(world, "pod/default/after") == ""
+    wrong = yaml.safe_load(manifest) | {"data": {"image.toml": "\nport = 81"}}
+    assert "line 2: port is an unknown key" in kubectl(world, "apply -f -", stdin=yaml.dump(wrong).encode())
