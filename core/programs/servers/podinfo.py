@@ -2,6 +2,7 @@
 
 import binascii
 from base64 import urlsafe_b64decode, urlsafe_b64encode
+from dataclasses import replace
 from hashlib import sha256
 from html import escape
 
@@ -31,8 +32,10 @@ FLAGS: golang.Flags = {
     "grpc-service-name": "podinfo",
 }
 FLAGS |= {"level": "info", "random-delay": False, "random-error": False, "unhealthy": False, "unready": False}
-FLAGS |= {"ui-message": "", "ui-color": "#34577c", "backend-url": []}
+FLAGS |= {"ui-message": "", "ui-color": "#34577c", "backend-url": [], "prefix": "/"}
 WITHOUT_EFFECT = {"cert-path": "", "cache-server": "", "config": "", "config-path": "", "data-path": "", "h2c": False}
+WITHOUT_EFFECT |= dict.fromkeys(("http-client-timeout", "http-server-timeout", "server-shutdown-timeout"), "")
+WITHOUT_EFFECT |= dict.fromkeys(("otel-service-name", "ui-logo", "ui-path"), "")
 NOT_SIMULATED = ("cache", "chunked", "configs", "store", "swagger", "swagger.json", "ws")
 SHUTDOWN_SECONDS, BACKENDS_MAX = 3, 8
 
@@ -94,6 +97,10 @@ def _respond(system: System, request: Request) -> Response:
         system.sleep(system.random().randint(0, 5))
     if flags["random-error"] and system.random().randrange(3) == 0:
         return Response(system.random().choice((400, 409, 500)))
+    prefix = f"/{flags.get('prefix', '').strip('/')}".rstrip("/")  # stored servers lack the flag
+    if not f"{request.path}/".startswith(f"{prefix}/"):
+        return web.text(web.NOT_FOUND, 404)
+    request = replace(request, target="/" + request.target.removeprefix(prefix).removeprefix("/"))
     name, _, rest = request.path.removeprefix("/").partition("/")
     if name in ("healthz", "readyz") and not rest:
         return (
