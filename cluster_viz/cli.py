@@ -5,7 +5,7 @@ import os
 import sys
 
 WINDOWS = "cluster-viz does not run on Windows itself; install and run it inside WSL 2 (wsl --install)."
-PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS")
+PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS", "CLUSTER_VIZ_IMAGES")
 START_GC_THRESHOLD = 200_000  # importing leaves no garbage to collect
 INTERRUPTED = 130  # the exit code that a shell reports after Ctrl-C
 

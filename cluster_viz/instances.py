@@ -27,7 +27,7 @@ DATA = "CLUSTER_VIZ_DATA"
 REGISTRY = "CLUSTER_VIZ_INSTANCES"  # the folder of the pointers; tests have one of their own
 ADDRESS = ("CLUSTER_VIZ_HOST", "CLUSTER_VIZ_PORT", "CLUSTER_VIZ_API_PORT")
 ELSEWHERE = ("DATABASE_URL", "REDIS_URL")
-NOTED = (DATA, *ADDRESS, *ELSEWHERE, "CLUSTER_VIZ_LABS")
+NOTED = (DATA, *ADDRESS, *ELSEWHERE, "CLUSTER_VIZ_LABS", "CLUSTER_VIZ_IMAGES")
 
 OWN = frozenset(path.stem for path in (ROOT / "core/management/commands").glob("[a-z]*.py")) - {"up"}
 # Those that make a login may come first: a machine that others can reach does not start without one.

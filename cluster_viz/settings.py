@@ -119,6 +119,8 @@ KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")
 
 # Labs of one's own, besides those that ship (core.labs.loading.registry).
 LABS = [Path(folder)] if (folder := os.environ.get("CLUSTER_VIZ_LABS")) else []
+# Image descriptions for every new cluster (core.engine.creation.server_images).
+IMAGES = Path(folder) if (folder := os.environ.get("CLUSTER_VIZ_IMAGES")) else None
 
 # SQLite: IMMEDIATE, because a deferred transaction that reads first fails with "database is locked" the moment another
 # process writes; FULL, because the simulated etcd promises that what it acknowledged survives a power cut.

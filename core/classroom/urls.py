@@ -3,7 +3,16 @@
 from django.contrib.auth.views import LogoutView
 from django.urls import path
 
-from core.classroom import course_views, gradebook_views, load_views, roster_views, student_views, views, written_views
+from core.classroom import (
+    course_views,
+    gradebook_views,
+    image_views,
+    load_views,
+    roster_views,
+    student_views,
+    views,
+    written_views,
+)
 from core.classroom.access_views import Login, embedded, shared
 from core.classroom.room import views as room_views
 from core.classroom.room.ballot import ballot
@@ -25,6 +34,7 @@ urlpatterns = [
     path("class/<slug:code>/do/<slug:deed>", views.do, name="do-class"),
     path("class/<slug:code>/results.<slug:form>", views.results, name="results"),
     path("class/<slug:code>/settings/", course_views.class_settings, name="class-settings"),
+    path("class/<slug:code>/images/", image_views.class_images, name="class-images"),
     path("class/<slug:code>/assignments/", course_views.assignment_list, name="assignments"),
     path("class/<slug:code>/assignments/<int:number>/", course_views.assignment_page, name="assignment"),
     path("class/<slug:code>/gradebook/", gradebook_views.page, name="gradebook"),

@@ -19,6 +19,8 @@ class Course(models.Model):
     time_zone = models.CharField(max_length=64, default="UTC", help_text="IANA name; dates are entered and shown in it")
     teacher = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL)
     is_roster_only = models.BooleanField(default=False, help_text="nobody can join by choosing a name")
+    images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
+    has_known_images_only = models.BooleanField(default=False, help_text="its labs cannot pull unknown images")
     current = models.ForeignKey(
         "Classroom",
         null=True,

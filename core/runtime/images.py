@@ -140,7 +140,7 @@ def find_description(reference: str, find: Find, find_shared: Find = nothing_fou
     shipped = shipped_descriptions().get(_repository(parsed), "")
     if resolve(reference).known and not shipped:
         return ""
-    return description_in(find, parsed.repository) or description_in(find_shared, parsed.repository) or shipped
+    return description_in(find, find_shared, parsed.repository) or shipped
 
 
 def pull(reference: str, description: str = "", logins: Iterable[str] = ()) -> Image:

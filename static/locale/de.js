@@ -234,6 +234,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} Neustart",
 "{count} Neustarts"
 ],
+"stand-in": "Platzhalter",
 "three letters\u0004cpu": "CPU",
 "creating {pod}": "erstellt {pod}",
 "heartbeat {time} ago": "Heartbeat vor {time}",

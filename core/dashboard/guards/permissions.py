@@ -26,7 +26,9 @@ BY_ROUTE: Mapping[str, Permission] = {
     **dict.fromkeys(
         ("classes", "class", "do-class", "projector", "results", "student", "own-labs", "admin"), Permission.TEACH
     ),
-    **dict.fromkeys(("assignments", "assignment", "class-settings", "gradebook", "gradebook-csv"), Permission.TEACH),
+    **dict.fromkeys(
+        ("assignments", "assignment", "class-images", "class-settings", "gradebook", "gradebook-csv"), Permission.TEACH
+    ),
     **dict.fromkeys(("students", "import-roster", "access-words", "student-run"), Permission.TEACH),
     **dict.fromkeys(("open-assignment", "wait-for-cluster", "hand-in-assignment"), Permission.ENTER),
     **dict.fromkeys(("own-labs-zip", "written-answers", "class-load"), Permission.TEACH),

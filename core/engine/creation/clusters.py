@@ -4,6 +4,7 @@ import time
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 
+from django.conf import settings
 from django.db import IntegrityError, transaction
 
 from core.apiserver.access.bootstrap import bootstrap_objects
@@ -11,6 +12,7 @@ from core.apiserver.server import ApiServer
 from core.engine import pacing
 from core.engine.clock import Clock, ManualClock, WallClock
 from core.engine.creation import kubeadm_init
+from core.engine.creation.server_images import read_descriptions
 from core.engine.history import checkpoints
 from core.engine.lifecycle import kubeconfigs
 from core.engine.lifecycle.checkpoint import empty
@@ -41,6 +43,7 @@ from core.kubeadm.objects import init_objects
 from core.language import noted
 from core.models import Cluster, Component, EtcdMember, maker
 from core.models.turns import turn
+from core.runtime.descriptions.configmaps import SERVER, shared_configmaps
 
 __all__ = [
     "CONTROL_PLANE", "MEMBERS", "NAME_MAX", "NAME_PATTERN", "SEEDS", "TAKEN", "WORKERS",
@@ -62,16 +65,20 @@ def create(
     start: float | None = None,
     clock: Clock | None = None,
     has_kubeconfig: bool = True,
+    known_images_only: bool = False,
 ) -> Cluster:
     """A new cluster with its etcd members, components and first objects. Raises BadCluster.
 
     without   add-ons to leave out (`core.kube.addons`)
     start     virtual time it begins at (seconds since the Unix epoch); default: the wall clock
+    known_images_only  an image that is neither in the catalog nor described cannot be pulled
     """
     check(name, members, workers, profile, seed, layout)
     for addon in without:
         if addon not in ADDONS:
             raise BadCluster(BAD_ADDON.format(addon=addon[:NAME_MAX], names=", ".join(ADDONS)))
+    shared = shared_configmaps(SERVER, read_descriptions(settings.IMAGES), known_images_only=known_images_only)
+    images = [("configmaps", configmap) for configmap in shared]
     wall = time.time()
     begins = wall if start is None else start
     with turn(), transaction.atomic():  # a worker that saw only some of the first objects would create the others too
@@ -97,9 +104,10 @@ def create(
         if clock is None:
             pacing.begin(cluster, wall)
         if not cluster.is_kubeadm:
-            _create_objects(cluster, bootstrap_objects(without=cluster.missing_addons), clock or WallClock())
+            objects = [*bootstrap_objects(without=cluster.missing_addons), *images]
+            _create_objects(cluster, objects, clock or WallClock())
     if cluster.is_kubeadm:
-        _init_with_kubeadm(cluster, members, workers, clock)
+        _init_with_kubeadm(cluster, members, workers, clock, images)
     cluster.refresh_from_db()
     announce_creation(cluster)
     if has_kubeconfig:
@@ -107,11 +115,13 @@ def create(
     return cluster
 
 
-def _init_with_kubeadm(cluster: Cluster, members: int, workers: int, clock: Clock | None) -> None:
+def _init_with_kubeadm(
+    cluster: Cluster, members: int, workers: int, clock: Clock | None, images: Iterable[tuple[str, Obj]]
+) -> None:
     """Boot the control plane of a paused cluster, add the workers, and start the clock."""
     config = config_of(cluster)
     try:
-        objects = [*bootstrap_objects(API_ADDRESS, without=cluster.missing_addons), *init_objects(config)]
+        objects = [*bootstrap_objects(API_ADDRESS, without=cluster.missing_addons), *init_objects(config), *images]
         _create_objects(cluster, objects, ManualClock(config.created))
         kubeadm_init.boot(cluster, members, (clock or WallClock()).wall)
         kubeadm_init.start(cluster, workers)

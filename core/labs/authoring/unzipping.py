@@ -17,6 +17,7 @@ from core.labs.loading.registry import BAD_NAME, NAME, PARTS
 from core.labs.parsing.fields import BYTES_MAX
 from core.labs.parsing.pictures import PICTURE_MAX, SUFFIXES, comparable
 from core.language import phrase
+from core.runtime.descriptions.configmaps import name_in
 
 PACKED_MAX = 4 * 1024 * 1024
 UNPACKED_MAX = 4 * 1024 * 1024
@@ -115,8 +116,8 @@ def _refusal(shown: str, name: str, info: zipfile.ZipInfo) -> str:
         return NO_FILE.format(name=shown)
     if info.compress_type not in METHODS:
         return BAD_METHOD.format(name=shown)
-    if name not in PARTS and not name.endswith((".txt", *SUFFIXES)):
-        return NO_PART.format(name=shown, parts=", ".join(PARTS))
+    if name not in PARTS and not name_in(name) and not name.endswith((".txt", *SUFFIXES)):
+        return NO_PART.format(name=shown, parts=", ".join((*PARTS, "image.NAME.toml")))
     return NAME_TOO_LONG.format(name=shown, most=FILE_NAME_MAX) if len(name.encode()) > FILE_NAME_MAX else ""
 
 

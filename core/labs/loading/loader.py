@@ -19,6 +19,7 @@ from core.kube.objects import Obj
 from core.kubectl.manifest.checking import check
 from core.kubectl.manifest.documents import read
 from core.labs.loading.format import Format, formats, kind_of
+from core.labs.loading.images import read_descriptions
 from core.labs.loading.lesson import LESSON, STEPS_MAX, LessonReader
 from core.labs.loading.translatable import texts_of
 from core.labs.model import hidden_parts
@@ -29,6 +30,7 @@ from core.labs.parsing.problems import BadLab, Problems
 from core.labs.parsing.sections import split_card
 from core.labs.parsing.translations import Text, read_translations
 from core.labs.steps import Broken, Diagnose, Step
+from core.runtime.descriptions.configmaps import LAB, shared_configmaps
 
 __all__ = [
     "CARD",
@@ -91,6 +93,7 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
     with problems.collecting():
         _, manifest, line = split_card(card_text)
         objects = files.objects(CARD, manifest, line, partial(read_objects, CARD))
+    images = read_descriptions(folder, problems)
     if card is None:
         return None
     defaults = Presentation.read(card)
@@ -104,9 +107,9 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
         misconceptions=tuple(_misconception(fields, steps) for fields in card.inner("misconceptions", [])),
         sentences=card.texts("sentences", []),
         fog=card.texts("fog", []),
-        beginning=_beginning(card, objects),
+        beginning=_beginning(card, (*shared_configmaps(LAB, images), *objects)),
         steps=steps,
-        edition=sha256(f"{card_text}{lesson}".encode()).hexdigest()[:12],
+        edition=sha256("".join([card_text, lesson, *images.values()]).encode()).hexdigest()[:12],
         kind=kind_of(steps),
         pictures=reader.pictures,
     )

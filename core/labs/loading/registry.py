@@ -20,6 +20,7 @@ from django.http import Http404
 from core.labs.kinds import LAB
 from core.labs.loading.curriculum import ORDER
 from core.labs.loading.format import catalog_folder, formats
+from core.labs.loading.images import description_files
 from core.labs.loading.loader import CARD, LESSON, folder_slug, lab_name, read_lab
 from core.labs.model.lab import Lab
 from core.labs.parsing.fields import BadLab, find_file
@@ -178,6 +179,7 @@ def _written(folder: Path) -> tuple[int, ...]:
     The times of its folders follow. They change when a picture is added.
     """
     files = [_modified(f"{folder}/{name}") or _modified(find_file(folder, name)) for name in PARTS]
+    files += map(_modified, description_files(folder))
     return (*files, *(_modified(path) for path, _, _ in islice(os.walk(folder), FOLDERS_MAX)))
 
 

@@ -54,6 +54,11 @@ def add_create_options(create: ArgumentParser) -> None:
         help="leave out an add-on: `metrics-server`, `cloud` or `ingress`; separate several with commas",
     )
     create.add_argument(
+        "--known-images-only",
+        action="store_true",
+        help="fail the pull of every image that is neither in the catalog nor described",
+    )
+    create.add_argument(
         "--seed", type=int, default=0, metavar="N", help="seed for the cluster's random choices (default: 0)"
     )
 
@@ -122,6 +127,7 @@ class Command(ClusterCommand):
             seed=options["seed"],
             layout=options["layout"],
             without=[addon.strip() for given in options["without"] for addon in given.split(",")],
+            known_images_only=options["known_images_only"],
         )
         members = "control plane nodes" if cluster.is_kubeadm else "etcd members"
         size = f"{options['members']} {members}, {options['workers']} workers"

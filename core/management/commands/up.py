@@ -21,8 +21,10 @@ from cluster_viz.environment import count, port, unusable
 from core.classroom.retention import forget_the_old
 from core.classroom.scores import record_missing
 from core.dashboard.preloading import preload
+from core.engine.creation.server_images import read_descriptions
 from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import keep_all
+from core.engine.lifecycle.shape import BadCluster
 from core.engine.lifecycle.suspension import resume_clocks
 from core.hosting.logins import unused_logins_warning
 from core.management.commands.demo import create_if_missing
@@ -38,6 +40,16 @@ ROLES = ("web", "control-plane", "nodes", "beat")
 MAKE_VARIABLES = {"--data": "DATA", "--port": "PORT", "--api-port": "API_PORT"}
 DATA_IN_HELP = ".data" if paths.IS_CHECKOUT else str(paths.DEFAULT_DATA).replace("%", "%%")
 OR_ANOTHER = "stop it first, or choose another --data, --port and --api-port"
+
+
+def _checked_images(folder: Path) -> Path:
+    if not folder.is_dir():
+        raise CommandError(f"--images: {folder} is not a folder")
+    try:
+        read_descriptions(folder)
+    except BadCluster as error:
+        raise CommandError(f"--images: {error}") from None
+    return folder
 
 
 class Command(BaseCommand):
@@ -59,6 +71,7 @@ class Command(BaseCommand):
             "--data", metavar="FOLDER", help=f"folder for the database and all other state (default: {DATA_IN_HELP})"
         )
         parser.add_argument("--labs", metavar="FOLDER", help="folder that contains your own labs")
+        parser.add_argument("--images", metavar="FOLDER", help="folder with image descriptions for every new cluster")
         parser.add_argument(
             "--role",
             choices=ROLES,
@@ -185,6 +198,8 @@ class Command(BaseCommand):
             if not folder.is_dir():
                 raise CommandError(f"--labs: {folder} is not a folder")
             wanted["CLUSTER_VIZ_LABS"] = (folder, settings.LABS[0] if settings.LABS else "")
+        if images := options["images"] or settings.IMAGES:
+            wanted["CLUSTER_VIZ_IMAGES"] = (_checked_images(Path(images).expanduser().resolve()), settings.IMAGES)
         changed = {name: str(value) for name, (value, current) in wanted.items() if value and value != current}
         if changed:
             os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], os.environ | changed)

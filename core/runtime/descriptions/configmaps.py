@@ -1,12 +1,22 @@
-"""The ConfigMaps that hold descriptions. Those in `kube-public` apply to the whole cluster. Pure."""
+"""The ConfigMaps that hold descriptions. Pure.
 
+`image.NAME` describes one image for its namespace. In `kube-public`, `images.SOURCE` holds those that a lab, a class or the
+server gave the whole cluster, so that its forks and exports have them too.
+"""
+
+import re
 from collections.abc import Callable, Mapping
 
 from core.kube.objects import Obj
-from core.runtime.descriptions.parser import KEY, SIZE_MAX, configmap_name
+from core.runtime.descriptions.parser import KEY, PREFIX, SIZE_MAX, configmap_name, parse
 
 SHARED_NAMESPACE = "kube-public"
-POLICY, POLICY_KEY, REFUSE = "image-policy", "unknown-images", "refuse"
+LAB, CLASS, SERVER = SOURCES = ("images.lab", "images.class", "images.server")
+"""The shared ConfigMaps, of which an earlier one wins."""
+POLICY_KEY, REFUSE = "unknown-images", "refuse"
+SUFFIX = ".toml"
+NAME = re.compile(r"[a-z0-9]([a-z0-9._-]{0,98}[a-z0-9])?")
+SOURCE_MAX = 256 << 10  # characters of all descriptions of one source
 
 Find = Callable[[str, str], Obj | None]
 """(resource, name) → the object in one namespace."""
@@ -16,30 +26,40 @@ def nothing_found(resource: str, name: str) -> None:
     """A namespace without objects."""
 
 
-def description_in(find: Find, repository: str) -> str:
-    """Return the description that a namespace has for a repository, or nothing."""
-    return _value(find, configmap_name(repository), KEY)[: SIZE_MAX + 1]
+def description_in(find: Find, find_shared: Find, repository: str) -> str:
+    """Return the description that a namespace or else the cluster has for a repository, or nothing."""
+    name = configmap_name(repository)
+    shared = (_value(find_shared, source, name + SUFFIX) for source in SOURCES)
+    return (_value(find, name, KEY) or next(filter(None, shared), ""))[: SIZE_MAX + 1]
 
 
 def refuses_unknown_images(find_shared: Find) -> bool:
     """Return whether only the images of the catalog and described images exist in a cluster."""
-    return _value(find_shared, POLICY, POLICY_KEY) == REFUSE
+    return any(_value(find_shared, source, POLICY_KEY) == REFUSE for source in SOURCES)
 
 
-def shared_configmaps(descriptions: Mapping[str, str], *, known_images_only: bool = False) -> list[Obj]:
-    """Return the ConfigMaps that give a cluster descriptions, by the last part of each image's name, and its policy."""
-    contents = {configmap_name(name): {KEY: text} for name, text in descriptions.items()}
+def name_in(file_name: str) -> str:
+    """Return the last part of an image's name from a file name such as `image.shop.toml`, or nothing for another file."""
+    is_description = file_name.startswith(PREFIX) and file_name.endswith(SUFFIX)
+    return file_name[len(PREFIX) : -len(SUFFIX)] if is_description else ""
+
+
+def check_description(name: str, text: str, others: Mapping[str, str]) -> None:
+    """Raise ValueError unless a source that has `others` can also have this description."""
+    if not NAME.fullmatch(name) or ".." in name:
+        raise ValueError('the name must be the last part of an image\'s name, such as "shop" for acme/shop:1')
+    if len(text) + sum(map(len, others.values())) > SOURCE_MAX:
+        raise ValueError(f"all descriptions together can have {SOURCE_MAX >> 10} KiB")
+    parse(text)
+
+
+def shared_configmaps(source: str, descriptions: Mapping[str, str], *, known_images_only: bool = False) -> list[Obj]:
+    """Return the ConfigMap of a source, if it has any content. `descriptions` are by the last part of the image's name."""
+    data = {configmap_name(name) + SUFFIX: text or "\n" for name, text in descriptions.items()}
     if known_images_only:
-        contents[POLICY] = {POLICY_KEY: REFUSE}
-    return [
-        {
-            "apiVersion": "v1",
-            "kind": "ConfigMap",
-            "metadata": {"name": name, "namespace": SHARED_NAMESPACE},
-            "data": data,
-        }
-        for name, data in contents.items()
-    ]
+        data[POLICY_KEY] = REFUSE
+    metadata = {"name": source, "namespace": SHARED_NAMESPACE}
+    return [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}] if data else []
 
 
 def _value(find: Find, name: str, key: str) -> str:
