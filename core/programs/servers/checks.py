@@ -1,9 +1,11 @@
 """The tools with which probes and tests check a server: podcli, grpc_health_probe, pg_isready and the SQL clients."""
 
+from contextlib import suppress
+
 from core.kernel.calls import System
 from core.kube.go.flags import Syntax
 from core.programs.options import parse
-from core.programs.servers import golang, standin, web
+from core.programs.servers import golang, logins, standin, web
 from core.programs.servers.lifecycle import log, port_of
 
 MYSQL_OPTIONS = {"host": "h:", "port": "P:", "user": "u:", "execute": "e:", "silent": "s", "protocol": "protocol:"}
@@ -81,7 +83,7 @@ def sql_client(system: System) -> int:
     given = standin.option(["", *words], "--port", "-p" if is_postgres else "-P")
     port = port_of(given) or (5432 if is_postgres else 3306)
     if not host or host.startswith("/") or not (problem := _connection_problem(system, host, port, 127)):
-        return standin.own_tool(system)
+        return 1 if not is_postgres and _is_denied(system, f"{host}:{port}") else standin.own_tool(system)
     is_unknown, is_refused = "lookup" in problem, "refused" in problem
     if is_postgres:
         why = f'connection to server at "{host}", port {port} failed: Connection {"refused" if is_refused else "timed out"}'
@@ -91,6 +93,20 @@ def sql_client(system: System) -> int:
     why = f"ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port}' ({111 if is_refused else 110})"
     log(system, f"ERROR 2005 (HY000): Unknown MySQL server host '{host}' (-2)" if is_unknown else why)
     return 1
+
+
+def _is_denied(system: System, address: str) -> bool:
+    """Check a password on mysql's command line or in MYSQL_PWD, and print the error if it is wrong."""
+    words = [part for word in system.argv for part in ((word[:2], word[2:]) if word[:2] == "-u" else (word,)) if part]
+    user = standin.option(words, "-u", "--user") or "root"
+    given = (word.removeprefix(flag) for word in words for flag in ("-p", "--password=") if word.startswith(flag))
+    password = next(given, system.env.get("MYSQL_PWD", ""))
+    with suppress(web.FetchError):
+        if password and logins.is_denied(system, address, user, password):
+            client = "localhost" if address.startswith((":", "localhost:", "127.")) else system.address
+            log(system, f"ERROR 1045 (28000): Access denied for user '{user}'@'{client}' (using password: YES)")
+            return True
+    return False
 
 
 def _connection_problem(system: System, host: str, port: int, timeout: float) -> str:

@@ -7,7 +7,7 @@ from itertools import accumulate
 from core.kernel.calls import System
 from core.kernel.errors import SystemCallError
 from core.kernel.filesystem import EXECUTE, WRITE
-from core.programs.servers import standin
+from core.programs.servers import logins, standin
 from core.programs.servers.entrypoints import (
     become,
     check_variables,
@@ -17,7 +17,7 @@ from core.programs.servers.entrypoints import (
     refuse,
     starts_server,
 )
-from core.programs.servers.lifecycle import is_running, port_of
+from core.programs.servers.lifecycle import is_running, port_of, publish
 
 LOST_AND_FOUND = "lost+found"
 POSTGRES_MARK, MYSQL_MARK, MONGO_MARK = "PG_VERSION", "mysql", "WiredTiger"
@@ -82,12 +82,15 @@ def mysql_entrypoint(system: System) -> None:
         if not system.kind_of(f"{directory}/{MYSQL_MARK}"):
             check_variables(system, env)
             _initialize_mysql(system, directory, command)
+            system.write_file(f"{directory}/{logins.ACCOUNTS_FILE}", logins.accounts_of(env), permissions=0o600)
     execute(system, command)
 
 
 def mysqld(system: System) -> int:
     """Listen on the port of the arguments, or on the usual ones."""
     port = port_of(standin.option(system.argv, "-P", "--port") or system.env.get("MYSQL_TCP_PORT", ""))
+    if not is_running(system):
+        publish(system, accounts=logins.read_accounts(system, standin.option(system.argv, "--datadir") or MYSQL_DATA))
     usual = system.spec.application["ports"]
     taken = "[ERROR] Can't start server: Bind on TCP/IP port: Address already in use"
     return standin.serve(system, [port, *(each for each in usual[1:] if each != port)] if port else usual, taken)

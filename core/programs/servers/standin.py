@@ -7,7 +7,7 @@ from core.kernel.calls import System
 from core.kernel.calls.processes import CONTAINER, KUBELET
 from core.kernel.errors import Errno, SystemCallError
 from core.programs.assumptions import is_deliberately_wrong, is_unknown_image, report
-from core.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, described, listening, web
+from core.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, described, listening, logins, web
 from core.programs.servers.entrypoints import refuse
 from core.programs.servers.lifecycle import is_running, log
 from core.programs.shell.lookahead import is_in_middle_of_script
@@ -94,9 +94,15 @@ def connection(system: System) -> None:
     if "responses" in system.spec.application:  # stored listeners of described servers can name this program
         described.connection(system)
     elif (request := web.receive(system, lambda _: web.text(_notice(system), 400))) is not None:
+        if request.target == logins.LOGIN_PATH:
+            web.send(system, request, web.text("", logins.status_of_login(system, request.body)))
+            return
         is_grpc = request.target == web.GRPC_HEALTH
         body = web.SERVING if is_grpc else f"{_notice(system)}\nPod: {system.spec.hostname}\n"
         status = 404 if is_deliberately_wrong(request.path) else 200
+        database = system.spec.application.get("database")
+        if database and request.path.endswith(("/", ".php")) and not logins.reaches_database(system, database):
+            body, status = database["error"], 500
         web.send(system, request, web.text(body, status))
         log(system, f"{request.method} {request.target} {status}", 1)
 

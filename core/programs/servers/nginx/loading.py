@@ -189,6 +189,7 @@ def _worker(system: System, config: Config) -> list[int] | None:
 def _check_temporary_directories(system: System, config: Config, worker: list[int] | None) -> None:
     """nginx creates them. The simulator only checks that it could, because it never stores anything there."""
     paths = [config.all[name][0].args[0] if name in config.all else path for name, path in TEMPORARY.items()]
+    paths += [each.args[0].rstrip("/") for each in config.ignored if each.name.endswith("_cache_path") and each.args]
     writable: set[str] = set()
     for path in paths if "http" in config.all else ():
         if (parent := dirname(path := join(PREFIX, path))) not in writable:
