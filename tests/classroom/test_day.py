@@ -79,7 +79,7 @@ def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser
     page.set_default_timeout(90_000)
     teacher = Teacher(page)
     page.goto(f"http://127.0.0.1:{machine.port}/")
-    teacher.press("Teach a class")
+    teacher.press("Classes")
     page.get_by_role("combobox", name="First lab").select_option("why-three")
     teacher.press("Open a class")
     code = page.locator(".typed-code").inner_text()
