@@ -350,6 +350,8 @@ def test_a_class(visit: Visit) -> None:
     teacher.judge("classroom/gradebook.html")
     teacher.press(".class-tabs [href$='/written-answers/']", "[href$='/written-answers/'][aria-current]")
     teacher.judge("classroom/written_answers.html")
+    teacher.press(".class-tabs [href$='/images/']", "[name=has_known_images_only]")
+    teacher.judge("classroom/images.html")
     teacher.press(".class-tabs [href$='/settings/']", "[name=is_roster_only]")
     teacher.judge("classroom/settings.html")
     teacher.page.goto(f"class/{code}/projector/")
