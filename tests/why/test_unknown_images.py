@@ -7,6 +7,7 @@ import yaml
 
 from core.dashboard.feed import compact
 from core.dashboard.inspect.editor.panel import apply
+from core.runtime.descriptions.configmaps import SERVER, shared_configmaps
 from tests.dashboard.demo import moment_of
 from tests.kubectl.virtual import run_kubectl
 from tests.why.asked import asked
@@ -85,3 +86,22 @@ def test_the_offered_description_replaces_the_stand_in(world):
     assert why(world, "pod/default/after") == ""
     wrong = yaml.safe_load(manifest) | {"data": {"image.toml": "\nport = 81"}}
     assert "line 2: port is an unknown key" in kubectl(world, "apply -f -", stdin=yaml.dump(wrong).encode())
+
+
+def test_why_says_that_a_cluster_has_only_known_images(world):
+    for configmap in shared_configmaps(SERVER, {}, known_images_only=True):
+        world.create("configmaps", configmap)
+    create_pod(world, "refused")
+    world.run(10)
+    text = why(world, "pod/default/refused")
+    assert "In this cluster, only images that are in the catalog or described exist" in text
+
+
+def test_a_debug_container_does_not_make_its_pod_a_stand_in(world):
+    kubectl(world, "run web --image=nginx")
+    world.run(10)
+    kubectl(world, "debug web --image=rockylinux:9 -- sleep 999")
+    world.run(10)
+    pod = world.get("pods", "default", "web")
+    assert "running" in pod["status"]["ephemeralContainerStatuses"][0]["state"]
+    assert "stand_in" not in compact.pod(pod)

@@ -87,5 +87,6 @@ def conditions_of(
 
 
 def _has_unknown_image(slot: Slot) -> bool:
-    record = slot.record
+    """A debug container does not make its Pod a stand-in."""
+    record = None if slot.kind is Kind.EPHEMERAL else slot.record
     return record is not None and not record.config.image_description and not resolve(record.image).known
