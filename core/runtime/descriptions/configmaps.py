@@ -48,6 +48,8 @@ def check_description(name: str, text: str, others: Mapping[str, str]) -> None:
     """Raise ValueError unless a source that has `others` can also have this description."""
     if not NAME.fullmatch(name) or ".." in name:
         raise ValueError('the name must be the last part of an image\'s name, such as "shop" for acme/shop:1')
+    if same := [other for other in others if other != name and configmap_name(other) == configmap_name(name)]:
+        raise ValueError(f'the names "{same[0]}" and "{name}" share one description; keep only one of them')
     if len(text) + sum(map(len, others.values())) > SOURCE_MAX:
         raise ValueError(f"all descriptions together can have {SOURCE_MAX >> 10} KiB")
     parse(text)
