@@ -5,6 +5,9 @@ from django.db import models
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
 
+INTERNALS = "internals"
+"""The key in `LabRun.fog` with which a drill hides the state of processes, machines and etcd members, and the faults."""
+
 
 class LabRun(models.Model):
     """One run of a lab, in a cluster of its own. All that a student did is here as soon as it is done."""

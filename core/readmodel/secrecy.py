@@ -11,11 +11,10 @@ from core.journal import events
 from core.journal.happening import Happening
 from core.language import noted
 from core.models import State
+from core.models.labs import INTERNALS as INTERNALS
 
 EXPLANATIONS = "explanations"
 """Everything that interprets the cluster or copies it: *Why?*, packets, predictions, forks and exports."""
-INTERNALS = "internals"
-"""The state of every process, machine and etcd member, and the active faults."""
 
 UNTIL_DEBRIEF = noted("hidden until the debrief of this drill")
 CLOSED = noted("this could give the cause away, so it is unavailable until the debrief of this drill")

@@ -5,6 +5,8 @@ import json
 import pytest
 
 from core.faults import act
+from core.models import LabRun
+from core.readmodel.secrecy import INTERNALS, UNTIL_DEBRIEF
 from tests.metrics.pages import Page, scrape
 from tests.nodes.etcd import etcd_world, succeed
 from tests.world import World
@@ -38,6 +40,14 @@ def test_an_election_is_counted_and_a_restart_resets_the_count(world, api):
     fault(world, "restart", "etcd-0")
     assert (values(api, "has_leader"), values(api, "leader_changes_seen_total")) == ([1, 1, 1], [1, 2, 2])
     assert api.get(f"{PATH}/etcd-9").code == 404
+
+
+def test_a_drill_hides_running_and_stopped_members_alike(world, api):
+    fault(world, "kill", "etcd-0")
+    run = LabRun.objects.create(cluster=world.cluster, lab="drill", fog={INTERNALS: UNTIL_DEBRIEF})
+    assert [api.get(f"{PATH}/{member}").code for member in MEMBERS] == [403, 403, 403]
+    run.delete()
+    assert [api.get(f"{PATH}/{member}").code for member in MEMBERS] == [503, 200, 200]
 
 
 def test_a_member_that_is_cut_off_has_no_leader_and_falls_behind(world, api):

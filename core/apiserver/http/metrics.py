@@ -12,12 +12,15 @@ from core.apiserver.http.directory import Entry
 from core.apiserver.server import ApiServer
 from core.etcd import space
 from core.etcd.metrics import member_metrics
+from core.kube.errors import Forbidden
 from core.metrics import kube_state
 from core.metrics.exposition import Family, Sample, render, single
 from core.models import Cluster
+from core.models.labs import INTERNALS, LabRun
 
 OWN_NOTICE = "request durations are not measured"
 STATE_NOTICE = "the API server computes these series; in a real cluster, a Deployment of kube-state-metrics serves them"
+HIDDEN = "cluster-viz: this page shows the state of an etcd member, so it is hidden until the diagnosis of this drill"
 BUILD_LABELS = {
     "build_date": "buildDate",
     "compiler": "compiler",
@@ -43,9 +46,16 @@ def page(entry: Entry, path: tuple[str, ...], version: Mapping[str, str]) -> str
         case ("cluster-viz", "kube-state-metrics"):
             return render(kube_state.families(server.cache.all, server.offset(entry.cluster)), STATE_NOTICE)
         case ("cluster-viz", "etcd", member):
-            return member_metrics(Cluster.read(server.cluster_id), member)
+            return _etcd(server.cluster_id, member)
         case _:
             return None
+
+
+def _etcd(cluster_id: int, member: str) -> str:
+    """Raises Forbidden while a drill hides the members."""
+    if any(INTERNALS in run.fog for run in LabRun.objects.filter(cluster_id=cluster_id)):
+        raise Forbidden(HIDDEN)
+    return member_metrics(Cluster.read(cluster_id), member)
 
 
 def _own(server: ApiServer, version: Mapping[str, str]) -> Iterator[Family]:
