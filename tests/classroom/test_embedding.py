@@ -20,7 +20,9 @@ FORBIDDEN = "frame-ancestors 'none'"
 
 
 def ancestors(response: Any) -> str:
-    return str(response.headers["Content-Security-Policy"].rpartition("; ")[2])
+    directives = response.headers["Content-Security-Policy"].split("; ")
+    (found,) = (each for each in directives if each.startswith("frame-ancestors "))
+    return str(found)
 
 
 def test_origins_are_normalized_recorded_and_need_no_public_url(tmp_path: Path) -> None:
