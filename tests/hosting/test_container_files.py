@@ -52,7 +52,8 @@ def test_the_build_context_is_what_the_wheel_needs():
     lines = [line for line in (ROOT / ".dockerignore").read_text().splitlines() if not line.startswith("#")]
     hatch = PROJECT["tool"]["hatch"]
     files = ["pyproject.toml", "requirements.txt", PROJECT["project"]["readme"]]
-    needed = {*files, hatch["metadata"]["hooks"]["custom"]["path"], *hatch["build"]["targets"]["wheel"]["only-include"]}
+    wheel = hatch["build"]["targets"]["wheel"]
+    needed = {*files, hatch["metadata"]["hooks"]["custom"]["path"], *wheel["only-include"], *wheel["force-include"]}
     assert lines[0] == "*"
     assert {line[1:] for line in lines if line.startswith("!")} == needed
 
