@@ -49,6 +49,8 @@ class Route(NamedTuple):
     pod_name  the Pod as `namespace/name`, also if its node is down
     is_prepaid  the server was already charged for the CPU time of the request
     handshake   the microseconds that connecting takes because of injected faults
+    via       the Ingress or Gateway that chose it, as `Kind/namespace/name`
+    policy    the NetworkPolicies that drop the connection, as `namespace/name`, separated by commas
     """
 
     error: Errno | None = None
@@ -63,6 +65,8 @@ class Route(NamedTuple):
     pod_name: str = ""
     is_prepaid: bool = False
     handshake: int = 0
+    via: str = ""
+    policy: str = ""
 
 
 class Transit(NamedTuple):
@@ -108,7 +112,10 @@ class Certificate(NamedTuple):
 
 
 class Exchange(NamedTuple):
-    """A finished connection. `status` is that of an HTTP response, or 0. It stands for `weight` equal ones."""
+    """A finished connection. `status` is that of an HTTP response, or 0. It stands for `weight` equal ones.
+
+    `via` and `policy` are those of its `Route`.
+    """
 
     time: float
     client: str
@@ -118,6 +125,8 @@ class Exchange(NamedTuple):
     status: int
     seconds: float
     weight: int
+    via: str = ""
+    policy: str = ""
 
 
 class Network(Protocol):

@@ -47,6 +47,7 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     client = task.state.open_files[key].connection
     assert client is not None
     client.service, client.builtin = route.service or client.service, route.builtin
+    client.via, client.policy = route.via, route.policy
     client.delay += route.delay
     pod = kernel.pods.get(route.pod)
     client.pod = route.pod_name if pod is None else "" if pod is task.pod and not client.service else pod.name

@@ -96,6 +96,7 @@ class Connection:
     head            the first bytes of the response;  answered  when they arrived
     arrives         the time from which the received data can be read, if an injected fault delays it
     header_changes  `Forward.removed` and `Forward.added`, until the response starts
+    via, policy     those of its `Route`
     """
 
     protocol: str
@@ -116,6 +117,8 @@ class Connection:
     timed_out: bool = False
     arrives: int = 0
     header_changes: list[list[str]] | None = None
+    via: str = ""
+    policy: str = ""
 
 
 @dataclass(slots=True, eq=False)

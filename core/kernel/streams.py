@@ -167,7 +167,8 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
     if task is not kernel.outside:  # a loop cannot have repeated a slow request, but outside clients do not wait
         weight = min(weight, max(kernel.sample_period // max(took, 1), 1))
     names = task.pod.name, connection.pod, connection.service
-    kernel.network.count(Exchange(kernel.now / SECOND, *names, outcome, status, took / SECOND, weight))
+    path = connection.via, connection.policy
+    kernel.network.count(Exchange(kernel.now / SECOND, *names, outcome, status, took / SECOND, weight, *path))
 
 
 def _is_linked(kernel: KernelTables, task: Task, other: Task) -> bool:

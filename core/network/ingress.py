@@ -28,11 +28,15 @@ PAGE = (
 
 
 class Backend(NamedTuple):
-    """A port of the Service `namespace/name`, by name or number, and the request target that it gets."""
+    """A port of the Service `namespace/name`, by name or number, and the request target that it gets.
+
+    `via` is the Ingress or Gateway that chose it, as `Kind/namespace/name`.
+    """
 
     service: str
     port: str | int
     target: str
+    via: str = ""
 
 
 class Proxy:
@@ -188,4 +192,4 @@ def _backend(ingress: Obj, backend: Obj, target: str) -> Backend:
     service = backend.get("service") or {}
     port = service.get("port") or {}
     name = f"{key_of(ingress).namespace}/{service.get('name', '')}"
-    return Backend(name, port.get("name") or port.get("number", 0), target)
+    return Backend(name, port.get("name") or port.get("number", 0), target, f"Ingress/{key_of(ingress)}")

@@ -61,7 +61,8 @@ class LoadSamples:
         except SystemCallError as error:
             outcome = OUTCOMES.get(error.errno, UNREACHABLE)
             took = TIMEOUT if outcome == TIMED_OUT else route.delay / SECOND
-            self.network.count(Exchange(now, "", route.pod_name, str(service), outcome, 0, took, weight))
+            failed = Exchange(now, "", route.pod_name, str(service), outcome, 0, took, weight, policy=route.policy)
+            self.network.count(failed)
             return
         if route.port in NOT_HTTP:
             stream.close()

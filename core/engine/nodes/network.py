@@ -249,4 +249,5 @@ def _route_of(topology: ClusterTopology, walk: Walk, last: Packet, service: str)
     builtin = "" if sandbox is not None or error else server.name if server else "node"
     delay = LOCAL_DELAY + LINK_DELAY * len(set(walk.wires))
     pod, name = (sandbox.id, sandbox.pod) if sandbox else ("", "")
-    return Route(error, pod, builtin, address, last.port, last.source, service, delay, pod_name=name)
+    policy = ",".join(walk.policies)
+    return Route(error, pod, builtin, address, last.port, last.source, service, delay, pod_name=name, policy=policy)

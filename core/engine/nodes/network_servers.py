@@ -14,7 +14,7 @@ from core.kernel.state import Connection
 from core.kernel.tables import KernelTables
 from core.kube.errors import ApiError
 from core.kube.ingresses import CONTROLLER_ADDRESS
-from core.kube.objects import Obj
+from core.kube.objects import Obj, key_of
 from core.kube.requests import Request
 from core.models import Cluster
 from core.network import dns, gateway, ingress
@@ -183,7 +183,8 @@ class BuiltinServers:
         choice = self.gateways.choose(found, _port(connection), request, client, draw, is_tls=is_tls)
         if isinstance(choice, Response):
             return Reply(choice.encode(request.method))
-        route, status = self._connect(_address(connection), choice.backend, draw)
+        backend = choice.backend._replace(via=f"Gateway/{key_of(found)}")
+        route, status = self._connect(_address(connection), backend, draw)
         fallback = gateway.page(status).encode(request.method)
         return Forward(route, choice.request.encode(), fallback, *response_changes(choice.response_modifiers))
 
@@ -199,7 +200,7 @@ class BuiltinServers:
                 break
         if route.builtin:  # the kernel forwards only to Pods
             route = Route(Errno.ECONNREFUSED)
-        return route._replace(service=backend.service, delay=route.delay + waited, notice=""), status
+        return route._replace(service=backend.service, delay=route.delay + waited, notice="", via=backend.via), status
 
 
 def _certificate_in(secret: Obj | None, host: str) -> Certificate:
