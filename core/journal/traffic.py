@@ -1,10 +1,10 @@
 """Reads the request counts of a cluster, and adds them up. `core.engine.nodes.request_counts` records them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from core.journal.events import Outcome, RequestCount, RequestsCounted
+from core.journal.events import EdgeCount, Outcome, RequestCount, RequestsCounted
 from core.models import JournalEntry
 
 PAGE = 100  # entries that are read at a time
@@ -53,3 +53,42 @@ def totals_of(counts: Iterable[RequestCount]) -> Totals:
         failed += count.requests * (count.outcome != Outcome.SUCCESS)
         millis += count.requests * count.millis
     return Totals(requests, failed, millis / requests if requests else 0.0)
+
+
+def edges_of(entry: RequestsCounted) -> tuple[EdgeCount, ...]:
+    """Return the edges of an entry. For one that was stored without them, they follow from its paths."""
+    if entry.edges:
+        return entry.edges
+    latency = {service: totals_of(counts).millis for service, counts in by_service(entry.counts).items()}
+    edges = []
+    for client, service, _, outcome, requests in entry.paths:
+        if service in latency:
+            failed = requests * (outcome != Outcome.SUCCESS)
+            source = client and f"Pod/{client}"
+            edges.append(EdgeCount(source, "", f"Service/{service}", requests, failed, latency[service]))
+    return tuple(merged_edges(edges))
+
+
+def merged_edges(edges: Iterable[EdgeCount]) -> list[EdgeCount]:
+    """Add up the edges with the same ends. Those with failures come first, and then the busiest."""
+    groups: dict[tuple[str, str, str], list[EdgeCount]] = {}
+    for edge in edges:
+        groups.setdefault(edge[:3], []).append(edge)
+    return sorted(map(sum_of_edges, groups.values()), key=lambda edge: (not edge.failed, -edge.requests, edge))
+
+
+def sum_of_edges(edges: Sequence[EdgeCount]) -> EdgeCount:
+    """Add up one or more edges. The result has the ends of the first."""
+    requests, failed, millis, retries, policy = 0, 0, 0.0, 0, ""
+    for edge in edges:
+        requests += edge.requests
+        failed += edge.failed
+        millis += edge.millis * edge.requests
+        retries += edge.retries
+        policy = edge.policy or policy
+    return EdgeCount(*edges[0][:3], requests, failed, round(millis / max(requests, 1), 2), retries, policy)
+
+
+def edges_in(entries: Iterable[RequestsCounted]) -> list[EdgeCount]:
+    """Add up the edges of several entries."""
+    return merged_edges(edge for entry in entries for edge in edges_of(entry))

@@ -5,10 +5,13 @@ A drill adds two keys to its run's hidden components, each with the reason: `EXP
 """
 
 from collections.abc import Collection
+from dataclasses import replace
+from typing import Any
 
 from core.engine.lifecycle.status import Status
 from core.journal import events
 from core.journal.happening import Happening
+from core.journal.reading import Entry
 from core.language import noted
 from core.models import State
 from core.models.labs import INTERNALS as INTERNALS
@@ -37,6 +40,14 @@ def is_disclosed(event: Happening, hidden: Collection[str]) -> bool:
     if isinstance(event, events.RequestAnswered):
         return not event.actor.startswith("system:") and not (INTERNALS in hidden and event.waits is not None)
     return INTERNALS not in hidden and isinstance(event, OF_ETCD)
+
+
+def redacted(entry: Entry[Any], hidden: Collection[str]) -> Entry[Any]:
+    """Return a disclosed entry without the fields that a drill hides: the NetworkPolicies that dropped requests."""
+    if EXPLANATIONS not in hidden or not isinstance(entry.event, events.RequestsCounted):
+        return entry
+    edges = tuple(edge._replace(policy="") for edge in entry.event.edges)
+    return entry._replace(event=replace(entry.event, edges=edges))
 
 
 def without_internals(status: Status, why: str) -> Status:

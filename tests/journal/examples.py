@@ -15,6 +15,7 @@ from core.journal.events import (
     Depth,
     DrainTurned,
     Dropped,
+    EdgeCount,
     Elected,
     EtcdChanged,
     EventLost,
@@ -85,5 +86,6 @@ EXAMPLES = [
         5.9,
         (RequestCount(5, "default/web", "success", 1.5, 3),),
         (PathCount("default/client", "default/web", "default/web-1", "success", 3),),
+        (EdgeCount("Pod/default/client", "", "Service/default/web", 3, 0, 1.5),),
     ),
 ]  # fmt: skip

@@ -21,6 +21,7 @@ from core.language import retold
 from core.models import Cluster, Revision
 from core.readmodel.hidden_components import hidden_in, is_told, status_shown
 from core.readmodel.history import name_of
+from core.readmodel.secrecy import redacted
 
 BEHIND_MAX = 5000  # changes or entries a browser may be behind and still catch up; beyond, a snapshot is cheaper
 
@@ -42,7 +43,8 @@ def read_batch(server: ApiServer, since: Position, row: Cluster | None = None, d
     changes = server.cache.since(since.revision)
     at = Position(changes[-1].revision if changes else since.revision, cluster.journal_seq)
     if entries and (hidden := hidden_in(cluster.pk)):
-        entries = [entry for entry in entries if is_told(entry.typed().event, hidden)]
+        typed = (entry.typed() for entry in entries)
+        entries = [reading.RawEntry.of(redacted(entry, hidden)) for entry in typed if is_told(entry.event, hidden)]
     made = batch(changes, entries, at, lineage_of(server, changes), server.cache.registry, detail)
     return made | {"now": WallClock().now(cluster)}
 

@@ -20,7 +20,7 @@ from core.journal.reading import Entry, RawEntry, after
 from core.kube.registry import Registry
 from core.models import Cluster
 from core.readmodel.hidden_components import as_shown, hidden_in, is_told
-from core.readmodel.secrecy import INTERNALS
+from core.readmodel.secrecy import INTERNALS, redacted
 
 BATCHES = 25  # in one answer
 AHEAD = 4000  # changes, and entries of the journal, that are looked at for them
@@ -40,7 +40,10 @@ def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
     changes, entries = objects.since(then.revision), after(present.pk, then.seq, AHEAD)
     hidden = hidden_in(present.pk)
     known = min([now, *(found[-1].time for found in (changes, entries) if len(found) == AHEAD)])
-    happened: list[Happened] = [*changes, *(entry for entry in entries if is_told(entry.event, hidden))]
+    happened: list[Happened] = [
+        *changes,
+        *(redacted(entry, hidden) for entry in entries if is_told(entry.event, hidden)),
+    ]
     happened = sorted((one for one in happened if one.time <= known), key=lambda one: one.time)
     slices = [list(some) for _, some in groupby(happened, key=lambda one: int((one.time - time) / step))]
     told = slices[:BATCHES]

@@ -4,8 +4,10 @@ from typing import Any
 
 from core.journal.events import Outcome, RequestsCounted
 from core.journal.reading import Entry, newest
-from core.journal.traffic import counts_between
+from core.journal.traffic import counts_between, edges_of
 from core.models import Cluster
+from core.readmodel.hidden_components import hidden_in
+from core.readmodel.secrecy import redacted
 
 RECENT = 12  # entries from which the diagram computes its first rates
 SERVICES_MAX = 12  # whose history the timeline gets
@@ -16,13 +18,14 @@ Series = dict[str, list[list[float]]]
 
 def on_wire(entry: Entry[RequestsCounted]) -> dict[str, Any]:
     """Return an entry as the browser gets it."""
-    return {"s": entry.seq, **entry.event.to_wire()}
+    return {"s": entry.seq, **entry.event.to_wire(), "edges": list(map(list, edges_of(entry.event)))}
 
 
 def recent_paths(cluster: Cluster) -> list[dict[str, Any]]:
-    """Return the newest entries up to the cluster's journal position, oldest first, with only their paths."""
+    """Return the newest entries up to the cluster's journal position, oldest first, with only paths and edges."""
     found = newest(cluster.pk, [RequestsCounted], RECENT, until=cluster.journal_seq)
-    return [on_wire(entry) | {"counts": []} for entry in reversed(found)]
+    hidden = hidden_in(cluster.pk) if found else {}
+    return [on_wire(redacted(entry, hidden)) | {"counts": []} for entry in reversed(found)]
 
 
 def series(cluster: Cluster, since: float, until: float) -> Series:

@@ -45,7 +45,7 @@ from core.engine.nodes.deleted_volumes import delete_files
 from core.engine.nodes.disks import Disks
 from core.engine.nodes.kubelets import Kubelets
 from core.engine.nodes.machines import machines_of
-from core.engine.nodes.network import ClusterNetwork
+from core.engine.nodes.network import ClusterNetwork, InformedObjects
 from core.engine.nodes.network_servers import ApiForPods
 from core.engine.nodes.provisioning import provision_new
 from core.engine.nodes.request_counts import RequestCounts
@@ -105,7 +105,7 @@ class Host:
         self.agenda: Agenda[Reconciler] = Agenda(clock.now(self.cluster))
         self.outbox = Outbox(lambda wait: self.slow_writes.adopt(wait))
         self.notes = Notes(lambda: self._wants_detail(self.cluster))
-        self.requests = RequestCounts(self.agenda, self._speed)
+        self.requests = RequestCounts(self.agenda, self._speed, InformedObjects(self.informers))
         self.disks = Disks(cluster_id)
         self.contents = Contents(cluster_id)
         self.volumes = Volumes(self.contents, self.disks, AccountFiles(cluster_id))

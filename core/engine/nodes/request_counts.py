@@ -11,25 +11,30 @@ from collections.abc import Callable
 from math import inf
 
 from core.client import Agenda, Reconciler
+from core.engine.nodes.pod_groups import PodGroups
 from core.etcd import Section
-from core.journal.events import Outcome, PathCount, RequestCount, RequestsCounted
+from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
+from core.journal.traffic import merged_edges
 from core.kernel.interfaces import ANSWERED, Exchange
+from core.network.objects import ListedObjects, Objects
 
 ENTRIES_PER_SECOND = 3  # of wall time
 BURST = 3  # entries that can follow each other without a pause
-PATHS_MAX = 40  # in one entry
+PATHS_MAX, EDGES_MAX = 40, 400  # in one entry
 FIRST_ERROR = 400  # HTTP status
 
 
 class RequestCounts:
     """`speed` returns the pace of the cluster's clock, or 0 if it does not advance by itself."""
 
-    def __init__(self, agenda: Agenda[Reconciler], speed: Callable[[], float]) -> None:
+    def __init__(self, agenda: Agenda[Reconciler], speed: Callable[[], float], objects: Objects | None = None) -> None:
+        self._groups = PodGroups(objects or ListedObjects(lambda resource: ()))
         self._agenda = agenda
         self.speed = speed
         self._requests: Counter[tuple[int, str, str, int]] = Counter()  # by second, Service, outcome and latency class
         self._millis: dict[tuple[int, str, str, int], float] = {}
         self._paths: Counter[tuple[str, str, str, str]] = Counter()
+        self._edges: list[EdgeCount] = []
         self._start, self._end = inf, -inf
         self._next_write = -inf
 
@@ -40,10 +45,26 @@ class RequestCounts:
         outcome, weight, millis = outcome_of(exchange), exchange.weight, exchange.seconds * 1000
         self._start, self._end = min(self._start, exchange.time), max(self._end, exchange.time)
         self._paths[exchange.client, exchange.service, exchange.pod, outcome] += weight
+        self._edges.append(self._edge_of(exchange, outcome))
+        if len(self._edges) > 10 * EDGES_MAX:
+            self._edges = merged_edges(self._edges)[: 5 * EDGES_MAX]
         if exchange.service:
+            self._groups.note_call(exchange.service)
             key = int(exchange.time), exchange.service, outcome, int(millis).bit_length()
             self._requests[key] += weight
             self._millis[key] = self._millis.get(key, 0.0) + millis * weight
+
+    def _edge_of(self, exchange: Exchange, outcome: str) -> EdgeCount:
+        group_of, weight = self._groups.group_of, exchange.weight
+        return EdgeCount(
+            source=exchange.client and group_of(exchange.client, exchange.time),
+            via=exchange.via,
+            target=f"Service/{exchange.service}" if exchange.service else group_of(exchange.pod, exchange.time),
+            requests=weight,
+            failed=weight * (outcome != Outcome.SUCCESS),
+            millis=exchange.seconds * 1000,
+            policy=exchange.policy,
+        )
 
     def is_due(self, now: float) -> bool:
         """Return whether there are counts to write at the virtual time `now`."""
@@ -57,8 +78,9 @@ class RequestCounts:
             RequestCount(*key[:3], round(self._millis[key] / n, 2), n) for key, n in sorted(self._requests.items())
         )
         paths = sorted((PathCount(*key, n) for key, n in self._paths.items()), key=_failures_first)
-        section.record(RequestsCounted(self._start, self._end, tuple(counts), tuple(paths[:PATHS_MAX])))
-        for pending in (self._requests, self._millis, self._paths):
+        edges = tuple(merged_edges(self._edges)[:EDGES_MAX])
+        section.record(RequestsCounted(self._start, self._end, tuple(counts), tuple(paths[:PATHS_MAX]), edges))
+        for pending in (self._requests, self._millis, self._paths, self._edges):
             pending.clear()
         self._start, self._end = inf, -inf
         speed = self.speed()

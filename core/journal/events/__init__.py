@@ -36,7 +36,7 @@ from core.journal.events.components import (
 )
 from core.journal.events.etcd import Committed, Elected, QuorumChanged, RaftMessage, RoleChanged, VoteCast, Waited
 from core.journal.events.objects import Bound, Reported, Written
-from core.journal.events.traffic import Outcome, PathCount, RequestCount, RequestsCounted
+from core.journal.events.traffic import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
 from core.journal.happening import Happening
 
 __all__ = [
@@ -59,6 +59,7 @@ __all__ = [
     "Depth",
     "DrainTurned",
     "Dropped",
+    "EdgeCount",
     "Effect",
     "Elected",
     "EtcdChanged",

@@ -38,16 +38,36 @@ class PathCount(NamedTuple):
     requests: int
 
 
+class EdgeCount(NamedTuple):
+    """Requests from one group of Pods to another, each as `Kind/namespace/name`. `source` is empty for outside clients.
+
+    via      the Ingress or Gateway in between;  millis  the mean latency;  retries  how many repeated an earlier request
+    policy   the NetworkPolicies that dropped some, as `namespace/name`, separated by commas
+    """
+
+    source: str
+    via: str
+    target: str
+    requests: int
+    failed: int
+    millis: float
+    retries: int = 0
+    policy: str = ""
+
+
 @dataclass(frozen=True, slots=True)
 class RequestsCounted(Happening):
     """Requests ended between the virtual times `start` and `end`. Each row of `counts` holds a virtual second, a
     Service, an outcome (`success`, `error` for an HTTP status of 400 or more, `refused`, `timeout`, `unreachable` or
     `closed`), a mean latency in milliseconds, and the number of requests. The latencies within a row differ by less
     than a factor of two, or are all under 1 ms. `paths` has up to 40 rows of client Pod, Service, server Pod, outcome
-    and number, and includes requests that went directly to a Pod. The event log does not show these entries."""
+    and number, and includes requests that went directly to a Pod. `edges` has up to 400 rows for the traffic map:
+    caller, Ingress or Gateway, and target, each as `Kind/namespace/name`, then requests, failures, mean latency,
+    retries, and the NetworkPolicies that dropped requests. The event log does not show these entries."""
 
     kind = "traffic"
     start: float
     end: float
     counts: tuple[RequestCount, ...] = each(RequestCount._make)
     paths: tuple[PathCount, ...] = each(PathCount._make)
+    edges: tuple[EdgeCount, ...] = each(EdgeCount._make)
