@@ -1,8 +1,13 @@
 // The diagram's level of detail. `body[data-level]` holds it, and the document gets the event `levelchange`.
 
-export const LEVELS = ['overview', 'components', 'internals', 'objects'];
+export const LEVELS = ['overview', 'components', 'internals', 'objects', 'traffic'];
+
+const OWN_VIEWS = { objects: { root: 'object-view', svg: 'object-graph' }, traffic: { root: 'traffic-map', svg: 'traffic-graph' } };
 
 export const level = () => document.body.dataset.level ?? 'internals';
+
+/** The ids of the current level's elements, if it does not draw in `#picture`. */
+export const ownView = () => OWN_VIEWS[level()];
 
 /** Show another level. An unknown name changes nothing. */
 export function setLevel(name) {

@@ -45,7 +45,7 @@ export class Picture {
 
   /** Which messages the level draws (see director.js), or null for all of them. */
   get isDrawn() {
-    return { overview: leavesControlPlane, objects: () => false }[level()] ?? null;
+    return { overview: leavesControlPlane, objects: () => false, traffic: () => false }[level()] ?? null;
   }
 
   /** Draw these regions anew the next time, because time went by; none named: everything. */

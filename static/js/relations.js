@@ -1,6 +1,6 @@
 // What belongs together lights up: while a pointer or the focus rests on a thing, and for a moment when it is opened. Its full name
 // stands beside it.
-import { level } from './level.js';
+import { ownView } from './level.js';
 import { hitBy, related } from './model/relations.js';
 import { dim, light } from './spotlight.js';
 
@@ -32,6 +32,7 @@ export class Relations {
     const state = this.state();
     if (!at?.isConnected || !state || at.closest('#object-graph')) return dim(); // there the lines show what is related
     this.name(at);
+    if (at.closest('#traffic-graph')) return dim();
     const { inspect, hit } = at.dataset;
     const found = hit ? hitBy(state, hit) : [inspect, ...related(state, inspect)];
     // In the picture a thing alone is seen anyway; from a panel or the story one looks for it.
@@ -40,7 +41,7 @@ export class Relations {
 
   flash(subject) {
     const state = this.state();
-    if (!subject || !state || level() === 'objects' || this.at?.dataset.inspect === subject) return;
+    if (!subject || !state || ownView() || this.at?.dataset.inspect === subject) return;
     const found = related(state, subject);
     if (!found.length) return;
     light([subject, ...found], 'opened');

@@ -4,7 +4,7 @@
 //
 // Several callers can ask for it. Each names itself in `by`. The last request is shown, and the one before it returns when that ends.
 // For a highlight that lasts a whole step, and dims nothing, see presentation.js.
-import { level } from './level.js';
+import { ownView } from './level.js';
 import { drawnSubjects } from './model/subjects.js';
 
 const MARGIN = 3; // pixels around a subject
@@ -43,7 +43,7 @@ function moveSpotlight() {
 
 /** The elements that stand for these subjects or patterns at the current level. */
 export function elementsFor(patterns) {
-  const diagram = document.getElementById(level() === 'objects' ? 'object-view' : 'picture');
+  const diagram = document.getElementById(ownView()?.root ?? 'picture');
   if (!diagram || !shown || !patterns.length) return [];
   const drawn = new Map();
   for (const hit of diagram.querySelectorAll('[data-inspect], [data-contains]')) {

@@ -121,6 +121,14 @@ const loadObjectView = () => {
 document.addEventListener('levelchange', loadObjectView);
 loadObjectView();
 
+let trafficMap = null;
+const loadTrafficMap = () => {
+  if (level() !== 'traffic') return;
+  trafficMap ??= import('./traffic-map/view.js').then(({ TrafficMap }) => new TrafficMap(play, (subject, opener) => inspector.open(subject, opener)));
+};
+document.addEventListener('levelchange', loadTrafficMap);
+loadTrafficMap();
+
 past.follow();
 feed.start();
 inspector.follow();

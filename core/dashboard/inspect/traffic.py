@@ -7,14 +7,15 @@ from core.cost.aspects import percent
 from core.cost.counted import periods
 from core.dashboard.inspect.widgets.strips import Piece, Strip, strip
 from core.journal.events import Outcome, RequestCount
-from core.journal.traffic import Totals, by_service, counts_in, totals_of
+from core.journal.traffic import Totals, by_service, counts_in, edges_in, totals_of
 from core.language import decimal, marked, tr, trn
 from core.language.durations import duration
 from core.readmodel.cluster_view import ClusterView
+from core.readmodel.secrecy import EXPLANATIONS
 
 RECENT = 60.0  # virtual seconds that the figures cover
 HISTORY = 600.0  # virtual seconds that the strip covers
-PATHS_SHOWN = 20
+PATHS_SHOWN, CONNECTIONS_SHOWN = 20, 400
 OUTCOMES: dict[str, str] = {
     Outcome.SUCCESS: marked("succeeded"),
     Outcome.ERROR: marked("HTTP error"),
@@ -44,6 +45,17 @@ class Path(NamedTuple):
     outcome: str
     is_failure: bool
     requests: int
+
+
+class Connection(NamedTuple):
+    """An edge of the traffic map, formatted for a table."""
+
+    source: str
+    via: str
+    target: str
+    figures: Figures
+    retries: int
+    policy: str
 
 
 class ServiceRequests(NamedTuple):
@@ -87,6 +99,19 @@ def of_cluster(moment: ClusterView) -> tuple[list[Figures], list[Path]]:
     )
 
 
+def connections(moment: ClusterView) -> list[Connection]:
+    """Return the edges of the traffic map, added up over the last minute."""
+    return [
+        Connection(
+            *(end.replace("//", "/").replace("/", " ", 1) for end in edge[:3]),
+            _formatted("", Totals(edge.requests, edge.failed, edge.millis)),
+            edge.retries,
+            "" if EXPLANATIONS in moment.hidden else edge.policy.replace(",", ", "),
+        )
+        for edge in sorted(edges_in(moment.traffic(moment.now - RECENT))[:CONNECTIONS_SHOWN])
+    ]
+
+
 def period_text(start: float, end: float, requests: int, failed: int) -> tuple[str, str]:
     """Return the tone and the description of a period with counted requests."""
     span = duration(end - start)
@@ -105,7 +130,10 @@ def period_text(start: float, end: float, requests: int, failed: int) -> tuple[s
 
 
 def _figures(name: str, counts: list[RequestCount]) -> Figures:
-    totals = totals_of(counts)
+    return _formatted(name, totals_of(counts))
+
+
+def _formatted(name: str, totals: Totals) -> Figures:
     if not totals.requests:
         return Figures(name, 0, 0, "–", "–")
     return Figures(name, totals.requests, totals.failed, _success(totals), _latency(totals.millis))

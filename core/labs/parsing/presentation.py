@@ -8,7 +8,7 @@ from core.labs.expressions import CUSTOM
 from core.labs.parsing.fields import Fields
 
 LAYOUTS = ("diagram", "terminal", "editor")
-LEVELS = ("overview", "components", "internals", "objects")
+LEVELS = ("overview", "components", "internals", "objects", "traffic")
 SUBJECT_KINDS = (
     *("etcd", "member", "apiserver", "controllers", "controller", "scheduler", "node", "component"),
     *("pod", "container", "service", "claim", "volume", "object", "workloads", "services", "volumes"),

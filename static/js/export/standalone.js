@@ -1,5 +1,5 @@
 // Copies the diagram that is shown into one SVG document that needs no other file: no style sheet, font or icon sprite.
-import { level } from '../level.js';
+import { ownView } from '../level.js';
 import { differences, escaped, tag } from './markup.js';
 import { INHERITED, NOT_INHERITED, geometry, plainColour, presentation } from './styles.js';
 
@@ -8,8 +8,8 @@ const PAGE_ONLY = /^(class|style|role|tabindex|focusable|aria-.*|data-.*)$/;
 
 /** Returns {svg, width, height}. Rejects if a font or the icons cannot be loaded. */
 export async function standalone(title) {
-  const ids = level() === 'objects' ? ['object-graph', 'highlights'] : ['far', 'picture', 'highlights', 'overlay'];
-  const frame = document.getElementById(level() === 'objects' ? 'object-graph' : 'picture').getBoundingClientRect();
+  const ids = ownView() ? [ownView().svg, 'highlights'] : ['far', 'picture', 'highlights', 'overlay'];
+  const frame = document.getElementById(ownView()?.svg ?? 'picture').getBoundingClientRect();
   const [width, height] = [Math.ceil(frame.width), Math.ceil(frame.height)];
   const icons = new Set();
   const layers = ids.map((id) => document.getElementById(id)).filter((layer) => layer?.checkVisibility({ visibilityProperty: true }));

@@ -74,6 +74,7 @@ def tables(moment: ClusterView) -> dict[str, Any]:
         "services": services.every(moment),
         "counted": counted,
         "paths": paths,
+        "connections": traffic.connections(moment),
         "volumes": [(one, volume_words.tally(one), volume_words.is_lacking(one)) for one in volumes.every(moment)],
         "loops": [
             (loop, did(loop.last) if loop.last else "")

@@ -1,0 +1,40 @@
+"""Clusters with traffic, for the tests of the traffic map, the charts and the diagnosis."""
+
+from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
+from core.network.objects import POLICIES
+from tests.builders import make_pod, make_service
+from tests.network.test_ingress import ingress
+from tests.world import World, played_once
+
+LONG_NAME = ".".join(["a-very-long-name"] * 15)[:253]
+
+
+def add_client(world: World, name: str, url: str) -> None:
+    """Start a Pod that requests `url` every second."""
+    pod = make_pod(name).image("busybox:1.36").label("app", name[:20])
+    pod.container["command"] = ["sh", "-c", f"while sleep 1; do wget -q -T 1 -O /dev/null {url}; done"]
+    world.create("pods", pod.obj())
+
+
+def isolate(world: World, labels: dict[str, str]) -> None:
+    """Create the NetworkPolicy `deny-all` for the Pods with these labels."""
+    policy = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy"}
+    metadata = {"name": "deny-all", "namespace": "default"}
+    world.create(POLICIES, policy | {"metadata": metadata, "spec": {"podSelector": {"matchLabels": labels}}})
+
+
+@played_once
+def blocked_database() -> World:
+    """A client calls `web` through an Ingress. A NetworkPolicy keeps the Pod of the Service `api` from `db`."""
+    world = World("demo", members=1, workers=2)
+    for name in ("web", "db"):
+        world.create("pods", make_pod(name).image("nginx:1.27").label("app", name).obj())
+    for name in ("web", "db", "api"):
+        world.create("services", make_service(name).selects(app=name).port(80).obj())
+    world.create(INGRESSES, ingress(("", "/", "Prefix", "web"), name="site"))
+    isolate(world, {"app": "db"})
+    world.run(5)
+    add_client(world, LONG_NAME, f"http://{CONTROLLER_ADDRESS}")
+    add_client(world, "api", "http://db")
+    world.run(20)
+    return world
