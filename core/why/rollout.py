@@ -42,6 +42,8 @@ def why(view: View, thing: Thing) -> Answer | None:
     """What its controller lacks, or the first pod that is not ready."""
     numbers = numbers_of(thing.obj)
     is_short, is_old = numbers.ready < numbers.want, numbers.updated < numbers.want
+    if thing.kind == DEPLOYMENTS:  # with maxSurge, all new Pods can exist while only the old ones are ready
+        is_old |= (thing.obj.get("status") or {}).get("replicas", 0) > numbers.updated
     if not is_short and not is_old:
         return None
     symptom = shortage(numbers) if is_short else OLD
