@@ -20,11 +20,11 @@ from core.engine.creation import clusters
 from core.engine.history import forks
 from core.engine.injection import chaos, dispatch
 from core.engine.lifecycle.servers import forget
-from core.engine.loop import control
+from core.engine.loop import clock_changes, control
 from core.faults import NothingToDo, UnknownTarget, targets
 from core.faults.programmes import text_of
 from core.journal.actors import author
-from core.journal.sentences import RUNS_AT
+from core.journal.sentences import RUNS_AT, SKIPPING
 from core.language import retold, tr
 from core.models import Cluster
 from core.readmodel.hidden_components import hidden_in
@@ -164,9 +164,22 @@ def _speed(cluster: Cluster, body: Mapping[str, Any], by: str) -> str:
     return tr(RUNS_AT, speed=wanted)
 
 
+def _skip(cluster: Cluster, body: Mapping[str, Any], by: str) -> str:
+    """Run the clock fast until `to`, in seconds since the cluster started. Raises BadRequest and NotNow."""
+    to = body.get("to")
+    if isinstance(to, bool) or not isinstance(to, int | float):
+        raise BadRequest(tr("`to` must be a number (seconds since the cluster started)"))
+    try:
+        clock_changes.skip_to(cluster, cluster.started + to, by=by)
+    except (ValueError, OverflowError) as error:
+        raise NotNow(str(error)) from None
+    return tr(SKIPPING)
+
+
 CLOCK_ACTIONS: dict[str, Callable[[Cluster, Mapping[str, Any], str], str]] = {
     "pause": _pause,
     "resume": _resume,
     "step": _step,
     "speed": _speed,
+    "skip": _skip,
 }

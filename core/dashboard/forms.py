@@ -146,9 +146,10 @@ class ExperimentForm(CommandForm):
 
 
 class SpeedForm(CommandForm):
-    """The speed of the clock. The clock checks the range."""
+    """The speed of the clock, or the time to skip to. The clock checks the ranges."""
 
     speed = Number()
+    to = Number()
 
 
 class ResetForm(CommandForm):

@@ -14,6 +14,7 @@ from core.dashboard.views.glossary import glossary
 from core.dashboard.views.home import home, open_file
 from core.dashboard.views.inspector import inspect, misspelt
 from core.dashboard.views.kubectl import kubeconfig
+from core.dashboard.views.outlook import outlook
 from core.dashboard.views.sharing import share
 from core.dashboard.views.stage import replay, snapshot, stage, timeline
 from core.dashboard.views.text import text
@@ -55,6 +56,7 @@ urlpatterns = [
     path("clusters/<cluster:name>/snapshot.json", snapshot, name="snapshot"),
     path("clusters/<cluster:name>/replay.json", replay, name="replay"),
     path("clusters/<cluster:name>/timeline.json", timeline, name="timeline"),
+    path("clusters/<cluster:name>/outlook.json", outlook, name="outlook"),
     path("clusters/<cluster:name>/text/", text, name="text"),
     path("clusters/<cluster:name>/inspect/<str:kind>/", inspect, name="inspect"),
     path("clusters/<cluster:name>/inspect/<str:kind>/<path:subject>", inspect, name="inspect-subject"),

@@ -235,6 +235,7 @@ def etcd_changed(event: EtcdChanged) -> str:
     return _signed(retold(event.message), event.by)
 
 
+SKIPPING = marked("the clock is skipping ahead")
 RUNS_AT = marked("the clock was set to {speed:g}× speed")
 SLEEP = {
     True: marked("the idle cluster was suspended: its clock is stopped until the next request"),
@@ -248,6 +249,8 @@ def clock(event: ClockSet) -> str:
         return tr(SLEEP[event.asleep])
     if event.stepped:
         return retold(event.did) or tr("the clock advanced one step")
+    if event.skip_to:
+        return _signed(tr(SKIPPING), event.by)
     said = tr("the clock was paused") if event.paused else tr(RUNS_AT, speed=event.speed)
     return _signed(said, event.by)
 

@@ -6,6 +6,7 @@ import { Guide } from './guide.js';
 import { Inspector } from './inspector.js';
 import { bindLevelSwitch } from './level-switch.js';
 import { level } from './level.js';
+import { OutlookLine } from './outlook.js';
 import { Past } from './past.js';
 import { Picture } from './picture.js';
 import { Play } from './play.js';
@@ -68,6 +69,7 @@ const feed = new Feed(`${snapshot}?compact`, socket, {
     if (batch.journal?.some(isDeed)) document.dispatchEvent(new Event('deed'));
     if (missed) missed.push(batch);
     else if (!past.isOn) play.hear(batch);
+    if (outlook?.endsSkip(batch) && !past.isOn) play.catchUp();
   },
   link(link) {
     if (page.dataset.link === link) return;
@@ -88,12 +90,15 @@ function withoutClock(batch) {
 bind(page, play, inspector, new Zoom(picture, () => play.redraw()), room);
 inspector.listen();
 new Relations(() => play.state);
+const outlookRoot = document.getElementById('outlook');
+const outlook = outlookRoot && new OutlookLine(outlookRoot);
 setInterval(() => {
   const wall = performance.now();
   feed.check(wall);
   past.tick(wall);
   play.tick();
   room.tick();
+  if (play.state && isLive() && !document.hidden) outlook?.tick(play.state, play.now(wall).time, inspector.at);
 }, TICK);
 
 for (const button of document.querySelectorAll('[data-export]')) {

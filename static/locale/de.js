@@ -106,6 +106,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "Copy": "Kopieren",
 "between a number and its tenths\u0004.": ",",
 "hidden": "verborgen",
+"In {span}: {what}.": "In {span}: {what}.",
 "Nothing was changed because this page has expired. Reload it and try again.": "Es wurde nichts geändert, weil diese Seite abgelaufen ist. Lade sie neu und versuche es noch einmal.",
 "The action failed because of a server error. See the server log for details.": "Die Aktion ist an einem Serverfehler gescheitert. Einzelheiten stehen im Server-Log.",
 "The server is not responding. The action may or may not have run.": "Der Server antwortet nicht. Ob die Aktion ausgeführt wurde, ist unbekannt.",
@@ -443,6 +444,10 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} weiteres Objekt wird nicht gezeichnet. kubectl listet es auf.",
 "{count} weitere Objekte werden nicht gezeichnet. kubectl listet sie auf."
 ],
+"After a failure, see here what happens next.": "Nach einem Ausfall steht hier, wie es weitergeht.",
+"Skip ahead": "Vorspulen",
+"Skipping…": "Spult vor…",
+"This exercise hides what happens next.": "Diese Übung verbirgt, wie es weitergeht.",
 "Drag to resize. Double-click to reset. Press Enter to collapse.": "Ziehen ändert die Größe, ein Doppelklick setzt sie zurück, Enter klappt den Bereich ein.",
 "Editor height": "Höhe des Editors",
 "Editor width": "Breite des Editors",

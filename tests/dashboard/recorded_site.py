@@ -34,10 +34,10 @@ def in_virtual_time(world: World) -> Iterator[None]:
 
 
 def responses_of(world: World, *paths: str) -> Responses:
-    """Return the current snapshot and timeline, and the other `paths` below the cluster's URL."""
+    """Return the current snapshot, timeline and outlook, and the other `paths` below the cluster's URL."""
     client, responses = Client(headers={"Host": "localhost"}), {}
     with in_virtual_time(world):
-        for path in ("snapshot.json?compact", "timeline.json", *paths):
+        for path in ("snapshot.json?compact", "timeline.json", "outlook.json", *paths):
             url = f"/clusters/{world.cluster.name}/{path}"
             response = client.get(url, headers={"HX-Request": "true"} if path.startswith("inspect/") else {})
             assert response.status_code == 200, url

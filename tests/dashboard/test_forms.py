@@ -18,7 +18,7 @@ from core.dashboard.errors import BadRequest
         (forms.ResetForm, "to=7", {"to": 7}),
         (forms.ResetForm, "", {"to": None}),
         (forms.ForkForm, "at=1.5", {"at": 1.5}),
-        (forms.SpeedForm, "speed=fast", {"speed": None}),
+        (forms.SpeedForm, "speed=fast", {"speed": None, "to": None}),
         (forms.PluginForm, "plugin=Priority&on=true", {"plugin": "Priority", "on": True}),
         (forms.PluginForm, "plugin=Priority&on=yes", {"plugin": "Priority", "on": False}),
         (forms.ExperimentForm, "verb=guess&target=scheduler", {"verb": "guess", "target": "scheduler", "text": ""}),

@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page
 from core.labs.parsing.text import html
 from tests.dashboard.recorded_site import Feed, recorded_site
 from tests.dashboard.recorder import EVERY
-from tests.manual_pictures.stories import Recording
+from tests.manual_pictures.stories import NAME, Recording
 
 STEP = round(EVERY * 1000)  # milliseconds
 START, PAUSE = datetime(2026, 1, 1, tzinfo=UTC), datetime(2026, 1, 2, tzinfo=UTC)
@@ -43,6 +43,8 @@ def opened(browser: Browser, recording: Recording, level: str, width: int, heigh
 def replay(page: Page, feed: Feed, recording: Recording) -> Iterator[int]:
     """Advance the page in steps, and yield the recording's milliseconds after each."""
     for milliseconds in range(0, recording.milliseconds, STEP):
+        if outlook := recording.outlooks.get(milliseconds):
+            recording.responses[f"/clusters/{NAME}/outlook.json"] = outlook
         for message in recording.batches.get(milliseconds, [{"t": "tick"}]):
             feed.send(message)
         page.clock.run_for(STEP // 2)
@@ -54,7 +56,14 @@ def replay(page: Page, feed: Feed, recording: Recording) -> Iterator[int]:
         page.clock.run_for(STEP // 2)
         if caption and caption.shows not in (drawn := page.locator("#picture").text_content() or ""):
             raise SystemExit(f"{caption.shows!r} is missing at the caption {caption.text!r}; the diagram has: {drawn}")
+        wait_for_outlook(page)
         yield milliseconds
+
+
+def wait_for_outlook(page: Page) -> None:
+    """The request for the line above the diagram takes real time, during which the page's clock must not move."""
+    while page.evaluate("document.querySelector('#outlook[data-loading]') !== null"):
+        page.wait_for_timeout(5)
 
 
 def catch_up(page: Page) -> None:

@@ -1,14 +1,17 @@
 """What happens in each picture, recorded in virtual time."""
 
+import json
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
+from core.dashboard.outlook import outlook_fields
 from core.engine.creation import demo
 from core.kube.objects import is_deleting
 from core.kube.pods import is_ready, node_of
 from core.labs.demos.script_registry import script_named
 from core.models import Cluster, Showing
+from core.readmodel.cluster_view import ClusterView
 from tests.builders import make_pod
 from tests.dashboard.recorded_site import Responses, in_virtual_time, responses_of
 from tests.dashboard.recorder import EVERY, Recorder
@@ -30,13 +33,14 @@ class Caption:
 
 @dataclass(slots=True)
 class Recording:
-    """A page at `path`, and what reaches it afterward. The keys of `batches` and `captions` are milliseconds."""
+    """A page at `path`, and what reaches it afterward. The keys of its dictionaries are milliseconds."""
 
     path: str
     responses: Responses
     batches: dict[int, list[dict[str, Any]]] = field(default_factory=dict)
     captions: dict[int, Caption] = field(default_factory=dict)
     milliseconds: int = 0
+    outlooks: dict[int, bytes] = field(default_factory=dict)
 
 
 class Take(Recorder):
@@ -50,6 +54,8 @@ class Take(Recorder):
     def read(self) -> None:
         with in_virtual_time(self.world):
             super().read()
+            view = ClusterView.of(Cluster.objects.get(pk=self.world.cluster.pk))
+            self.recording.outlooks[self.ms] = json.dumps(outlook_fields(view)).encode()
 
     def say(self, text: str, *highlight: str, shows: str = "") -> None:
         self.recording.captions[self.ms] = Caption(text, highlight, shows)

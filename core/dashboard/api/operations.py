@@ -133,7 +133,13 @@ COPY = fields(
         "description": marked("The time to fork from, in seconds since the cluster started. Defaults to now"),
     },
 )
-SPEED = fields(speed=number(marked("Virtual seconds per second"), SPEEDS, type="number"))
+SPEED = fields(
+    speed=number(marked("Virtual seconds per second"), SPEEDS, type="number"),
+    to={
+        "type": "number",
+        "description": marked("For `skip`: the time to run to, in seconds since the cluster started"),
+    },
+)
 
 UNKNOWN = marked("Unknown cluster; the response lists the existing clusters")
 
@@ -303,11 +309,11 @@ OPERATIONS: dict[str, dict[str, Operation]] = {
     CLOCK: {
         "post": Operation(
             clock.turn,
-            marked("Pause, resume or step the clock, or set its speed"),
+            marked("Pause, resume or step the clock, set its speed, or skip ahead"),
             {
                 200: marked("The new state of the clock"),
-                400: marked("The speed is invalid"),
-                409: marked("The clock must be paused before you can step it"),
+                400: marked("The speed or the time is invalid"),
+                409: marked("A step needs a paused clock, and a skip needs a time within the next hour"),
             },
             SPEED,
             '{"speed": 0.25}',

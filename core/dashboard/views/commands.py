@@ -42,7 +42,7 @@ from core.language import retold, tr
 from core.models import Cluster, SavedCheckpoint
 
 TWIN = "twin"
-STEP = "step"
+STEP, SKIP = "step", "skip"
 NO_CONTENT = 204
 
 
@@ -74,11 +74,11 @@ def fault(request: HtmxHttpRequest, name: str) -> HttpResponse:
 
 @command
 def clock(request: HtmxHttpRequest, name: str, action: str) -> HttpResponse:
-    """Pause, resume or step the clock, or set its speed."""
+    """Pause, resume or step the clock, set its speed, or skip ahead."""
     cluster = cluster_named(name)
     message = turn_clock(cluster, action, SpeedForm.read(request.POST), by=person(request))
     response = changed(request, cluster)
-    return response if action == STEP else said(response, message)  # the diagram captions a step itself
+    return response if action in (STEP, SKIP) else said(response, message)  # the page shows these itself
 
 
 @command

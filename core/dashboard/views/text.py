@@ -42,8 +42,9 @@ def twin(request: HttpRequest, cluster: Cluster) -> HttpResponse:
 def told(request: HttpRequest, cluster: Cluster, moment: ClusterView) -> dict[str, Any]:
     """What the tables show. Whose processes drive the cluster is for those who may change it."""
     from core.dashboard.inspect.twin.tables import tables  # it imports most panels, which would delay the start
+    from core.dashboard.outlook import outlook_fields
 
     visitor, age = visitor_of(request), log.age(moment)
     found = tables(moment) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
     more = {"age": age, "was": moment.is_past, "log": log.lines(moment, age), "may": visitor.offered(cluster.name)}
-    return {"cluster": cluster, **more, **found}
+    return {"cluster": cluster, "outlook": outlook_fields(moment), **more, **found}

@@ -7,17 +7,16 @@ from collections.abc import Callable
 from core.engine import memory
 from core.engine.clock import SPEEDS, ManualClock, WallClock
 from core.engine.loop import stepping
+from core.engine.loop.clock_changes import changing_clock
 from core.engine.loop.drive import Driven, Driver
 from core.engine.loop.fence import Fenced
 from core.engine.loop.host import Host
 from core.engine.notes import Notes
 from core.engine.roles import ROLES
-from core.etcd import Group
-from core.journal import Announcement, announce, on_announcement
-from core.journal.events import Before, ClockSet
+from core.journal import Announcement, on_announcement
+from core.journal.events import ClockSet
 from core.language import noted
 from core.models import Cluster, RoleState
-from core.models.cluster import CLOCK_FIELDS
 
 CLAIMS = 5  # times a step takes the roles back from workers that just finish
 STEPPER = "stepper"  # names the owner of the roles while a paused cluster is stepped; see core.models.RoleState
@@ -134,16 +133,9 @@ def _set_clock(
     by: str = "",
 ) -> None:
     """`told`: of a step; with it goes what its driver has noted by now, as whom watches have told."""
-    clock = WallClock()
-    with Group(cluster.pk, clock.now).transaction() as section:
+    with changing_clock(cluster) as section:
         row = section.cluster
-        section.record(Before("cluster", {"clock": {"paused": row.paused, "speed": row.speed}}))
-        row.anchor(clock.wall())
         change(row)
-        row.topology += 1
-        row.save(update_fields=["paused", "speed", "topology", *CLOCK_FIELDS])
         if notes is not None:
             notes.save(section)
         section.record(told or ClockSet(row.paused, row.speed, by=by))
-    announce(section, topology=True)
-    cluster.refresh_from_db()

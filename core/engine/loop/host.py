@@ -30,6 +30,7 @@ from core.engine.injection.dropped_events import DroppedEvents
 from core.engine.injection.load_samples import LoadSamples
 from core.engine.injection.node_drain import Drains
 from core.engine.injection.traffic import Traffic
+from core.engine.loop.clock_changes import schedule_skip_end
 from core.engine.loop.failures import Failures
 from core.engine.loop.fence import Fence
 from core.engine.loop.outbox import Outbox
@@ -188,6 +189,8 @@ class Host:
         if self.cluster.topology != self.topology:
             self.topology = self.cluster.topology
             self._follow_topology()
+            if CONTROL_PLANE in self.roles and isinstance(self.clock, WallClock):
+                schedule_skip_end(self.agenda, lambda: self.cluster)
         self.slow_writes.catch_up()
         if self.units:
             self._deliver()

@@ -120,7 +120,7 @@ class EtcdChanged(Happening):
 class ClockSet(Happening):
     """The clock was paused, resumed or stepped, or its speed changed; or an idle cluster was suspended or woke up
     (`asleep`). For a step, `did` describes what `target` did, `wrote` lists the objects written, and `then` describes
-    the next step."""
+    the next step. A skip runs until the cluster time `skip_to`, and then returns to `speed_after` and `paused_after`."""
 
     kind = "clock"
     author = "by"
@@ -133,6 +133,9 @@ class ClockSet(Happening):
     then: str = ""
     wrote: tuple[str, ...] = each(str)
     asleep: bool | None = None
+    skip_to: float = 0.0
+    speed_after: float = 0.0
+    paused_after: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,110 @@
+"""The line that says what happens next, on clusters that fail in virtual time."""
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+from django.test import Client
+
+from core.dashboard.outlook import outlook_fields
+from core.engine.creation import demo
+from core.faults import act
+from core.kube.wellknown import ZONE
+from tests.dashboard.demo import moment_of
+from tests.dashboard.recorded_site import in_virtual_time
+from tests.world import World, played_once
+
+pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+
+@played_once
+def web_cluster() -> World:
+    world = World("outlook")
+    world.run(2)
+    deployment = demo.deployment()
+    deployment["spec"]["replicas"] = 3
+    world.create("deployments.apps", deployment)
+    world.create("services", demo.service())
+    world.run(20)
+    return world
+
+
+def inject(world: World, *faults: str) -> None:
+    for fault in faults:
+        act(world.cluster, *fault.split(maxsplit=2), now=world.clock.now)
+    world.run(4)
+
+
+def get(world: World, path: str = "outlook.json") -> Any:
+    with in_virtual_time(world):
+        return Client(headers={"Host": "localhost"}).get(f"/clusters/{world.cluster.name}/{path}")
+
+
+def line(world: World) -> str:
+    fields = get(world).json()
+    return " ".join(fields[name] for name in ("headline", "detail", "next") if name in fields)
+
+
+def test_each_timer_of_a_node_failure_fires_when_the_line_says():
+    world = web_cluster()
+    assert get(world).json() == {}
+    inject(world, "kill node/worker-2")
+    assert 'id="skip-ahead"' in get(world, "text/").text
+    for state in ("Kubernetes still reports worker-2 as Ready.", "The node is NotReady"):
+        world.run(get(world).json()["due"] - world.now - 1)
+        assert line(world).startswith(f"The machine worker-2 is stopped. {state}")
+        world.run(2)
+        assert state not in line(world)
+    world.run(15)
+    assert "1 Pod was evicted. Replacements ready: 1." in line(world)
+    assert "skip_to" not in get(world).json()
+    past = get(world, "outlook.json?at=40").json()
+    assert "still reports" in past["detail"]
+    assert "skip_to" not in past
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        (["kill node/worker-1", "kill etcd-1", "kill etcd-2"], "etcd-1 is stopped. etcd-2 is stopped. Writes resume"),
+        (["kill etcd-1"], "etcd-1 is not responding. etcd still has a quorum: 2 of 3 members"),
+        (["kill apiserver"], "The API server is stopped. Pods keep running"),
+        (["kill node/worker-1", "kill controller-manager"], "The controller manager is stopped."),
+        (["kill kube-proxy/worker-1"], "The kube-proxy on worker-1 is stopped."),
+        (["partition node/worker-1 apiserver"], "worker-1 and the API server is partitioned. Kubernetes still"),
+        (["partition node/worker-1 node/worker-2"], "node/worker-1 is partitioned from node/worker-2."),
+        (["kill node/worker-1", "kill node/worker-2"], "Zone east is unreachable (worker-1, worker-2)."),
+        (["kill node/worker-1", "kill node/worker-3"], "The nodes worker-1, worker-3 are unreachable."),
+    ],
+)
+def test_the_line_names_the_most_urgent_fault(faults, expected):
+    world = web_cluster()
+    for name in ("worker-1", "worker-2"):
+        world.patch("nodes", "", name, {"metadata": {"labels": {ZONE: "east"}}})
+    inject(world, *faults)
+    assert expected in line(world)
+
+
+@pytest.mark.parametrize(
+    ("container", "cause"),
+    [
+        ({"image": "nginx:nope"}, "nope"),
+        ({"image": "busybox:1.37", "command": ["sh", "-c", "exit 3"]}, "with code 3"),
+    ],
+)
+def test_a_bad_rollout_of_one_replica_has_a_cause_and_a_timer(container, cause):
+    world = web_cluster()
+    spec = {"replicas": 1, "template": {"spec": {"containers": [{"name": "web", **container}]}}}
+    world.patch("deployments.apps", "default", "web", {"spec": spec})
+    world.run(50)
+    fields = get(world).json()
+    assert fields["headline"] == "Deployment web has not finished rolling out."
+    assert cause in fields["detail"]
+    assert "the kubelet" in fields["event"]
+
+
+def test_an_exercise_that_hides_a_component_gets_no_line():
+    world = web_cluster()
+    inject(world, "kill node/worker-2")
+    assert outlook_fields(moment_of(world))
+    assert outlook_fields(replace(moment_of(world), hidden={"scheduler": ""})) == {}

@@ -1,0 +1,72 @@
+"""Skip ahead: the clock runs fast, and a worker sets it back."""
+
+import time
+
+import pytest
+
+from core.engine.clock import WallClock
+from core.engine.loop import control
+from core.engine.loop.clock_changes import skip_to
+from core.engine.loop.drive import Driver
+from core.engine.loop.host import Host
+from core.engine.roles import ROLES
+from core.models import Cluster
+from tests.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+class LiveCluster:
+    """A cluster that follows a wall clock which the test moves."""
+
+    def __init__(self) -> None:
+        world = World("skipping")
+        self.cluster, self.wall, self.start = world.cluster, world.now, world.now
+        Cluster.objects.update(clock_base=self.start, clock_anchor=self.wall, speed=0.25, paused=False)
+        self.cluster.refresh_from_db()
+
+    def run_new_worker(self, seconds: float) -> None:
+        driver = Driver(Host(self.cluster.pk, ROLES, WallClock(), f"worker-{self.wall}"))
+        for _ in range(round(seconds * 10)):
+            self.wall += 0.1
+            driver.drive()
+        self.cluster.refresh_from_db()
+
+
+@pytest.fixture
+def live(monkeypatch) -> LiveCluster:
+    live = LiveCluster()
+    monkeypatch.setattr(time, "time", lambda: live.wall)
+    return live
+
+
+@pytest.mark.parametrize("is_paused", [False, True])
+def test_a_skip_ends_at_its_time_despite_a_double_click_and_a_new_worker(live, is_paused):
+    if is_paused:
+        control.pause(live.cluster)
+    skip_to(live.cluster, live.start + 40)
+    skip_to(live.cluster, live.start + 40)
+    live.run_new_worker(1)
+    assert (live.cluster.speed, live.cluster.paused) == (20, False)
+    live.run_new_worker(2)
+    assert (live.cluster.speed, live.cluster.paused) == (0.25, is_paused)
+    assert 40 <= WallClock().now(live.cluster) - live.start < 43
+
+
+def test_pausing_ends_a_skip(live):
+    skip_to(live.cluster, live.start + 40)
+    control.pause(live.cluster)
+    assert (live.cluster.speed, live.cluster.paused) == (0.25, True)
+
+
+def test_a_speed_that_you_choose_during_a_skip_stays(live):
+    skip_to(live.cluster, live.start + 10)
+    control.set_speed(live.cluster, 10)
+    live.run_new_worker(2)
+    assert live.cluster.speed == 10
+
+
+@pytest.mark.parametrize("seconds", [-1, 3601, float("nan")])
+def test_a_skip_must_end_within_an_hour(live, seconds):
+    with pytest.raises(ValueError, match="within the next hour"):
+        skip_to(live.cluster, live.start + seconds)
