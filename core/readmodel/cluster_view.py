@@ -23,11 +23,12 @@ from core.engine.lifecycle.servers import server_of
 from core.engine.lifecycle.status import Status, cluster_status
 from core.engine.nodes.disks import load_disk
 from core.engine.nodes.volume_contents import volumes_beside
-from core.journal.events import RequestsCounted
+from core.journal.events import RequestsCounted, UsageSampled
 from core.journal.happening import Happening
-from core.journal.reading import newest
+from core.journal.reading import Entry, newest
 from core.journal.terms import term
 from core.journal.traffic import counted_between
+from core.journal.usage import usage_between
 from core.kube.objects import Key, Obj
 from core.kube.registry import BUILT_IN, Registry
 from core.kube.resources import CRDS, Resource
@@ -143,7 +144,8 @@ class ClusterView:
     """A cluster's status, objects and journal at the cluster time `now`.
 
     It also gives access to node disks, watches, fault records, volume contents, object history, and the request counts
-    since a given time (`traffic`). A view of the past has no disks and no watches. `hidden` is what an exercise hides.
+    and resource usage since a given time (`traffic`, `usage`). A view of the past has no disks and no watches.
+    `hidden` is what an exercise hides.
     """
 
     cluster: Cluster
@@ -160,6 +162,7 @@ class ClusterView:
     clock_offset: int = 0
     traffic: Callable[[float], Sequence[RequestsCounted]] = lambda since: ()
     hidden: Mapping[str, str] = field(default_factory=dict)
+    usage: Callable[[float, str], Sequence[Entry[UsageSampled]]] = lambda since, node: ()
 
     @classmethod
     def at(cls, cluster: Cluster, time: float) -> "ClusterView":
@@ -182,6 +185,7 @@ class ClusterView:
             history=History.of(row, server, then.time),
             is_past=True,
             traffic=partial(counted_between, cluster.pk, until=then.time),
+            usage=lambda since, node: usage_between(cluster.pk, since, then.time, node),
             clock_offset=WallClock().offset(cluster),
             hidden=hidden,
         )
@@ -219,6 +223,7 @@ class ClusterView:
             partial(volumes_beside, cluster.pk),
             History.of(cluster, server, now),
             traffic=partial(counted_between, cluster.pk, until=now),
+            usage=lambda since, node: usage_between(cluster.pk, since, now, node),
             clock_offset=WallClock().offset(cluster),
             hidden=hidden,
         )

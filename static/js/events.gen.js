@@ -31,6 +31,7 @@ export const SHELL = 'shell';
 export const BEFORE = 'before';
 export const DROPPED = 'dropped';
 export const TRAFFIC = 'traffic';
+export const USAGE = 'usage';
 export const BOUND = 'bound';
 export const WRITE = 'write';
 export const EVENT = 'event';

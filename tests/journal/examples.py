@@ -24,6 +24,7 @@ from core.journal.events import (
     Line,
     LoopTurned,
     PathCount,
+    PodUsage,
     ProgrammeTurned,
     QueuedKey,
     QueuesStood,
@@ -37,6 +38,7 @@ from core.journal.events import (
     RoleChanged,
     RuntimeCalled,
     ShellUsed,
+    UsageSampled,
     VoteCast,
     Waited,
     WatchDelivered,
@@ -88,4 +90,5 @@ EXAMPLES = [
         (PathCount("default/client", "default/web", "default/web-1", "success", 3),),
         (EdgeCount("Pod/default/client", "", "Service/default/web", 3, 0, 1.5),),
     ),
+    UsageSampled("worker-1", 40, 700, (PodUsage("default/web", "Pod/default/web", 5, 0, 8, 100, 200, 16, 64),)),
 ]  # fmt: skip

@@ -15,6 +15,7 @@ from django.db.models import Model, Q, QuerySet
 
 from core.engine.lifecycle.status import Status, described
 from core.etcd import Change, group_status_then, kept_since
+from core.journal.events import SAMPLES
 from core.journal.reading import undone
 from core.language import noted
 from core.models import Cluster, Component, Failure, Fault, JournalEntry, Revision
@@ -51,7 +52,7 @@ def earliest(cluster: Cluster) -> float:
     revisions = Revision.objects.filter(cluster=cluster, revision__isnull=False).order_by("revision")
     times = revisions.values_list("time", flat=True)
     known = times.filter(revision__gt=cluster.forgotten).first() if cluster.forgotten else cluster.started
-    entries = JournalEntry.objects.filter(cluster=cluster).order_by("seq")
+    entries = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=SAMPLES).order_by("seq")
     seq, written = entries.values_list("seq", "time").first() or (0, times.last())  # a copy may be without its journal
     is_whole = seq == 1 or not cluster.journal_seq
     return max(

@@ -21,7 +21,8 @@ from core.apiserver.strategies import clusterips, definitions
 from core.client import Agenda, Reconciler
 from core.engine.history.past import earliest, entry_at, revision_at
 from core.etcd import Group
-from core.journal.events import Before, Decided, Relisted, RequestsCounted
+from core.journal.events import SAMPLES, Before, Decided, Relisted, RequestsCounted
+from core.journal.usage import last_of_each_node
 from core.kube.errors import ApiError
 from core.kube.requests import APISERVER, Request
 from core.kube.wellknown import IP_ADDRESSES
@@ -39,6 +40,7 @@ LOOK_BACK = 7200.0  # virtual seconds
 ROWS_MAX = 200_000  # of either; by the size of the newest ones they are fewer
 BYTES_MAX = 128 * 1024 * 1024
 COUNTS_BYTES_MAX = 16 * 1024 * 1024  # of request counts
+SAMPLES_BYTES_MAX = 4 * 1024 * 1024  # of each kind in SAMPLES
 SAMPLE = 200  # rows whose size stands for all
 FORGOTTEN_AT_ONCE = 20_000
 SLACK = 1.25  # nothing is compacted until this much more than what is kept has come together
@@ -98,15 +100,27 @@ def forget_before(cluster: Cluster, time: float) -> None:
 def forget_entries(cluster: Cluster, now: float) -> None:
     """Delete the journal entries from before the retained past. A quiet cluster keeps its last entries forever.
 
-    Request counts have their own size limit and are not among those last entries, so they displace no other history.
+    Request counts and samples have their own size limits and are not among those last entries, so they displace no
+    other history.
     """
     journal = JournalEntry.objects.filter(cluster=cluster).order_by("-seq")
-    entries, counts = journal.exclude(kind=RequestsCounted.kind), journal.filter(kind=RequestsCounted.kind)
+    entries = journal.exclude(kind__in=(RequestsCounted.kind, *SAMPLES))
+    counts = journal.filter(kind=RequestsCounted.kind)
     expired = entry_at(cluster, now - LOOK_BACK)
     last = max(expired, cluster.journal_seq - _room(entries, "data"))
     if (last := min(last, cluster.journal_seq - JOURNAL_KEPT)) > 0:
         _delete(entries, min(last, _seq_after(entries, JOURNAL_KEPT)))
     _delete(counts, max(expired, _seq_after(counts, _room(counts, "data", COUNTS_BYTES_MAX))))
+    for kind in SAMPLES:
+        _forget_samples(journal.filter(kind=kind), expired)
+
+
+def _forget_samples(newest: QuerySet[JournalEntry], expired: int) -> None:
+    """The last expired sample of a node with power stays, because it holds until the next one."""
+    old = newest.filter(seq__lte=max(expired, _seq_after(newest, _room(newest, "data", SAMPLES_BYTES_MAX))))
+    old = old.exclude(seq__in=last_of_each_node(old), data__cpu__gt=0)
+    if old.exists():  # a read takes no write lock
+        old.delete()
 
 
 def _seq_after(newest: QuerySet[JournalEntry], kept: int) -> int:

@@ -51,6 +51,7 @@ from core.engine.nodes.network_servers import ApiForPods
 from core.engine.nodes.provisioning import provision_new
 from core.engine.nodes.request_counts import RequestCounts
 from core.engine.nodes.systemd import Systemd
+from core.engine.nodes.usage_samples import UsageSamples
 from core.engine.nodes.volume_contents import Contents
 from core.engine.nodes.webhook_client import WebhookClient
 from core.engine.notes import Notes
@@ -115,6 +116,7 @@ class Host:
         self.network.sources.has_dns_pods = self.cluster.is_kubeadm
         self.network.sources.without = self.cluster.missing_addons
         self.tasks = Tasks(self.volumes, self.network, lambda node, pod: self._wake_kubelet(node, Key(*pod.split("/"))))
+        self.usage = UsageSamples(self.tasks, self.network.objects, self._speed)
         opener = Opener(self.tasks, self.server.cache, kubelets, self.network, self.now)
         self.streams = Streams(opener, lambda: self.transport.execute((), self.save))
         self.tasks.kernel.host = partial(serve, self)
@@ -232,6 +234,8 @@ class Host:
             self.progress = None
         self.control_plane.save(section, self.topology)
         self.tasks.flush()
+        if NODES in self.roles:
+            self.usage.save(section, self.agenda.now, is_active=self.disks.have_changed)
         self.disks.save()
         self.contents.save()
         self.queues.note()

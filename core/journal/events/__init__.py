@@ -37,12 +37,14 @@ from core.journal.events.components import (
 from core.journal.events.etcd import Committed, Elected, QuorumChanged, RaftMessage, RoleChanged, VoteCast, Waited
 from core.journal.events.objects import Bound, Reported, Written
 from core.journal.events.traffic import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
+from core.journal.events.usage import PodUsage, UsageSampled
 from core.journal.happening import Happening
 
 __all__ = [
     "DERIVED",
     "JOURNALED",
     "KINDS",
+    "SAMPLES",
     "UNTOLD",
     "AdmissionSwitched",
     "BackedOff",
@@ -70,6 +72,7 @@ __all__ = [
     "LoopTurned",
     "Outcome",
     "PathCount",
+    "PodUsage",
     "ProgrammeTurned",
     "QueuedKey",
     "QueuesStood",
@@ -84,6 +87,7 @@ __all__ = [
     "RoleChanged",
     "RuntimeCalled",
     "ShellUsed",
+    "UsageSampled",
     "VoteCast",
     "Waited",
     "WatchDelivered",
@@ -95,7 +99,7 @@ JOURNALED: tuple[type[Happening], ...] = (
     RequestAnswered, WatchDelivered, Relisted, EventLost, CopyMended,
     Reconciled, QueuesStood, LoopTurned, LeaseLost, Decided, BackedOff, RuntimeCalled,
     Intervened, ComponentTurned, ProgrammeTurned, DrainTurned, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
-    ShellUsed, Before, Dropped, RequestsCounted,
+    ShellUsed, Before, Dropped, RequestsCounted, UsageSampled,
 )  # fmt: skip
 """The events that the journal stores and numbers."""
 
@@ -103,6 +107,9 @@ DERIVED: tuple[type[Happening], ...] = (Bound, Written, Reported)
 """The events that are derived from object changes and numbered by revision."""
 
 KINDS = {event.kind: event for event in JOURNALED}
+
+SAMPLES = (UsageSampled.kind,)
+"""The kinds that hold measurements. Each has its own size limit."""
 
 UNTOLD = [event.kind for event in JOURNALED if event.untold]
 """The kinds that are never sent to the browser."""

@@ -9,7 +9,7 @@ from dataclasses import asdict
 from typing import Any
 
 from core.engine.history import checkpoints, forks
-from core.journal.events import Before
+from core.journal.events import UNTOLD
 from core.labs.cel_context import Mark, mark
 from core.labs.demos.script import DemoScene, Script
 from core.labs.expressions import BadExpression
@@ -62,7 +62,7 @@ class Playback:
         Return 0 while the clock is paused, because the diagram plays nothing then.
         """
         cluster = Cluster.read(self.row.cluster_id)
-        told = JournalEntry.objects.filter(cluster=cluster).exclude(kind=Before.kind)
+        told = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=UNTOLD)
         newest = told.order_by("-seq").values_list("seq", flat=True).first()
         return 0 if cluster.paused or newest is None else newest
 

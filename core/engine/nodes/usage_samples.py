@@ -1,0 +1,135 @@
+"""Samples the resource usage of each node, and writes it to the journal when it has changed.
+
+The figures are those of `kubectl top` and `cpu.stat`. Sampling has no timer and starts no transaction: it goes along
+with the transactions of the nodes role, such as Lease renewals. In a large cluster, the nodes take turns.
+"""
+
+from collections import deque
+from collections.abc import Callable, Sequence
+from math import ceil, inf
+
+from core.client.agenda import next_multiple
+from core.engine.nodes.pod_groups import workload_of
+from core.etcd import Section
+from core.journal.events import PodUsage, UsageSampled
+from core.journal.usage import Totals, totals_of, usage_between
+from core.kube.pods import containers_of
+from core.kubelet.stats import MIB, NEVER, NodeStats, node_stats
+from core.network.objects import Objects
+from core.runtime.cgroups import limits_of
+from core.runtime.processor import cpu_stat, wanted
+from core.runtime.records import Container, State
+from core.runtime.tasks import Tasks
+
+PERIOD = 5.0  # virtual seconds between two samples, and at least a second of wall time
+QUIET_AFTER = QUIET_PERIOD = 60.0  # virtual seconds: while nothing changes, samples are further apart
+CONTAINERS_MAX = 300  # after which a sample leaves the remaining nodes to the next one
+NODE_COST = 5  # in containers
+TOLERANCE = 0.05  # a figure that differs by less than this share, or by 1, counts as unchanged
+
+Counters = dict[str, dict[str, int]]
+"""`cpu.stat` by container ID."""
+
+
+class UsageSamples:
+    """`speed` returns the pace of the cluster's clock, or 0 if it does not advance by itself."""
+
+    def __init__(self, tasks: Tasks, objects: Objects, speed: Callable[[], float]) -> None:
+        self._tasks = tasks
+        self._objects = objects
+        self._speed = speed
+        self._recorded: dict[str, UsageSampled] = {}
+        self._counters: dict[str, Counters] = {}
+        self._turns: deque[str] = deque()
+        self._sampled_at: float | None = None
+        self._active_at = -inf
+
+    def save(self, section: Section, now: float, *, is_active: bool) -> None:
+        """Take a sample if one is due. `is_active` says that something on a node has changed."""
+        if is_active or self._turns or self._recorded.keys() - self._tasks.disks.keys():
+            self._active_at = now
+        if self._sampled_at is None:
+            entries = usage_between(section.cluster.pk, NEVER, NEVER)
+            self._recorded = {entry.event.node: entry.event for entry in entries if entry.event.cpu}
+            self._sampled_at = self._active_at = now
+        period = PERIOD if now - self._active_at < QUIET_AFTER else QUIET_PERIOD
+        if now >= next_multiple(self._sampled_at, max(period, self._speed())):
+            self._sampled_at = now
+            self._sample_next_nodes(section, now)
+
+    def _sample_next_nodes(self, section: Section, now: float) -> None:
+        disks = self._tasks.disks
+        if not self._turns:
+            self._turns.extend(sorted({*self._recorded, *(node for node in disks if len(disks[node].containers))}))
+        budget = CONTAINERS_MAX
+        while self._turns and budget > 0:
+            node = self._turns.popleft()
+            budget -= NODE_COST
+            if node not in disks:  # it has no power
+                section.record(UsageSampled(node))
+                self._recorded.pop(node, None)
+                self._counters.pop(node, None)
+                continue
+            budget -= len(disks[node].containers)
+            sample = self._sample(node, now)
+            if node not in self._recorded or has_changed(self._recorded[node], sample):
+                section.record(sample)
+                self._recorded[node], self._active_at = sample, now
+
+    def _sample(self, node: str, now: float) -> UsageSampled:
+        disk = self._tasks.disks[node]
+        stats = node_stats(disk, self._tasks.volumes, now)
+        running = [each for each in disk.containers if each.boot == disk.boot and each.state(now) is State.RUNNING]
+        throttled = self._throttled(node, running, now)
+        by_pod: dict[str, list[Container]] = {}
+        for container in running:
+            by_pod.setdefault(container.pod, []).append(container)
+        pods = (self._pod_usage(key, by_pod[key], stats, throttled) for key in sorted(by_pod))
+        return UsageSampled(node, ceil(stats.cpu_millis), stats.memory.used // MIB, tuple(pods))
+
+    def _throttled(self, node: str, containers: list[Container], now: float) -> dict[str, int]:
+        """Return the percentage of throttled periods since the last sample, for each container with a CPU limit."""
+        earlier, self._counters[node], found = self._counters.get(node, {}), {}, {}
+        for container in containers:
+            if limit := container.config.cpu_limit:
+                stat = self._counters[node][container.id] = cpu_stat(container, now)
+                before = earlier.get(container.id, stat)
+                periods, throttled = (stat[name] - before[name] for name in ("nr_periods", "nr_throttled"))
+                share = throttled / periods if periods > 0 else float(wanted(container, now) > limit)
+                found[container.id] = min(max(round(100 * share), 0), 100)
+        return found
+
+    def _pod_usage(
+        self, key: str, containers: list[Container], stats: NodeStats, throttled: dict[str, int]
+    ) -> PodUsage:
+        pod = self._objects.get("pods", *key.split("/"))
+        specs = {each["name"]: each for each in containers_of(pod["spec"])} if pod else {}
+        rows = [
+            Totals(
+                cpu=ceil(stats.containers[each.id].cpu_millis),
+                throttled=throttled.get(each.id, 0),
+                memory=stats.containers[each.id].memory_bytes // MIB,
+                cpu_request=each.config.cpu_request,
+                cpu_limit=each.config.cpu_limit or 0,
+                memory_request=limits_of(specs.get(each.name, {})).memory_request // MIB,
+                memory_limit=(each.config.memory_limit or 0) // MIB,
+            )
+            for each in containers
+        ]
+        return PodUsage(key, workload_of(pod) if pod else f"Pod/{key}", *totals_of(rows))
+
+
+def has_changed(before: UsageSampled, after: UsageSampled) -> bool:
+    """Return whether two samples of a node differ by more than noise."""
+    if _settings(before) != _settings(after):
+        return True
+    pairs = zip(_figures(before), _figures(after), strict=True)
+    return any(abs(old - new) > max(1, TOLERANCE * old) for old, new in pairs)
+
+
+def _settings(sample: UsageSampled) -> Sequence[object]:
+    return [(row.pod, row.cpu_request, row.cpu_limit, row.memory_request, row.memory_limit) for row in sample.pods]
+
+
+def _figures(sample: UsageSampled) -> list[int]:
+    return [sample.memory, *(figure for row in sample.pods for figure in (row.cpu, row.throttled, row.memory))]
