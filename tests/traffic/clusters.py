@@ -1,12 +1,27 @@
 """Clusters with traffic, for the tests of the traffic map, the charts and the diagnosis."""
 
+import shlex
+
 from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
+from core.models import Cluster
 from core.network.objects import POLICIES
+from core.readmodel.cluster_view import ClusterView
 from tests.builders import make_pod, make_service
+from tests.dashboard.recorded_site import in_virtual_time
+from tests.kubectl.virtual import run_kubectl
 from tests.network.test_ingress import ingress
 from tests.world import World, played_once
 
 LONG_NAME = ".".join(["a-very-long-name"] * 15)[:253]
+
+
+def kubectl(world: World, line: str) -> str:
+    return run_kubectl(world, shlex.split(line)).output
+
+
+def view_of(world: World) -> ClusterView:
+    with in_virtual_time(world):
+        return ClusterView.of(Cluster.read(world.cluster.pk))
 
 
 def add_client(world: World, name: str, url: str) -> None:

@@ -9,6 +9,7 @@ from core.dashboard.inspect.node import facts, words
 from core.dashboard.inspect.panel import Act, Panel, lifecycle
 from core.dashboard.inspect.pod.words import upcoming
 from core.dashboard.inspect.silence import APISERVER
+from core.dashboard.inspect.usage_charts import usage_charts
 from core.dashboard.inspect.widgets.bars import bar
 from core.dashboard.templatetags.formatting import ago
 from core.engine.injection.dispatch import STOP
@@ -47,6 +48,7 @@ def node(moment: ClusterView, name: str) -> Panel:
         degradable=degradable(moment, f"node/{name}") if found.machine else None,
         hands=hands(obj) if (obj := moment.objects.get("nodes", "", name)) else None,
         rows={
+            "usage_charts": usage_charts(moment, obj),
             "parts": [part(found, one) for one in found.parts],
             "wires": wires(found),
             "draining": words.draining(found, moment.now),

@@ -4,6 +4,7 @@ from core.dashboard.inspect.hands import hands
 from core.dashboard.inspect.object import custom, facts, words
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.silence import stale
+from core.dashboard.inspect.usage_charts import usage_charts
 from core.dashboard.inspect.veil import is_veiled, veiled
 from core.dashboard.inspect.widgets.yaml import highlighted
 from core.dashboard.templatetags.formatting import ago
@@ -42,6 +43,7 @@ def thing(moment: ClusterView, subject: str) -> Panel:
         ),
         facts=found,
         rows={
+            "usage_charts": usage_charts(moment, found.obj),
             "made": made[:MADE_SHOWN],
             "more": max(0, len(made) - MADE_SHOWN),
             "key": path_of(resource.name, found.namespace, found.name),

@@ -4,6 +4,7 @@ from core.dashboard.inspect.hands import hands
 from core.dashboard.inspect.impairments import degradable
 from core.dashboard.inspect.panel import Act, Panel
 from core.dashboard.inspect.pod import facts, words
+from core.dashboard.inspect.usage_charts import usage_charts
 from core.dashboard.inspect.widgets.yaml import highlighted
 from core.dashboard.templatetags.formatting import ago
 from core.kube.unknown_images import unknown_containers
@@ -35,6 +36,7 @@ def pod(moment: ClusterView, subject: str) -> Panel:
         facts=found,
         degradable=degradable(moment, f"pod/{subject}"),
         rows={
+            "usage_charts": usage_charts(moment, moment.objects.get("pods", namespace, name)),
             "steps": [
                 (tr(words.STEPS[step.type]), step) for step in found.steps if not (step.is_done and found.life.first)
             ],
