@@ -103,7 +103,9 @@ def connections(moment: ClusterView) -> list[Connection]:
     """Return the edges of the traffic map, added up over the last minute."""
     return [
         Connection(
-            *(end.replace("//", "/").replace("/", " ", 1) for end in edge[:3]),
+            edge.source.replace("/", " ", 1),
+            edge.via.replace("/", " ", 1),
+            edge.target.replace("/", " ", 1),
             _formatted("", Totals(edge.requests, edge.failed, edge.millis)),
             edge.retries,
             "" if EXPLANATIONS in moment.hidden else edge.policy.replace(",", ", "),
