@@ -8,7 +8,7 @@ from core.dashboard.api.copies import download
 from core.dashboard.api.urls import routes
 from core.dashboard.converters import ClusterName
 from core.dashboard.manual import views as manual
-from core.dashboard.views import commands, editor, trials
+from core.dashboard.views import commands, editor, history, trials
 from core.dashboard.views.compare import compare
 from core.dashboard.views.glossary import glossary
 from core.dashboard.views.home import home, open_file
@@ -57,6 +57,8 @@ urlpatterns = [
     path("clusters/<cluster:name>/replay.json", replay, name="replay"),
     path("clusters/<cluster:name>/timeline.json", timeline, name="timeline"),
     path("clusters/<cluster:name>/outlook.json", outlook, name="outlook"),
+    path("clusters/<cluster:name>/history/", history.page, name="history"),
+    path("clusters/<cluster:name>/history.json", history.data, name="history-data"),
     path("clusters/<cluster:name>/text/", text, name="text"),
     path("clusters/<cluster:name>/inspect/<str:kind>/", inspect, name="inspect"),
     path("clusters/<cluster:name>/inspect/<str:kind>/<path:subject>", inspect, name="inspect-subject"),

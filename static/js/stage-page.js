@@ -3,6 +3,7 @@ import { say } from './commands.js';
 import { bind } from './controls.js';
 import { isDeed } from './director.js';
 import { Guide } from './guide.js';
+import { bindHistory } from './history/dashboard.js';
 import { Inspector } from './inspector.js';
 import { bindLevelSwitch } from './level-switch.js';
 import { level } from './level.js';
@@ -134,6 +135,7 @@ const loadTrafficMap = () => {
 document.addEventListener('levelchange', loadTrafficMap);
 loadTrafficMap();
 
+bindHistory(past);
 past.follow();
 feed.start();
 inspector.follow();

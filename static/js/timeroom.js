@@ -108,6 +108,7 @@ export class TimeRoom {
     toggle.setAttribute('aria-label', replay.isOn ? tr('Pause the replay') : tr('Replay from here'));
     const icon = toggle.querySelector('use');
     icon.setAttribute('href', icon.getAttribute('href').replace(/#.*/, replay.isOn ? '#pause' : '#play'));
+    document.dispatchEvent(new CustomEvent('time:moved', { detail: at }));
     if (replay.isOn && replay.isWaiting !== this.isWaiting) this.turn();
     this.draw();
   }

@@ -7,6 +7,7 @@ TOPICS: Mapping[str, str] = {
     "stage": "dashboard/",
     "text": "dashboard/#find-out-what-happened",
     "compare": "time-travel/#fork-a-cluster",
+    "history": "history/",
     "fault-page": "faults/#impact-reports",
     "labs": "labs/#the-path-and-progress",
     "lab": "dashboard/",

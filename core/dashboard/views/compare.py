@@ -64,6 +64,7 @@ def compare(request: HtmxHttpRequest, one: str, other: str) -> HttpResponse:
     found = iter(differing(*sides))
     shown = list(islice(found, SHOWN))
     context = {"sides": sides, "differing": shown, "more": sum(1 for _ in found), "here": request.get_full_path()}
+    context["histories"] = [f"{reverse('history-data', args=[name])}?from=0" for name in dict.fromkeys((one, other))]
     page = "differences" if request.htmx else "compare"
     return framed(render(request, f"dashboard/{page}.html", context), BOTH)
 

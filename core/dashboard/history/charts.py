@@ -1,0 +1,56 @@
+"""The charts of a period: requests and latency of Services, and CPU use and replicas of workloads."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from math import ceil
+
+from core.dashboard.feed.traffic import series
+from core.dashboard.history.lanes import Lane, Period
+
+POINTS_MAX = 300
+SECONDS_MIN = 5  # in one point; requests are sampled, so a single second says little
+WORKLOAD_KINDS = ("Deployment", "StatefulSet", "DaemonSet")
+
+Point = tuple[float, float, float, float]
+"""Start, end, a value, and the part of the value that failed or is not ready."""
+
+
+@dataclass(frozen=True, slots=True)
+class Chart:
+    """One `metric` of `static/js/history/charts.js`, for the Service or workload `namespace/name`."""
+
+    owner: str
+    metric: str
+    points: list[Point]
+
+
+def charts_of(period: Period, lanes: Sequence[Lane]) -> list[Chart]:
+    """Return all charts. The Service with the most failed requests comes first."""
+    return [*_traffic(period), *_replicas(period, lanes)]
+
+
+def _traffic(period: Period) -> Iterator[Chart]:
+    step = max(SECONDS_MIN, ceil((period.end - period.start) / POINTS_MAX))
+    first = int(period.start)
+    for service, rows in series(period.cluster, period.start, period.end).items():
+        rates: list[Point] = []
+        latencies: list[Point] = []
+        for start, group in groupby(rows, key=lambda row: row[0] - (row[0] - first) % step):
+            _, requests, failed, millis = map(sum, zip(*group, strict=True))
+            length = min(step, int(period.end) + 1 - start)
+            span = period.seconds(start), period.seconds(start + length)
+            rates.append((*span, round(requests / length, 3), round(failed / length, 3)))
+            latencies.append((*span, round(millis / max(requests, 1), 1), 0))
+        yield Chart(service, "requests", rates)
+        yield Chart(service, "latency", latencies)
+
+
+def _replicas(period: Period, lanes: Sequence[Lane]) -> Iterator[Chart]:
+    for lane in (lane for lane in lanes if lane.kind in WORKLOAD_KINDS):
+        ends = [*(change.at for change in lane.changes[1:]), period.seconds(period.end)]
+        points: list[Point] = []
+        for change, end in zip(lane.changes, ends, strict=True):
+            if end > change.at and isinstance(change.state, tuple) and "total" in (count := change.state[1]):
+                points.append((change.at, end, count["total"], max(0, count["total"] - count["ready"])))
+        yield Chart(lane.owner, "replicas", points)

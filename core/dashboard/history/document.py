@@ -1,0 +1,78 @@
+"""Assembles the JSON document that the History view draws. docs/history.md describes its fields."""
+
+from functools import cache
+from typing import Any
+
+import orjson
+
+from core.dashboard.feed.timeline import MARKED, MARKS_MAX
+from core.dashboard.history.charts import charts_of
+from core.dashboard.history.components import component_lanes
+from core.dashboard.history.lanes import Period, translate
+from core.dashboard.history.markers import incidents_of, markers_of
+from core.dashboard.history.objects import object_lanes
+from core.engine.history.past import earliest
+from core.journal.effects import with_effects
+from core.journal.reading import newest
+from core.models import Cluster, Revision
+from core.readmodel.hidden_components import hidden_in, is_told
+
+Document = dict[str, Any]
+
+
+def history_of(cluster: Cluster, now: float, start: float | None = None, end: float | None = None) -> Document:
+    """Return the history between two times on the cluster's clock, as far as it is stored. Show it with `translated`.
+
+    Without either time, the period is that of the newest incident.
+    """
+    stored = Period(cluster, min(now, earliest(cluster)), now)
+    hidden = hidden_in(cluster.pk)
+    events = with_effects(reversed(newest(cluster.pk, MARKED, MARKS_MAX, since=stored.start)))
+    entries = [entry for entry in events if is_told(entry.event, hidden)]
+    markers = markers_of(stored, entries)
+    incidents = incidents_of(markers)
+    if start is None and end is None and incidents:
+        start, end = incidents[-1].start, incidents[-1].end
+    period = _clamped(stored, start, end)
+    lanes, omitted = object_lanes(period)
+    if stored.start <= period.end:
+        lanes = component_lanes(period._replace(start=max(period.start, stored.start)), entries, hidden) + lanes
+    start, end = period.seconds(period.start), period.seconds(period.end)
+    return as_document(
+        name=cluster.name,
+        start=start,
+        end=end,
+        now=period.seconds(now),
+        lanes=lanes,
+        omitted=omitted,
+        charts=charts_of(period, lanes),
+        markers=[marker for marker in markers if start <= marker.at <= end],
+        incidents=incidents,
+    )
+
+
+def _clamped(stored: Period, start: float | None, end: float | None) -> Period:
+    """A copy of a cluster, such as a drill's, can have revisions from before its journal begins."""
+    cluster = stored.cluster
+    kept = Revision.objects.filter(cluster=cluster, revision__gt=cluster.forgotten).order_by("revision")
+    oldest = min([stored.start, *kept.values_list("time", flat=True)[:1]])
+    first = min(stored.end, max(oldest, cluster.started + (start or 0)))
+    last = stored.end if end is None else min(stored.end, max(first, cluster.started + end))
+    return Period(cluster, first, last)
+
+
+def as_document(**fields: Any) -> Document:
+    """Return a document of plain JSON values. Lists that you leave out are empty."""
+    empty = {"name": "", "lanes": [], "charts": [], "markers": [], "incidents": [], "omitted": 0}
+    document: Document = orjson.loads(orjson.dumps(empty | fields))
+    return document
+
+
+def translated(document: Document) -> Document:
+    """Replace the labels with text in the reader's language, in place."""
+    text_of = cache(lambda label: translate(orjson.loads(label)))
+    for lane in document["lanes"]:
+        lane["kind"] = translate(lane["kind"])
+        for change in lane["changes"]:
+            change["state"] = text_of(orjson.dumps(change["state"]))
+    return document
