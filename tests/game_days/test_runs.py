@@ -3,6 +3,7 @@
 import shutil
 from dataclasses import asdict, replace
 from functools import cache
+from math import ceil
 
 import pytest
 
@@ -16,6 +17,7 @@ from core.labs.drills.proofs import START
 from core.labs.drills.script import read_script
 from core.labs.game_days import starting
 from core.labs.game_days.budget import Result
+from core.labs.game_days.history import run_history
 from core.labs.game_days.measuring import measure
 from core.labs.loading.registry import GAME_DAYS, lab_named
 from core.labs.runner import checks
@@ -120,7 +122,10 @@ def test_learner_misses_rewinds_meets_and_compares(client):
     changed = {(each.object, each.field): each[2:] for each in page.context["differences"]}
     assert changed.keys() == {(f"deployment/{name}", field) for name in ("web", "api") for field in ("replicas", "")}
     assert changed["deployment/web", "replicas"] == ("1", "4")
-    assert page.text.count("<polyline") == 2
+    assert [(each["name"], bool(each["lanes"])) for each in page.context["histories"]] == [
+        ("Run 1", True),
+        ("Run 2", True),
+    ]
     assert [client.get(f"{learner.url}runs?left={bad}").status_code for bad in ("3", "x", "")] == [404] * 3
 
 
@@ -197,3 +202,13 @@ def test_result_does_not_depend_on_the_clock(lab):
     slow, fast = (jobs.call(measure, replace(state(), cluster=each), lab.beginning, lab.experiment) for each in clocks)
     assert slow == fast
     assert slow.failed > slow.budget
+
+
+def test_history_of_a_run_agrees_with_its_result(lab):
+    result = jobs.call(measure, state(), lab.beginning, lab.experiment)
+    history = run_history(result, "Run 1", lab.experiment.objective.seconds)
+    assert ceil(history["charts"][0]["points"][-1][2]) == result.spent
+    changes = [change["at"] for lane in history["lanes"] for change in lane["changes"] if not change["is_initial"]]
+    assert any(abs(at - history["markers"][0]["at"]) < 1 for at in changes)
+    older = run_history(replace(result, history=""), "Run 1", lab.experiment.objective.seconds)
+    assert (older["charts"], older["markers"], older["lanes"]) == (history["charts"][:1], history["markers"], [])

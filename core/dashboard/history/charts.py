@@ -6,7 +6,7 @@ from itertools import groupby
 from math import ceil
 
 from core.dashboard.feed.traffic import series
-from core.dashboard.history.lanes import Lane, Period
+from core.dashboard.lanes import Lane, Period
 
 POINTS_MAX = 300
 SECONDS_MIN = 5  # in one point; requests are sampled, so a single second says little

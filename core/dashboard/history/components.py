@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
-from core.dashboard.history.lanes import Change, Label, Lane, Period
+from core.dashboard.lanes import Change, Label, Lane, Period
 from core.engine.history.past import moment_at, status_then
 from core.journal.effects import key_of
 from core.journal.events import ComponentTurned, Effect, Intervened, QuorumChanged, RoleChanged

@@ -1,23 +1,21 @@
 """Assembles the JSON document that the History view draws. docs/history.md describes its fields."""
 
 from functools import cache
-from typing import Any
 
 import orjson
 
 from core.dashboard.feed.timeline import MARKED, MARKS_MAX
 from core.dashboard.history.charts import charts_of
 from core.dashboard.history.components import component_lanes
-from core.dashboard.history.lanes import Period, translate
+from core.dashboard.history.diffs import diffs_of
 from core.dashboard.history.markers import incidents_of, markers_of
 from core.dashboard.history.objects import object_lanes
+from core.dashboard.lanes import Document, Period, as_document, translate
 from core.engine.history.past import earliest
 from core.journal.effects import with_effects
 from core.journal.reading import newest
 from core.models import Cluster, Revision
 from core.readmodel.hidden_components import hidden_in, is_told
-
-Document = dict[str, Any]
 
 
 def history_of(cluster: Cluster, now: float, start: float | None = None, end: float | None = None) -> Document:
@@ -61,11 +59,12 @@ def _clamped(stored: Period, start: float | None, end: float | None) -> Period:
     return Period(cluster, first, last)
 
 
-def as_document(**fields: Any) -> Document:
-    """Return a document of plain JSON values. Lists that you leave out are empty."""
-    empty = {"name": "", "lanes": [], "charts": [], "markers": [], "incidents": [], "omitted": 0}
-    document: Document = orjson.loads(orjson.dumps(empty | fields))
-    return document
+def standalone(period: Period) -> Document:
+    """Return a history that needs no server. It includes the diffs, with only the values that are safe to share."""
+    document = history_of(period.cluster, period.end, period.start - period.cluster.started)
+    revisions = [change["revision"] for lane in document["lanes"] for change in lane["changes"] if change["revision"]]
+    incidents = [each for each in document["incidents"] if document["start"] <= each["at"] <= document["end"]]
+    return document | {"incidents": incidents, "diffs": diffs_of(period.cluster, revisions, is_shared=True)}
 
 
 def translated(document: Document) -> Document:

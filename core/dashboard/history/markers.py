@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import Q
 
 from core.dashboard.feed.lineage import OF_NO_PERSON
-from core.dashboard.history.lanes import Period
+from core.dashboard.lanes import LEAD, Period
 from core.journal.events import Intervened
 from core.journal.fault_verbs import BREAKS, FAULT_VERBS, HEALS
 from core.journal.reading import Entry
@@ -18,8 +18,7 @@ from core.readmodel.history import written
 
 WRITES_MAX = 200
 TONES = {BREAKS: "bad", HEALS: "ok"}
-LEAD = 15.0  # seconds before an incident, to show the healthy state
-TAIL = 600.0  # after its last action; a lost node's Pods are evicted after about 350
+TAIL = 600.0  # seconds after an incident's last action; a lost node's Pods are evicted after about 350
 APART = 30.0  # actions with less time between them belong to one incident
 
 
@@ -45,15 +44,16 @@ class Incident:
 def markers_of(period: Period, entries: Sequence[Entry[Any]]) -> list[Marker]:
     """Return the faults among `entries` and the newest writes of people, oldest first."""
     faults = (
-        Marker(period.seconds(time), sentence(event), _tone_of(event.verb))
+        Marker(period.seconds(time), sentence(event), tone_of(event.verb))
         for _, time, event in entries
         if isinstance(event, Intervened) and event.verb in FAULT_VERBS
     )
     return sorted([*_writes(period), *faults], key=lambda marker: marker.at)
 
 
-def _tone_of(verb: str) -> str:
-    return "done" if verb == LOAD else TONES.get(FAULT_VERBS[verb].effect, "wait")
+def tone_of(verb: str) -> str:
+    """Return the tone of an action's marker. Traffic is no failure."""
+    return "done" if verb == LOAD or verb not in FAULT_VERBS else TONES.get(FAULT_VERBS[verb].effect, "wait")
 
 
 def _writes(period: Period) -> Iterator[Marker]:

@@ -7,8 +7,8 @@ import orjson
 from django.db.models import Count, Max, Min, QuerySet
 
 from core.dashboard.feed.timeline import is_heartbeat
-from core.dashboard.history.lanes import Change, Lane, Period
 from core.dashboard.history.states import DELETED, STATES, state_of
+from core.dashboard.lanes import Change, Lane, Period
 from core.engine.history.past import revision_at
 from core.kube.objects import Key, controller_of, key_of
 from core.kube.pods import node_of

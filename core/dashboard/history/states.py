@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from core.dashboard.feed import compact
 from core.dashboard.feed.pods import tone_of
-from core.dashboard.history.lanes import Label
+from core.dashboard.lanes import Label
 from core.kube.nodes import pressures, word_of
 from core.kube.objects import Obj, is_deleting
 from core.kube.pods import is_ready

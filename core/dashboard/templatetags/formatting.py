@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+import orjson
 from django import template
 from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
@@ -36,6 +37,12 @@ def clock(seconds: float) -> str:
 def breakable(name: str) -> SafeString:
     """Let a long name wrap after `/` and `:` instead of inside a word."""
     return mark_safe(re.sub("([/:])", r"\1<wbr>", escape(str(name))))
+
+
+@register.filter
+def json_text(value: Any) -> str:
+    """Format a value as JSON for an attribute. The template escapes it."""
+    return orjson.dumps(value).decode()
 
 
 @register.filter

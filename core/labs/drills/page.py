@@ -6,10 +6,10 @@ from typing import Any
 from core.engine.clock import WallClock
 from core.labs.drills import jobs
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS
+from core.labs.drills.history import debrief_history
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
 from core.labs.drills.steps import Cause, Repair
-from core.labs.drills.timeline import timeline_of
 from core.labs.drills.verdict import STAGES
 from core.labs.parsing.pictures import picture_urls
 from core.labs.parsing.text import html
@@ -105,7 +105,7 @@ def _debrief(session: DrillSession) -> dict[str, Any]:
         "text": html(say(drill.debrief.text), _pictures(session)),
         "path": [(html(f"~~~~\n{clue.run}\n~~~~"), html(say(clue.say))) for clue in drill.debrief.path],
         "prevention": html(say(drill.debrief.prevention)),
-        "timeline": timeline_of(session.run),
+        "history": debrief_history(session.run),
     }
 
 

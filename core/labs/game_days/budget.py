@@ -48,6 +48,7 @@ class Result:
 
     faults    each action of the chaos experiment, with its second
     problems  why the run does not count, whatever its budget
+    history   its lanes and charts, as `history.py` packs them
     """
 
     bad: Sequence[int]
@@ -55,6 +56,7 @@ class Result:
     requests: int
     faults: Sequence[tuple[float, str]] = field(default_factory=list)
     problems: Sequence[str] = field(default_factory=list)
+    history: str = field(default="", compare=False, repr=False)
 
     @property
     def failed(self) -> int:

@@ -1,6 +1,5 @@
 """Lays out the chart of an error budget over time, for `templates/game_days/chart.html`. Pure."""
 
-from collections.abc import Sequence
 from typing import Any
 
 from core.labs.game_days.budget import Result
@@ -8,7 +7,7 @@ from core.labs.game_days.budget import Result
 LEFT, RIGHT, TOP, BOTTOM = 48, 16, 10, 20  # margins
 PERCENT_MAX = 200  # a line that rises higher runs along the top
 TICKS_MAX = 6
-STRIP = 8  # the height of one run's outages, below the plot
+STRIP = 8  # the height of the outages, below the plot
 
 
 def clock(seconds: float) -> str:
@@ -16,10 +15,10 @@ def clock(seconds: float) -> str:
     return f"{int(seconds) // 60}:{int(seconds) % 60:02}"
 
 
-def chart_of(results: Sequence[Result], seconds: int, width: int, height: int) -> dict[str, Any]:
+def chart_of(result: Result, seconds: int, width: int, height: int) -> dict[str, Any]:
     """Return the coordinates as text, so that no language formats them."""
 
-    bottom = height - BOTTOM - STRIP * len(results)
+    bottom = height - BOTTOM - STRIP
 
     def x(second: float) -> str:
         return f"{LEFT + (width - LEFT - RIGHT) * min(second / seconds, 1):.1f}"
@@ -27,13 +26,10 @@ def chart_of(results: Sequence[Result], seconds: int, width: int, height: int) -
     def y(percent: float) -> str:
         return f"{bottom - (bottom - TOP) * min(percent / PERCENT_MAX, 1):.1f}"
 
-    def line(result: Result) -> str:
+    def line() -> str:
         spent = [y(percent) for percent in result.spent_over_time()]
         bends = (i for i in range(len(spent)) if i in (0, len(spent) - 1) or spent[i - 1] != spent[i + 1])
         return " ".join(f"{x(second)},{spent[second]}" for second in bends)
-
-    def outages(result: Result, row: int) -> str:
-        return " ".join(f"M{x(each.start)},{bottom + STRIP * (row + 1)}H{x(each.stop)}" for each in result.outages)
 
     step = 60 * -(-seconds // (60 * TICKS_MAX))
     return {
@@ -46,6 +42,7 @@ def chart_of(results: Sequence[Result], seconds: int, width: int, height: int) -
         "limit": y(100),
         "levels": [(y(0), "0%"), (y(100), "100%"), (y(PERCENT_MAX), f"≥{PERCENT_MAX}%")],
         "ticks": [(x(second), clock(second)) for second in range(0, seconds + 1, step)],
-        "faults": sorted({x(second) for result in results for second, _ in result.faults}),
-        "lines": [(line(result), outages(result, row)) for row, result in enumerate(results)],
+        "faults": sorted({x(second) for second, _ in result.faults}),
+        "points": line(),
+        "outages": " ".join(f"M{x(each.start)},{bottom + STRIP}H{x(each.stop)}" for each in result.outages),
     }

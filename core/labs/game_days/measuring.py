@@ -7,6 +7,7 @@ decides a run, and nothing that happens to the learner's cluster after the start
 from collections.abc import Iterator, Sequence
 from math import ceil
 
+from core.dashboard.lanes import Period
 from core.engine.injection import chaos
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.faults.programmes import parse
@@ -16,10 +17,12 @@ from core.journal.traffic import counts_between
 from core.labs.cel_context import mark
 from core.labs.game_days import guard_rails, targets
 from core.labs.game_days.budget import Result
+from core.labs.game_days.history import pack_history
 from core.labs.game_days.step import Experiment
 from core.labs.model.lab import Beginning
 from core.labs.runner.virtual_cluster import VirtualCluster
 from core.language import noted
+from core.models import Cluster
 from core.readmodel.cluster_view import ClusterView
 
 PHASE = 10  # seconds between two heartbeats of a node
@@ -63,8 +66,9 @@ def measure(state: Checkpoint, beginning: Beginning, step: Experiment) -> Result
         copy.run(objective.seconds + COUNTED_EVERY + 1)
         counts = counts_between(copy.cluster.pk, since.time, since.time + objective.seconds)
         problems = [*guard_rails.after(copy.look(), beginning, step, since), *_bypassed(counts, step)]
+        history = pack_history(Period(Cluster.read(copy.cluster.pk), since.time, since.time + objective.seconds))
     bad = objective.bad_requests(counts, str(step.tiers[0]), since.time)
-    return Result(bad, objective.budget, objective.requests, faults_of(text), problems)
+    return Result(bad, objective.budget, objective.requests, faults_of(text), problems, history)
 
 
 def _bypassed(counts: Sequence[RequestCount], step: Experiment) -> Iterator[str]:

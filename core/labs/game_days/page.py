@@ -34,7 +34,7 @@ def panel_of(session: LabSession) -> dict[str, Any] | None:
         "is_measuring": any(run.is_over and run.outcome is None for run in game_day.runs),
         "elapsed": live and clock(len(live.bad)),
         "result": shown,
-        "chart": shown and shown.bad and chart_of([shown], objective.seconds, WIDTH, HEIGHT),
+        "chart": shown and shown.bad and chart_of(shown, objective.seconds, WIDTH, HEIGHT),
         "faults": timetable(shown) if shown else [],
         "problems": sentences(session.lab, (shown.problems if shown else []) if current else game_day.obstacles()),
         "runs": finished[::-1],

@@ -9,9 +9,10 @@ from django.views.decorators.http import require_GET
 from core.dashboard.found import cluster_named
 from core.engine.creation.clusters import BadCluster
 from core.labs.drills.jobs import JobFailed
-from core.labs.game_days.chart import chart_of, clock
+from core.labs.game_days.chart import clock
 from core.labs.game_days.design import differences
-from core.labs.game_days.page import sentences, timetable
+from core.labs.game_days.history import run_history
+from core.labs.game_days.page import sentences
 from core.labs.game_days.session import best_of, result_of
 from core.labs.game_days.starting import start_game_day
 from core.labs.loading.registry import game_day_catalog, lab_named
@@ -20,8 +21,6 @@ from core.labs.pages.forms import parse_index
 from core.labs.runs.progress import own_runs
 from core.language import retold, tr
 from core.models import LabRun
-
-WIDTH, HEIGHT = 560, 230
 
 
 def begin(lab: Lab) -> HttpResponse:
@@ -70,12 +69,13 @@ def compare(request: HttpRequest, name: str) -> HttpResponse:
                 "name": side,
                 "number": run.number,
                 "result": result,
-                "faults": timetable(result),
                 "problems": sentences(lab, result.problems),
             }
             for side, (run, result) in zip(defaults, runs, strict=True)
         ],
-        "chart": chart_of([result for _, result in runs], objective.seconds, WIDTH, HEIGHT),
+        "histories": [
+            run_history(result, tr("Run {number}", number=run.number), objective.seconds) for run, result in runs
+        ],
         "differences": differences(*(run.design for run, _ in runs)),
     }
     return render(request, "game_days/compare.html", context)

@@ -7,7 +7,7 @@
 // data-period      the title of the period that the URLs return
 // data-live        reload regularly
 // data-table       start with the text view
-// data-compact     no controls
+// data-compact     only a picture, for a page that has the same facts as text
 
 export class HistoryElement extends HTMLElement {
   static observedAttributes = ['data-src', 'data-histories'];

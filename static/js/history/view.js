@@ -58,6 +58,7 @@ export class HistoryView {
         this.plot.element.focus({ preventScroll: true });
       },
     });
+    if ('compact' in host.dataset) this.plot.element.inert = true; // a prediction's times are not the cluster's
     this.status = html('p', { role: 'status' }, tr('Loading the history…'));
     this.details = html('div', { class: 'details', 'aria-live': 'polite', tabindex: '-1' });
     root.append(this.toolbar.element, this.status, html('div', { class: 'body' }, this.plot.element, this.details));

@@ -94,6 +94,14 @@ def test_over_the_limit_each_kind_keeps_a_lane(world, client, monkeypatch):
     assert history["omitted"] > 5
 
 
+def test_impact_report_puts_the_availability_on_the_cluster_clock(world, client):
+    context = client.get("/clusters/demo/inspect/fault/node/worker-2").context
+    (lane,) = context["availability"]["lanes"]
+    (strip, _), *_ = context["strips"]
+    assert [change["state"] for change in lane["changes"]] == [each.say for each in strip.stretches]
+    assert (lane["changes"][0]["at"], context["period"][0]) == (KILL, KILL - 15)
+
+
 def test_bad_numbers(world, client):
     assert client.get(URL, {"from": "nan"}).json() == {"error": "`from` must be a number"}
     assert client.get(URL, {"revision": "1e300"}).json() == {}

@@ -70,6 +70,7 @@ PAGES = {
     # template → address, look
     "dashboard/api_docs.html": ("api/docs", "phone"),
     "dashboard/text.html": (f"{STAGE}text/", "phone"),
+    "dashboard/history.html": (f"{STAGE}history/?table", "screen"),
     "labs/labs.html": ("labs/", "laptop"),
     "labs/own.html": ("own-labs/", "phone"),
     "drills/list.html": ("drills/", "phone"),
@@ -427,6 +428,7 @@ def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
 
     phone.page.goto(task)
     phone.see("#debrief .incident")
+    phone.see("#debrief cluster-history .marker")
     phone.judge("a debrief")
     phone.judge("the column of a debrief", "#lab")
 
@@ -438,5 +440,5 @@ def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
     one.page.locator("#experiment .runs").wait_for()
     one.judge("a game day", "#lab")
     phone.page.goto(f"{one.page.url.partition('/lab/')[0]}/lab/runs")
-    phone.see(".run-comparison")
+    phone.see(".run-comparison cluster-history .lane")
     phone.judge("game_days/compare.html")

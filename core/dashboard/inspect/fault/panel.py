@@ -5,6 +5,7 @@ from typing import NamedTuple
 from core.cost.aspects import ASPECTS, Aspect, percent
 from core.cost.telling import Bill, is_recovered
 from core.dashboard.inspect.fault import facts, words
+from core.dashboard.inspect.fault.availability import history_rows
 from core.dashboard.inspect.fault.facts import Case
 from core.dashboard.inspect.impairments import degradable
 from core.dashboard.inspect.panel import Act, Panel, lifecycle
@@ -42,6 +43,7 @@ def panel(moment: ClusterView, found: Case) -> Panel:
         acts=() if found.happened is None else heals(moment, found),
         facts=found,
         rows={
+            **history_rows(shown, found.started if found.happened else None, share),
             "remarks": words.remarks(found),
             "aspects": [row(found, aspect) for aspect in ASPECTS],
             "strips": [(answers(one, shown["until"]), source(one)) for one in shown["services"]] if shown else [],

@@ -1,13 +1,18 @@
-"""A period, and the lanes in it."""
+"""The types of the History view, which `history/` and the impact report fill."""
 
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
+
+import orjson
 
 from core.dashboard.moments import seconds_on_clock
 from core.journal.terms import term
 from core.language import tr
 from core.models import Cluster
 
+LEAD = 15.0  # seconds before an incident, to show the healthy state
+
+Document = dict[str, Any]
 Label = str | tuple[str, dict[str, Any]]
 """A word, or a message and its values. It is translated last, so a stored history has no language."""
 
@@ -56,6 +61,13 @@ class Lane:
     owner: str = ""
     node: str = ""
     changes: list[Change] = field(default_factory=list)
+
+
+def as_document(**fields: Any) -> Document:
+    """Return a document of plain JSON values. Lists that you leave out are empty."""
+    empty = {"name": "", "lanes": [], "charts": [], "markers": [], "incidents": [], "omitted": 0}
+    document: Document = orjson.loads(orjson.dumps(empty | fields))
+    return document
 
 
 def translate(label: Label) -> str:
