@@ -1,12 +1,15 @@
 """The charts of a period: requests and latency of Services, and CPU use and replicas of workloads."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import groupby
+from itertools import groupby, pairwise
 from math import ceil
 
 from core.dashboard.feed.traffic import series
 from core.dashboard.lanes import Lane, Period
+from core.journal.usage import usage_between
+from core.readmodel.hidden_components import hidden_in
 
 POINTS_MAX = 300
 SECONDS_MIN = 5  # in one point; requests are sampled, so a single second says little
@@ -27,7 +30,7 @@ class Chart:
 
 def charts_of(period: Period, lanes: Sequence[Lane]) -> list[Chart]:
     """Return all charts. The Service with the most failed requests comes first."""
-    return [*_traffic(period), *_replicas(period, lanes)]
+    return [*_traffic(period), *_cpu(period), *_replicas(period, lanes)]
 
 
 def _traffic(period: Period) -> Iterator[Chart]:
@@ -44,6 +47,28 @@ def _traffic(period: Period) -> Iterator[Chart]:
             latencies.append((*span, round(millis / max(requests, 1), 1), 0))
         yield Chart(service, "requests", rates)
         yield Chart(service, "latency", latencies)
+
+
+def _cpu(period: Period) -> Iterator[Chart]:
+    """Yield nothing while an exercise hides a component: the use would drop to zero on a hidden, stopped node."""
+    if hidden_in(period.cluster.pk):
+        return
+    on_node: dict[str, Counter[str]] = {}
+    totals: Counter[str] = Counter()
+    steps: dict[str, dict[float, int]] = {}
+    for _, time, sample in usage_between(period.cluster.pk, period.start, period.end):
+        before, after = on_node.get(sample.node, Counter()), Counter[str]()
+        for pod in sample.pods:
+            after[pod.workload] += pod.cpu
+        on_node[sample.node] = after
+        at = period.seconds(max(time, period.start))
+        for workload in sorted(before.keys() | after.keys()):
+            if after[workload] != before[workload]:
+                totals[workload] += after[workload] - before[workload]
+                steps.setdefault(workload, {})[at] = totals[workload]
+    for workload, values in steps.items():
+        spans = pairwise([*values, period.seconds(period.end)])
+        yield Chart(workload.partition("/")[2], "cpu", [(start, end, values[start], 0) for start, end in spans])
 
 
 def _replicas(period: Period, lanes: Sequence[Lane]) -> Iterator[Chart]:

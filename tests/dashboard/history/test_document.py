@@ -4,8 +4,10 @@ import pytest
 
 from core.dashboard.history import objects
 from core.dashboard.history.markers import Marker, incidents_of
+from core.journal.usage import usage_between, usage_series
 from core.models import LabRun
 from tests.dashboard.history.incident import END, KILL, ROLLOUT, TOKEN, incident, inject
+from tests.world import START
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
@@ -60,6 +62,15 @@ def test_request_chart_agrees_with_the_timeline(world, client):
     failed = sum(row[2] for row in client.get("/clusters/demo/timeline.json").json()["traffic"][chart["owner"]])
     assert failed > 0
     assert sum((end - start) * rate for start, end, _, rate in chart["points"]) == pytest.approx(failed, abs=0.1)
+
+
+def test_cpu_chart_agrees_with_the_panel(world, client):
+    (chart,) = (each for each in client.get(URL, {"from": 0}).json()["charts"] if each["metric"] == "cpu")
+    entries = usage_between(world.cluster.pk, START, world.now)
+    expected = usage_series(entries, lambda pod: pod.workload == "Deployment/default/web")
+    assert len({totals.cpu for _, totals in expected}) > 1
+    for time, totals in expected:
+        assert [cpu for start, _, cpu, _ in chart["points"] if start <= time - START + 0.01][-1] == totals.cpu
 
 
 def test_change_has_its_diff_and_its_effects(world, client):
