@@ -8,20 +8,19 @@ from django.db.models import QuerySet
 
 from core.faults import wordings
 from core.faults.acts import Act
-from core.kube.numbers import count
+from core.kube.rates import parse_rate
 from core.models import LOAD, SHORTAGE, Fault
 
-REQUESTS_MAX = 1_000_000  # a second
 RESOURCES = ("memory", "disk", "pids")
 
 
 def load(act: Act) -> str:
     """From now on `peer` requests a second come to the Service, in the place of those that came."""
-    requests = count(act.peer, REQUESTS_MAX)
-    if not requests:
+    if not (stages := parse_rate(act.peer)):
         raise act.refuse(wordings.NO_NUMBER)
+    requests = act.peer if stages[0][2] else str(stages[0][0])
     _open(act, LOAD).update(healed=act.section.now)
-    _begin(act, LOAD, str(requests))
+    _begin(act, LOAD, requests)
     return wordings.LOADED.format(service=act.target.removeprefix("service/"), requests=requests)
 
 

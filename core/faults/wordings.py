@@ -71,7 +71,10 @@ NO_WIRE = noted(
     "there is no network link between {target} and {peer}: choose two etcd members, two nodes, or a node and apiserver"
 )
 
-NO_NUMBER = noted("specify the requests per second for {target}: an integer from 1 to 1000000")
+NO_NUMBER = noted(
+    "specify the requests per second for {target}: an integer from 1 to 1000000, a ramp such as 50-500/2m, "
+    "or a spike such as 800/30s,50"
+)
 # The moment before a fault is named by its message up to the colon, so that is a note of its own.
 LOADED = noted(
     "{load}: the load is spread across its Pods",

@@ -1,7 +1,7 @@
 """What the kernel needs from its surroundings: the container runtime and the cluster's network."""
 
 import random
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from typing import NamedTuple, Protocol
 
 from core.kernel.errors import Errno
@@ -12,6 +12,11 @@ TCP, UDP, ICMP = "tcp", "udp", "icmp"
 ANSWERED, REFUSED, TIMED_OUT, UNREACHABLE, CLOSED = "answered", "refused", "timeout", "unreachable", "closed"
 """The outcomes of a request."""
 NO_INTERNET = "the simulated cluster has no internet access"
+
+
+def outcome_of(errno: int) -> str:
+    """Return the outcome of a request that could not connect."""
+    return REFUSED if errno == Errno.ECONNREFUSED else TIMED_OUT if errno == Errno.ETIMEDOUT else UNREACHABLE
 
 
 class Supervisor(Protocol):
@@ -25,6 +30,9 @@ class Supervisor(Protocol):
 
     def usage_changed(self, task: Task) -> None:
         """The task may use another amount of CPU, memory, disk or pids than before."""
+
+    def available_millis(self, task: Task) -> float:
+        """Return the millicores that the task's limit and its neighbors allow it."""
 
     def store_log(self, task: Task, number: int, lines: list[list[Json]] | None) -> None:
         """Store a chunk of the log, or delete it if `lines` is None."""
@@ -47,7 +55,7 @@ class Route(NamedTuple):
     service   the Service that was addressed, as `namespace/name`;  delay  of the round trip, in microseconds
     notice    a message of the simulator that explains the error
     pod_name  the Pod as `namespace/name`, also if its node is down
-    is_prepaid  the server was already charged for the CPU time of the request
+    is_proxy  the server `builtin` passes requests on to Pods
     handshake   the microseconds that connecting takes because of injected faults
     via       the Ingress or Gateway that chose it, as `Kind/namespace/name`
     policy    the NetworkPolicies that drop the connection, as `namespace/name`, separated by commas
@@ -63,7 +71,7 @@ class Route(NamedTuple):
     delay: int = 0
     notice: str = ""
     pod_name: str = ""
-    is_prepaid: bool = False
+    is_proxy: bool = False
     handshake: int = 0
     via: str = ""
     policy: str = ""
@@ -114,7 +122,8 @@ class Certificate(NamedTuple):
 class Exchange(NamedTuple):
     """A finished connection. `status` is that of an HTTP response, or 0. It stands for `weight` equal ones.
 
-    `via` and `policy` are those of its `Route`.
+    `via` and `policy` are those of its `Route`. `attempt` is the number of the retry. `spans` are the server's side, each
+    as [kind, start, duration, detail] in microseconds (`traces.py`). An example of steady load has the weight 0.
     """
 
     time: float
@@ -127,6 +136,8 @@ class Exchange(NamedTuple):
     weight: int
     via: str = ""
     policy: str = ""
+    spans: Sequence[list[Json]] = ()
+    attempt: int = 0
 
 
 class Network(Protocol):
@@ -151,6 +162,9 @@ class Network(Protocol):
 
     def count(self, exchange: Exchange) -> None:
         """Record a finished connection to a Service or to another Pod."""
+
+    def version(self) -> tuple[Hashable, int]:
+        """Return a value that changes when the routes of steady load may, and one that changes when names may."""
 
 
 class NoNetwork:
@@ -180,3 +194,7 @@ class NoNetwork:
 
     def count(self, exchange: Exchange) -> None:
         """Nothing is recorded."""
+
+    def version(self) -> tuple[Hashable, int]:
+        """Nothing changes."""
+        return 0, 0

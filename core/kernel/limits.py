@@ -41,3 +41,10 @@ DELAY_MAX = SECOND  # short delays add up to this before a process really waits,
 DELAY_IGNORED = 20_000  # a sleep drops a smaller sum, so that loops do not drift
 SAMPLE_PERIOD = SECOND // 2  # a loop that repeats itself faster runs once in this time, with a weight
 SAMPLES_PER_WALL_SECOND = 16  # at most; a faster clock doubles the period
+
+CALL_DEPTH_MAX, CALLS_PER_REQUEST = 8, 100  # the calls in a chain, and all calls that one request causes
+ENDPOINTS_MAX = 256  # routes of one call that get steady load
+EDGES_MAX = 8000  # routes of all calls
+LOOP_DETECTED = 508  # the HTTP status past these limits
+TOO_MANY_CALLS = f"a request can cause {CALLS_PER_REQUEST} calls, {CALL_DEPTH_MAX} in a chain, in the simulator"
+NOTICES_MAX = 20  # of one container

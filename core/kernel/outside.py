@@ -5,60 +5,19 @@ loaded again, the container's ends are at their end of file.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from typing import Any
 
-from core.kernel import processes, sockets, streams
+from core.kernel import processes, streams
 from core.kernel.clock import SECOND, microseconds
 from core.kernel.errors import Errno, SystemCallError
-from core.kernel.interfaces import TCP, Route
-from core.kernel.limits import BURST_UNITS, SESSIONS_MAX, STRING_MAX, UNITS_PER_SECOND
+from core.kernel.limits import BURST_UNITS, SESSIONS_MAX, UNITS_PER_SECOND
+from core.kernel.outside_streams import Stream as Stream
+from core.kernel.outside_streams import connect as connect
 from core.kernel.scheduler import Kernel
-from core.kernel.state import DEVICE, LOG, PIPE, SOCKET, Connection, OpenFile, Process
+from core.kernel.state import DEVICE, LOG, PIPE, OpenFile, Process
 from core.kernel.task import Task
 
 TOO_MANY_SESSIONS = f"a container can run {SESSIONS_MAX} commands at a time in the simulator"
-
-
-class Stream:
-    """The outside end of a pipe or socket."""
-
-    def __init__(self, kernel: Kernel, file: OpenFile) -> None:
-        self.kernel = kernel
-        self.file = file
-        self.key = kernel.outside.add_file(file)
-
-    @property
-    def at_end(self) -> bool:
-        """Whether the other end has closed, and everything was read."""
-        return self.file.eof and not self.file.buffer
-
-    @property
-    def is_full(self) -> bool:
-        """Whether you should wait before you write more."""
-        return streams.is_full(self.kernel, self.file)
-
-    def read(self, size: int = STRING_MAX) -> str:
-        """Return what has arrived."""
-        return streams.take(self.kernel, self.file, size)
-
-    def write(self, data: str) -> None:
-        """Send data. It is dropped if the other end has closed."""
-        if self.key in self.kernel.outside.state.open_files:
-            with suppress(SystemCallError):
-                streams.send(self.kernel, self.kernel.outside, self.key, data)
-
-    def shut_down(self) -> bool:
-        """Send the end of file, and keep reading. Return whether the other end had not got it yet."""
-        peer = streams.peer_of(self.kernel, self.file)
-        if is_news := peer is not None and not peer[2].eof:
-            streams.shut_down(self.kernel, self.kernel.outside, self.file)
-        return is_news
-
-    def close(self) -> None:
-        """Close both directions."""
-        if self.key in self.kernel.outside.state.open_files:
-            streams.close(self.kernel, self.kernel.outside, self.key)
 
 
 class Command:
@@ -153,19 +112,6 @@ def end_hidden(kernel: Kernel, task: Task, should_end: Callable[[Process], bool]
     """End those of the kubelet's programs in a container that `should_end` selects."""
     for process in [each for each in task.state.processes if each.hidden and not each.is_thread and should_end(each)]:
         processes.end(kernel, task, process, 0)
-
-
-def connect(kernel: Kernel, route: Route, protocol: str = TCP, *, tls: str | None = None, weight: int = 1) -> Stream:
-    """Open a connection along `route`, as for `kubectl port-forward`. Raises SystemCallError."""
-    local = f"{route.source}:{32768 + kernel.outside.state.last_key % 28000}"
-    connection = Connection(protocol, local, f"{route.address}:{route.port}", kernel.now, True, weight, tls)
-    stream = Stream(kernel, OpenFile(SOCKET, connection=connection))
-    try:
-        sockets.establish(kernel, kernel.outside, stream.key, route)
-    except SystemCallError:
-        del kernel.outside.state.open_files[stream.key]
-        raise
-    return stream
 
 
 def start_beside(

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from core.kernel import streams
+from core.kernel.capacity import WORKER
 from core.kernel.clock import SECOND
 from core.kernel.errors import IGNORED_BY_DEFAULT, SIGNALED, Errno, Signal, SystemCallError
 from core.kernel.filesystem import EXECUTE, FileSystem
@@ -71,6 +72,7 @@ def create(
         process.parent, process.session, process.env = parent.pid, parent.session, parent.env
         process.cwd, process.uid, process.gid, process.umask = parent.cwd, parent.uid, parent.gid, parent.umask
         process.lazy, process.weight, process.root = parent.lazy, parent.weight, parent.root
+        process.mode = parent.mode
         process.handlers = {name: action for name, action in parent.handlers.items() if action == IGNORE}
     add(task, process)
     return process
@@ -122,7 +124,9 @@ def send_signal(kernel: KernelTables, task: Task, process: Process, signal: int,
     action = process.handlers.get(str(signal))
     if signal == Signal.CONT and process.stopped:
         process.stopped = False
-        kernel.schedule(task, process, kernel.now)
+        threads = [each for each in task.state.processes if each.is_thread and each.parent == process.pid]
+        for each in (process, *threads):
+            kernel.schedule(task, each, kernel.now)
     if action == CATCH:
         if signal not in process.pending:
             process.pending.append(signal)
@@ -160,6 +164,10 @@ def end(kernel: KernelTables, task: Task, process: Process, status: int) -> None
         kernel.note_change(task)
     for key in process.fds.values():
         streams.release(kernel, task, key)
+    if process.trace is not None and process.trace.has_worker:
+        _wake_next_request(kernel, task)
+    kernel.set_flows(task, process, [])
+    process.trace = None
     used_cpu = process.computing or process.cpu_millis
     kernel.note_computing(task, process, False)
     process.fds, process.state, process.results, process.waits = {}, {}, [], []
@@ -177,11 +185,18 @@ def end(kernel: KernelTables, task: Task, process: Process, status: int) -> None
     kernel.dirty[task.id] = task
 
 
+def _wake_next_request(kernel: KernelTables, task: Task) -> None:
+    waiting = (each for each in task.state.processes if WORKER in each.waits and each.wake is None)
+    if (thread := next(waiting, None)) is not None:
+        kernel.schedule(task, thread, kernel.now)
+
+
 def hand_over(kernel: KernelTables, task: Task, process: Process, status: int) -> None:
     """Replace the container's own process, which has exited, with the task's `successor`."""
     state = task.state
     state.listeners = [listener for listener in state.listeners if listener.pid != process.pid]
     kernel.note_change(task)
+    kernel.set_flows(task, process, [])
     process.program, state.successor = state.successor, ""
     process.state, process.results, process.handlers, process.pending = {"status": status}, [], {}, []
     process.deadline, process.lazy = None, False

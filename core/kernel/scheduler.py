@@ -18,9 +18,12 @@ from core.kernel.clock import SECOND, microseconds
 from core.kernel.errors import SIGNALED, HostCallError, Signal, SystemCallError
 from core.kernel.interfaces import Network, Supervisor
 from core.kernel.limits import CATCH_UP_UNITS, STATE_MAX
+from core.kernel.load.runner import SteadyLoad
+from core.kernel.load_state import Flow
 from core.kernel.processes import OOM_KILLED
 from core.kernel.spec import Mount
 from core.kernel.state import OUTSIDE, Process
+from core.kernel.streams import first_of
 from core.kernel.tables import KernelTables
 from core.kernel.task import Pod, Task
 
@@ -43,12 +46,15 @@ class Kernel(KernelTables):
         self, programs: Callable[[str], Program], supervisor: Supervisor, network: Network | None = None
     ) -> None:
         super().__init__(programs, supervisor, network)
+        self.load = SteadyLoad(self)
 
     def add(self, task: Task) -> None:
         """Take in a new or stored task. Its connections to clients outside the cluster are over."""
         self.pods[task.pod.id] = task.pod
         self.tasks[task.id] = task.pod.tasks[task.id] = task
         task.on_change = self._files_will_change
+        if task.state.flows or task.state.load is not None:
+            self.load.task_ids.add(task.id)
         for process in task.state.processes:
             self._enqueue(task, process)
             if process.computing:
@@ -60,11 +66,44 @@ class Kernel(KernelTables):
             elif file.connection is not None and file.connection.sent:
                 self.requests[task.id, key] = task
 
+    def remove(self, task: Task) -> None:
+        """Also end the steady load that the task sends and serves."""
+        task.state.flows, task.state.load = {}, None
+        self.load.pod_changed(task)
+        self.load.usage_changed(task)
+        super().remove(task)
+
+    def note_change(self, task: Task) -> None:
+        """The Pod's servers may also respond differently to steady load."""
+        super().note_change(task)
+        self.load.pod_changed(task)
+
+    def set_flows(self, task: Task, process: Process, flows: list[Flow]) -> None:
+        """Replace the steady load that a process sends."""
+        if task.state.flows.pop(str(process.pid), None) or flows:
+            self.load.task_ids.add(task.id)
+            self.load.invalidate(self.now)
+        if flows:
+            task.state.flows[str(process.pid)] = flows
+
+    def count_load(self) -> None:
+        """Bring the counts and totals of steady load up to now."""
+        self.load.count()
+
+    def add_work(self, task: Task, microseconds: int) -> None:
+        """Let a single request delay the steady load on its server."""
+        self.load.add_work(task, microseconds)
+
     def next_due(self) -> float | None:
-        """Return when the next process that is not lazy has to run."""
+        """Return when steady load or the next process that is not lazy has to run."""
+        self.load.check_network(self.now)
+        due = first_of(self._next_timer(), self.load.due)
+        return None if due is None else due / SECOND
+
+    def _next_timer(self) -> int | None:
         while self._timers and self._find(self._timers[0], lazy=False) is None:
             heappop(self._timers)
-        return self._timers[0][0] / SECOND if self._timers else None
+        return self._timers[0][0] if self._timers else None
 
     def run(self, until: float, should_stop: Callable[[], bool] = lambda: False) -> bool:
         """Run what is due by `until`. Return False if `should_stop` ended that early."""
@@ -76,7 +115,21 @@ class Kernel(KernelTables):
 
     def _run(self, limit: int, should_stop: Callable[[], bool]) -> bool:
         self._serve_requests()
-        while self._timers and self._timers[0][0] <= limit:
+        self.load.resume(min(self._next_timer() or limit, limit))
+        self.load.check_network(limit)
+        while self._run_processes(limit, should_stop):
+            if (due := self.load.due) is None or due > limit:
+                self.now = max(self.now, limit)
+                return True
+            if should_stop():
+                break
+            self.now = due
+            self.load.step()
+        return False
+
+    def _run_processes(self, limit: int, should_stop: Callable[[], bool]) -> bool:
+        """Run the processes that are due by `limit`, and not after steady load is."""
+        while self._timers and self._timers[0][0] <= min(self.load.due or limit, limit):
             if (found := self._find(self._timers[0], lazy=False)) is None:
                 heappop(self._timers)
                 continue
@@ -91,7 +144,6 @@ class Kernel(KernelTables):
             self.now = wake
             self._step(task, process)
             self._serve_requests()
-        self.now = max(self.now, limit)
         return True
 
     def enter(self, pod: Pod, now: float) -> None:

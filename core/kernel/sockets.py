@@ -1,9 +1,10 @@
 """Opens connections: finds the listener that a route leads to, and starts a thread for it."""
 
-from core.kernel import processes, streams
+from core.kernel import capacity, processes, streams
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.interfaces import ICMP, TCP, Certificate, Forward, Route
 from core.kernel.limits import CONNECTION_BURST_UNITS, CONNECTIONS_MAX
+from core.kernel.load_state import PROFILE, Trace
 from core.kernel.state import SOCKET, Connection, Listener, OpenFile, Process
 from core.kernel.tables import KernelTables
 from core.kernel.task import ANY_ADDRESS, LOOPBACK, Pod, Task
@@ -61,6 +62,8 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     server, listener = found
     if server.state.refusal:
         raise SystemCallError(server.state.refusal)
+    if client.mode != PROFILE and not lazy and capacity.refuses(server, kernel.now, client.local):
+        raise SystemCallError(Errno.ECONNREFUSED)
     if sum(each.is_thread for each in server.state.processes) >= CONNECTIONS_MAX:
         raise SystemCallError(
             Errno.ECONNREFUSED, f"a container can serve {CONNECTIONS_MAX} connections in the simulator"
@@ -72,9 +75,24 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     server_key = server.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=accepted))
     streams.join(task, key, server, server_key)
     thread = _start_thread(kernel, server, listener, server_key, client.weight, lazy=lazy and server.pod is task.pod)
-    thread.is_prepaid = route.is_prepaid
+    thread.mode, thread.trace = client.mode, _trace_for(task, client, f"{server.id[:12]}:{server_key}", opens)
+    accepted.owner = thread.pid
     if route.handshake and thread.wake is not None:
         kernel.schedule(server, thread, opens)
+
+
+def is_accepting(kernel: KernelTables, route: Route) -> bool:
+    """Return whether a process listens at the end of a TCP route."""
+    pod = kernel.pods.get(route.pod)
+    found = find_listener(kernel, pod, TCP, route.address, route.port) if pod is not None else None
+    return found is not None and not found[0].state.refusal
+
+
+def _trace_for(task: Task, client: Connection, name: str, started: int) -> Trace:
+    caller = task.processes.get(client.owner)
+    if caller is None or caller.trace is None or not caller.is_thread:
+        return Trace(started, name)
+    return Trace(started, caller.trace.root, caller.trace.depth + 1)
 
 
 def _start_thread(
@@ -113,7 +131,7 @@ def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:
         return
     connection.sent = ""
     if isinstance(reply, Forward):
-        connection.tls = None
+        request, tls, connection.tls = connection.request, connection.tls, None
         if reply.removed or reply.added:
             connection.header_changes = [list(reply.removed), list(reply.added)]
         try:
@@ -121,7 +139,9 @@ def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:
             streams.send(kernel, task, key, reply.data)
         except SystemCallError:
             file.eof = True
+            connection.arrives = max(connection.arrives, kernel.now + reply.route.handshake)
             streams.deliver(kernel, task, key, reply.fallback)
+        connection.request, connection.tls = request, tls
     else:
         file.eof = reply.close
         streams.deliver(kernel, task, key, reply.data)

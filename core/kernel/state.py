@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any, Self
 
 from core.kernel.inodes import Inode, tree_from_row
+from core.kernel.load_state import CONNECT_TIMEOUT, NO_TIMEOUT, Flow, Load, Trace
 
 Row = dict[str, Any]
 Json = Any
@@ -31,7 +32,7 @@ class Process:
     status     its exit status, while its parent has not waited for it;  signaled  a signal ended it
     allowance  units that it may spend before it checks its session's budget;  computing  it waits for that budget
     lazy       no other process can tell when it runs, so it needs no timer
-    weight     how many equal runs this one stands for;  is_prepaid  its CPU time is counted elsewhere
+    weight     how many equal runs this one stands for;  mode, trace  of its requests (`load_state.py`)
     title      what `ps` shows instead of the arguments
     hidden     a thread or a process of the kubelet, which `ps` does not list
     root       the mount point that `chroot` has made its root directory, if any
@@ -68,8 +69,17 @@ class Process:
     title: str = ""
     cpu_millis: float = 0.0
     memory_mib: float = 0.0
-    is_prepaid: bool = False
     root: str = ""
+    mode: str = ""
+    trace: Trace | None = None
+
+    @classmethod
+    def from_row(cls, row: Row) -> Self:
+        """Return the value that was stored as `row`. Earlier releases stored `is_prepaid`."""
+        if (trace := row.get("trace")) is None and "is_prepaid" not in row:
+            return cls(**row)
+        values = {name: value for name, value in row.items() if name != "is_prepaid"}
+        return cls(**values | {"trace": Trace(**trace) if trace else None})
 
 
 @dataclass(slots=True, eq=False)
@@ -97,6 +107,10 @@ class Connection:
     arrives         the time from which the received data can be read, if an injected fault delays it
     header_changes  `Forward.removed` and `Forward.added`, until the response starts
     via, policy     those of its `Route`
+    owner           the pid whose trace it belongs to, or 0;  began  the client's own time when it connected
+    mode            that of the client;  attempt  the number of the retry
+    request         what it sent before the response, if it has an owner;  timeout, connect_timeout  the client's, in seconds
+    spans           of the server's thread, once one end has closed
     """
 
     protocol: str
@@ -119,6 +133,14 @@ class Connection:
     header_changes: list[list[str]] | None = None
     via: str = ""
     policy: str = ""
+    owner: int = 0
+    began: int = 0
+    mode: str = ""
+    attempt: int = 0
+    request: str = ""
+    timeout: float = NO_TIMEOUT
+    connect_timeout: float = CONNECT_TIMEOUT
+    spans: list[list[Json]] = field(default_factory=list)
 
 
 @dataclass(slots=True, eq=False)
@@ -207,6 +229,8 @@ class TaskState:
     refusal      the error number with which every connection to its listeners fails, or 0
     successor    a program that replaces the container's own process when that exits, with its `status` as the state
     pid_target   the task whose PID namespace it has joined
+    flows        the steady load that its processes send, by pid;  load  the steady load on its server
+    cpu_busy_until   when its CPU will have served the single requests that it has taken
     """
 
     init: int = 0
@@ -231,16 +255,21 @@ class TaskState:
     refusal: int = 0
     successor: str = ""
     pid_target: str = ""
+    flows: dict[str, list[Flow]] = field(default_factory=dict)
+    load: Load | None = None
+    cpu_busy_until: int = 0
 
     @classmethod
     def from_row(cls, row: Row) -> Self:
         """Return the value that was stored as `row`. It shares the programs' state with `row`."""
         parts = {
-            "processes": [Process(**each) for each in row["processes"]],
+            "processes": [Process.from_row(each) for each in row["processes"]],
             "sessions": {key: Session(**each) for key, each in row["sessions"].items()},
             "open_files": {key: OpenFile.from_row(each) for key, each in row["open_files"].items()},
             "listeners": [Listener(**each) for each in row["listeners"]],
             "files": tree_from_row(row["files"]),
             "log": Log(**row["log"]),
+            "flows": {pid: [*map(Flow.from_row, flows)] for pid, flows in row.get("flows", {}).items()},
+            "load": Load(**row["load"]) if row.get("load") else None,
         }
         return cls(**row | parts)

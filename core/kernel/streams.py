@@ -3,10 +3,12 @@
 The peer can be in the same task, in another Pod, or outside the cluster (`outside.py`).
 """
 
+from core.kernel import traces
 from core.kernel.clock import SECOND
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.interfaces import ANSWERED, CLOSED, TIMED_OUT, Exchange
 from core.kernel.limits import PIPE_CAPACITY, STRING_MAX
+from core.kernel.load_state import EXAMPLE, PROFILE, Trace
 from core.kernel.state import OUTSIDE, Connection, OpenFile
 from core.kernel.tables import KernelTables
 from core.kernel.task import Task
@@ -30,6 +32,15 @@ def peer_of(kernel: KernelTables, file: OpenFile) -> tuple[Task, str, OpenFile] 
     return (task, key, other) if task is not None and other is not None else None
 
 
+def server_trace(kernel: KernelTables, file: OpenFile) -> Trace | None:
+    """Return the trace of the thread at the other end of a client's socket."""
+    found = peer_of(kernel, file)
+    if found is None or (accepted := found[2].connection) is None or accepted.is_client:
+        return None
+    thread = found[0].processes.get(accepted.owner)
+    return thread.trace if thread is not None else None
+
+
 def is_full(kernel: KernelTables, file: OpenFile) -> bool:
     """Return whether a writer has to wait for the reader."""
     found = peer_of(kernel, file)
@@ -39,8 +50,11 @@ def is_full(kernel: KernelTables, file: OpenFile) -> bool:
 def send(kernel: KernelTables, task: Task, key: str, data: str) -> None:
     """Pass data to the peer. It is lost if the network between them is down. Raises SystemCallError."""
     file = task.state.open_files[key]
-    if file.connection is not None and file.connection.is_client and _is_intercepted(kernel, task, key, data):
-        return
+    if (client := file.connection) is not None and client.is_client:
+        if client.owner and client.answered is None:
+            client.request = (client.request + data)[: traces.REQUEST_MAX + 1]
+        if client.mode != PROFILE and _is_intercepted(kernel, task, key, data):
+            return
     if file.connection is not None and file.connection.builtin and not file.eof:
         if len(file.connection.sent) + len(data) > STRING_MAX:
             raise SystemCallError(Errno.EPIPE)
@@ -145,6 +159,9 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
     file = task.state.open_files[key]
     shut_down(kernel, task, file)
     if (found := peer_of(kernel, file)) is not None:
+        for end in (file, found[2]):
+            if end.connection is not None and (trace := server_trace(kernel, end)) is not None:
+                end.connection.spans = [*trace.spans]
         found[2].peer = None
         kernel.notify(found[0], found[1])
     del task.state.open_files[key]
@@ -156,19 +173,27 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
 
 
 def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str) -> None:
-    """Report a finished connection, unless it stayed inside the Pod."""
-    if not (connection.service or connection.pod):
+    """Add a finished connection to its trace, and report it unless it stayed inside the Pod."""
+    if not (connection.service or connection.pod or connection.owner):
         return
     elapsed = (connection.answered or kernel.now) - connection.opened
-    took = max(elapsed, connection.spent) + connection.delay
-    digits = connection.head[-3:] if connection.head.startswith("HTTP/") else ""
-    status = int(digits) if digits.isascii() and digits.isdecimal() else 0
-    weight = connection.weight
-    if task is not kernel.outside:  # a loop cannot have repeated a slow request, but outside clients do not wait
-        weight = min(weight, max(kernel.sample_period // max(took, 1), 1))
-    names = task.pod.name, connection.pod, connection.service
-    path = connection.via, connection.policy
-    kernel.network.count(Exchange(kernel.now / SECOND, *names, outcome, status, took / SECOND, weight, *path))
+    exchange = Exchange(
+        time=kernel.now / SECOND,
+        client=task.pod.name,
+        pod=connection.pod,
+        service=connection.service,
+        outcome=outcome,
+        status=traces.status_of(connection.head),
+        seconds=(elapsed + connection.spent + connection.delay) / SECOND,
+        weight=0 if connection.mode == EXAMPLE else connection.weight,
+        via=connection.via,
+        policy=connection.policy,
+        spans=connection.spans,
+        attempt=connection.attempt,
+    )
+    traces.add_connection(task, connection, exchange)
+    if (connection.service or connection.pod) and connection.mode != PROFILE:
+        kernel.network.count(exchange)
 
 
 def _is_linked(kernel: KernelTables, task: Task, other: Task) -> bool:

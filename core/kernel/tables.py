@@ -7,7 +7,8 @@ from heapq import heappush
 from core.kernel import log
 from core.kernel.clock import SECOND
 from core.kernel.interfaces import Host, Network, NoNetwork, Supervisor
-from core.kernel.limits import LOG_LINES, SAMPLE_PERIOD, SAMPLES_PER_WALL_SECOND
+from core.kernel.limits import LOG_LINES, NOTICES_MAX, SAMPLE_PERIOD, SAMPLES_PER_WALL_SECOND
+from core.kernel.load_state import Flow
 from core.kernel.spec import Spec
 from core.kernel.state import OUTSIDE, Process, TaskState
 from core.kernel.task import Pod, Task
@@ -35,6 +36,8 @@ class KernelTables(ABC):
         self.now = self.horizon = self.keep_from = 0
         self.keep_lines = LOG_LINES
         self.sample_period = SAMPLE_PERIOD
+        self.is_paused = False
+        self.calls_made: dict[str, int] = {}  # by `Trace.root`
         self.work_done = 0  # units, of all processes since the kernel was loaded
         self.pods: dict[str, Pod] = {}
         self.tasks: dict[str, Task] = {}
@@ -80,6 +83,18 @@ class KernelTables(ABC):
         self.dirty[task.id] = task
         self.wake_lazy(task.pod)
 
+    def catch_up(self, pod: Pod) -> None:
+        """Run a Pod's lazy processes up to now."""
+        self._catch_up(pod, self.now)
+
+    def warn(self, task: Task, message: str) -> None:
+        """Have the kubelet report a limit of the simulator as a Warning Event, once for each container."""
+        notices = task.state.notices
+        if message not in notices and len(notices) < NOTICES_MAX:
+            notices.append(message)
+            self.dirty[task.id] = task
+            self.supervisor.reported(task)
+
     def wake_lazy(self, pod: Pod) -> None:
         """Give the lazy processes of a Pod their timers back."""
         waiting, pod.lazy = pod.lazy, []
@@ -119,6 +134,18 @@ class KernelTables(ABC):
     def _enqueue(self, task: Task, process: Process) -> None:
         if process.wake is not None:
             heappush(task.pod.lazy if process.lazy else self._timers, (process.wake, task.id, process.pid))
+
+    @abstractmethod
+    def set_flows(self, task: Task, process: Process, flows: list[Flow]) -> None:
+        """Replace the steady load that a process sends."""
+
+    @abstractmethod
+    def count_load(self) -> None:
+        """Bring the counts and totals of steady load up to now."""
+
+    @abstractmethod
+    def add_work(self, task: Task, microseconds: int) -> None:
+        """Let a single request delay the steady load on its server."""
 
     @abstractmethod
     def check_memory(self, task: Task) -> None:

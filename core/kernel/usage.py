@@ -31,6 +31,11 @@ def add_wait(state: TaskState, microseconds: int, limit: int | None) -> None:
 
 
 def declared_millis(state: TaskState) -> float:
+    """Return the millicores that the processes and the steady load use all the time."""
+    return process_millis(state) + (state.load.cpu_millis if state.load is not None else 0.0)
+
+
+def process_millis(state: TaskState) -> float:
     """Return the millicores that the processes use all the time."""
     return sum(ONE_CORE if each.computing else each.cpu_millis for each in state.processes if not each.stopped)
 
@@ -42,5 +47,6 @@ def recent_millis(state: TaskState, now: float) -> float:
 
 
 def memory_mib(state: TaskState) -> float:
-    """Return the memory of all processes."""
-    return sum(process.memory_mib for process in state.processes)
+    """Return the memory of all processes, and of the open requests of steady load."""
+    held = state.load.memory_mib if state.load is not None else 0.0
+    return held + sum(process.memory_mib for process in state.processes)

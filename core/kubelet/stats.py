@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from core.kube.quantities import counts
 from core.runtime.cgroups import Limits
 from core.runtime.disk import Disk
-from core.runtime.machine import SYSTEM_MEMORY, capacity
+from core.runtime.machine import SYSTEM_MEMORY, SYSTEM_MILLIS, capacity
 from core.runtime.processor import shared
 from core.runtime.records import Taken
 from core.runtime.stats import LOG_MAX, Usage, usage
@@ -18,7 +18,7 @@ from core.runtime.volume_mounts import IN_MEMORY
 from core.runtime.volumes import Volumes
 
 MIB, GIB = 1 << 20, 1 << 30
-SYSTEM = Usage(cpu_millis=35.0, memory_bytes=SYSTEM_MEMORY, layer_bytes=4 * GIB, processes=130)
+SYSTEM = Usage(cpu_millis=SYSTEM_MILLIS, memory_bytes=SYSTEM_MEMORY, layer_bytes=4 * GIB, processes=130)
 """What the operating system, the container runtime and the kubelet take, whatever runs beside them."""
 SYSTEM_FILES, IMAGE_FILES, CONTAINER_FILES = 180_000, 4_000, 12  # inodes
 BYTES_PER_INODE = 16_384  # as mke2fs reckons

@@ -324,3 +324,4 @@
 - file ownership is not simulated
 - storage of this type is assumed to exist
 - the simulated image determines how a container terminates
+- 'specify the requests per second for {target}: an integer from 1 to 1000000'

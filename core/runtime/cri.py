@@ -220,11 +220,6 @@ def progress(image: StoredImage, now: float) -> list[tuple[StoredLayer, float]]:
     return result
 
 
-def answer_requests(disk: Disk, container: Container, requests: float, now: float) -> Container:
-    """From now on its process answers so many a second. They come by wire: nobody asks the runtime for that."""
-    return disk.containers.put(replace(container, requests=requests, cpu_time=counted(container, now)))
-
-
 def kill_pod(tasks: Tasks, disk: Disk, pod: str, pod_uid: str, now: float) -> list[str]:
     """A fault: kill the processes of a Pod's containers with SIGKILL. Return the names of those that ran."""
     running = [each for each in disk.containers.of_pod(pod) if each.pod_uid == pod_uid]

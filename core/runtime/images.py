@@ -74,7 +74,7 @@ class Image:
 
     known          the catalog describes it; otherwise it contains a stand-in
     base, release  what it is built on;  family  whose tools it has
-    program        the file name of its own server;  request_millis  the CPU time of a request
+    program        the file name of its own server
     volumes        paths that stay writable on a read-only root file system
     application    its table in the catalog, which its programs read
     """
@@ -94,7 +94,6 @@ class Image:
     stop_signal: int
     volumes: tuple[str, ...]
     program: str
-    request_millis: float
     application: Entry
 
     @property
@@ -293,7 +292,6 @@ def _build(reference: Reference, entry: Entry, *, known: bool) -> Image:
         stop_signal=int(Signal[entry.get("stop_signal", "TERM")]),
         volumes=tuple(entry.get("volumes", ())),
         program=entry.get("program", ""),
-        request_millis=entry.get("request", 1),
         application={**entry, **words, "known": known, "tag": reference.tag},
     )
 

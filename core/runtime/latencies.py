@@ -17,6 +17,7 @@ class Latencies:
     resolve    asking a registry for a manifest; also how long a failed pull takes
     bandwidth  bytes a second of a pull; 0 means at once
     node       from a kubelet's start until its container runtime says that it is ready
+    ingress    until the ingress controller's proxy uses changed endpoints
     """
 
     sandbox: float
@@ -25,10 +26,11 @@ class Latencies:
     resolve: float
     bandwidth: float
     node: float
+    ingress: float = 1.0
 
 
 PROFILES: dict[str, Latencies] = {
-    "instant": Latencies(sandbox=0, start=0, stop=0, resolve=0, bandwidth=0, node=0),
+    "instant": Latencies(sandbox=0, start=0, stop=0, resolve=0, bandwidth=0, node=0, ingress=0),
     "classroom": Latencies(sandbox=0.4, start=0.4, stop=0.6, resolve=0.5, bandwidth=35e6, node=0.3),
     "realistic": Latencies(sandbox=0.8, start=0.35, stop=0.25, resolve=0.9, bandwidth=25e6, node=2.0),
 }

@@ -6,6 +6,7 @@ from functools import lru_cache
 from core.kube.quantities import counts
 
 SYSTEM_MEMORY = 420 << 20  # bytes that the operating system, the container runtime and the kubelet take
+SYSTEM_MILLIS = 35.0  # the millicores that they take
 
 CAPACITY: dict[str, dict[str, str]] = {
     # by the first part of its name; the last row is for every other name

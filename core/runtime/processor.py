@@ -1,17 +1,16 @@
 """CPU time: what a container's processes want, what its limit and its neighbors leave it, and what the kernel counts.
 
-They want what they declare, what their commands and requests have cost lately (`core.kernel.usage`), and more for each
-request of the load fault. A limit is a quota for each period of 100 ms: a container that has spent it is throttled until the
+They want what they declare, what their commands and requests have cost lately (`core.kernel.usage`), and what
+steady load needs. A limit is a quota for each period of 100 ms: a container that has spent it is throttled until the
 next period, and `cpu.stat` counts that. Between two changes of a rate, the counters are a function of the time.
 Simplified: the counters ignore neighbors, which only affect the usage at one moment (`shared`).
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from core.kernel import usage
 from core.kernel.limits import CPU_PER_UNIT, UNITS_PER_SECOND
-from core.runtime.cgroups import PERIOD
-from core.runtime.images import resolve
+from core.runtime.cgroups import PERIOD, applied_limits
 from core.runtime.records import Container, CpuTime, State
 
 MICRO = 1_000_000
@@ -22,7 +21,7 @@ def wanted(container: Container, now: float) -> float:
     if container.task is None or container.state(now) is not State.RUNNING:
         return 0.0
     recent = max(usage.recent_millis(container.task, now) - _budget(container), 0.0)
-    return usage.declared_millis(container.task) + recent + _load(container)
+    return usage.declared_millis(container.task) + recent
 
 
 def allowed(container: Container, now: float) -> float:
@@ -38,7 +37,7 @@ def counted(container: Container, now: float) -> CpuTime:
     seconds = max(min(now, now if container.exits_at is None else container.exits_at) - before.at, 0.0)
     work = container.task.cpu_total if container.task is not None else before.work
     worked = max((work - before.work) / MICRO - _budget(container) * seconds / 1000, 0.0)
-    demand = (before.rate + _load(container)) * seconds / 1000 + worked
+    demand = before.rate * seconds / 1000 + worked
     limit = container.config.cpu_limit
     if limit is None or not seconds:
         return CpuTime(now, before.used + demand, before.periods, before.throttled, before.waited, before.rate, work)
@@ -77,11 +76,25 @@ def shared(claims: Sequence[tuple[float, int]], room: float) -> list[float]:
     return got
 
 
+def available(container: Container, neighbors: Iterable[Container], node_millis: float, now: float) -> float:
+    """Return the millicores that it could use: its limit, or its share by CPU requests if the node is full."""
+    own = min(container.config.cpu_limit or node_millis, node_millis)
+    others = [(_claim(each, node_millis, now), each) for each in neighbors if each.id != container.id]
+    if own + sum(claim for claim, _ in others) <= node_millis:
+        return own
+    claims = [(claim, applied_limits(each.config).shares) for claim, each in [(own, container), *others]]
+    return shared(claims, node_millis)[0]
+
+
+def _claim(container: Container, node_millis: float, now: float) -> float:
+    """A server that uses all that it gets would take more."""
+    load = container.task.load if container.task is not None else None
+    if load is not None and load.cpu_millis >= 0.99 * load.available_millis:
+        return container.config.cpu_limit or node_millis
+    return allowed(container, now)
+
+
 def _budget(container: Container) -> float:
     """Return the millicores of work that a busy loop really does. They are part of the core that it stands for."""
     is_busy = container.task is not None and any(each.computing for each in container.task.processes)
     return UNITS_PER_SECOND * CPU_PER_UNIT / 1000 if is_busy else 0.0
-
-
-def _load(container: Container) -> float:
-    return resolve(container.image).request_millis * container.requests if container.requests else 0.0

@@ -200,7 +200,7 @@ class Container:
 
     attempt      counts the container's restarts;  image, image_id  in full, as they were found
     started_at   None: nobody has started it;  exits_at  None: it stays up;  code, reason, message  how it ends
-    requests     how many it answers a second;  cpu_time  as of the latest change; None: nothing changed since its start
+    requests     only earlier releases set it;  cpu_time  as of the latest change; None: nothing changed since its start
 
     task         its processes, files and log, which the kernel changes in place; None before it starts
     is_removed   `crictl rm` has deleted it. The record stays, because the kubelet counts restarts by it

@@ -10,6 +10,7 @@ from core.kernel.spec import Spec
 from core.kernel.task import Task
 from core.runtime.accounts import accounts_of
 from core.runtime.capabilities import DEFAULT_CAPABILITIES
+from core.runtime.descriptions.variables import with_variables
 from core.runtime.devices import RUNTIME_LAYER
 from core.runtime.images import Image, image_of
 from core.runtime.machine import counts_of
@@ -69,7 +70,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         completes=config.completes,
         is_batch=config.is_batch,
         fallback=partial(fallback_program, image, complete=projected),
-        application=image.application,
+        application=with_variables(image.application, env),
         reserve=volumes.quota.reserve,
         settings=config.settings,
     )

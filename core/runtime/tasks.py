@@ -29,9 +29,10 @@ from core.programs.registry import find_program
 from core.programs.servers.lifecycle import RUNNING, has_assumed_memory, memory_of
 from core.runtime.disk import Disk
 from core.runtime.images import image_of
+from core.runtime.machine import SYSTEM_MILLIS, counts_of
 from core.runtime.mounts import mount_error
 from core.runtime.node_spec import INIT, is_node_task, node_spec, node_task_id
-from core.runtime.processor import counted
+from core.runtime.processor import available, counted
 from core.runtime.records import Container, LogChunk, NodeProcesses
 from core.runtime.specs import command_line, spec_of
 from core.runtime.trees import real_path
@@ -252,10 +253,18 @@ class Tasks:
         container, rate = disk.containers.records[task.id], usage.declared_millis(task.state)
         if rate != (container.cpu_time.rate if container.cpu_time is not None else 0.0):
             disk.containers.put(replace(container, cpu_time=replace(counted(container, now), rate=rate)))
+            self.kernel.load.usage_changed(task)
         if "memory-growth" in container.config.settings:
             self._apply_annotations(task, container, now)
         if (watcher := self.usage_watchers.get(task.pod.node)) is not None:
             watcher()
+
+    def available_millis(self, task: Task) -> float:
+        """Return the millicores that the task's limit and its neighbors allow it."""
+        containers, millis = self.disks[task.pod.node].containers, counts_of(task.pod.node)["cpu"] - SYSTEM_MILLIS
+        if is_node_task(task):
+            return millis
+        return available(containers.records[task.id], containers, millis, self.kernel.now / SECOND)
 
     def store_log(self, task: Task, number: int, lines: list[Line] | None) -> None:
         """Keep a chunk of a log for the next save."""

@@ -235,6 +235,10 @@ class NoSupervisor:
     def usage_changed(self, task: Task) -> None:
         """Nothing collects metrics."""
 
+    def available_millis(self, task: Task) -> float:
+        """A workstation has one core."""
+        return 1000.0
+
     def store_log(self, task: Task, number: int, lines: list[list[Json]] | None) -> None:
         """Nothing is stored."""
 

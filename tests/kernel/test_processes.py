@@ -179,7 +179,7 @@ def test_a_request_reaches_another_pod_and_is_counted(pods):
         "default/pod-0",
         "answered",
         200,
-        1.0,
+        1.05,
     )
 
 
@@ -202,7 +202,7 @@ def test_a_client_outside_the_cluster_connects_to_a_pod(pods):
     node, route = pods[0].node, Route(pod=pods[0].record.sandbox_id, address="127.0.0.1", port=80, source="127.0.0.1")
     stream = outside.connect(node.kernel, route)
     stream.write("hi\n")
-    node.run(1)
+    node.run(1.05)
     assert (stream.read(), stream.at_end) == ("HTTP/1.1 200 hi\n1", True)
     with pytest.raises(SystemCallError) as refused:
         outside.connect(node.kernel, route._replace(port=81))

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from core.runtime.cri import answer_requests
 from core.runtime.processor import cpu_stat, shared
 from core.runtime.stats import usage
 from tests.kernel.node import Node
@@ -72,15 +71,6 @@ def test_what_was_counted_stays_when_the_limit_changes() -> None:
     assert cpu_stat(wider, 160.0) == cpu_stat(busy, 160.0)
     later = counted_between(box, 160.0, 170.0)
     assert (later["usage_usec"], later["nr_throttled"]) == (pytest.approx(10_000_000, rel=0.01), 0)
-
-
-def test_requests_cost_time_while_they_come() -> None:
-    box = Box()
-    server = box.start("registry.k8s.io/hpa-example")
-    asked = answer_requests(box.disk, server, 10.0, 160.0)
-    assert usage(asked, 161.0).cpu_millis == usage(server, 161.0).cpu_millis + 600
-    quiet = answer_requests(box.disk, asked, 0.0, 170.0)
-    assert cpu_stat(quiet, 170.0)["usage_usec"] - cpu_stat(server, 170.0)["usage_usec"] == 6_000_000
 
 
 def test_a_process_that_has_ended_counts_no_further() -> None:

@@ -36,6 +36,7 @@ from core.kube.requests import CREATED, PatchType, Request
 from core.kube.resources import LEASES, RBAC, Resource
 from core.kube.timerecord import without_record
 from core.kube.times import timestamp
+from core.kube.users import users_warnings
 from core.language import noted
 
 GENERATE_TRIES = 8
@@ -300,6 +301,7 @@ def _warn_as_kubernetes(row: Resource, request: Request, new: Obj, old: Obj | No
 def _warn_about_images(row: Resource, request: Request, batch: Batch, new: Obj, old: Obj | None) -> None:
     """Warn an external client of unknown images and invalid image descriptions in a valid object."""
     if request.user_agent and batch.kubelets is not None:
+        request.warnings += users_warnings(row.name, new)
         request.warnings += batch.kubelets.image_warnings(row.name, new, old, batch.find)
 
 

@@ -32,7 +32,8 @@ from core.kube.resources import REGISTRY, Resource, find_by_kind
 from core.language import tr
 from core.models import Cluster, SavedCheckpoint
 
-STARTS = ("guestbook", "election", "quorum", "node", "rollout", "storage")
+STARTS = ("guestbook", "shop", "election", "quorum", "node", "rollout", "storage")
+APPLICATIONS = ("shop", "guestbook")  # the examples that `cluster create --app` installs
 BLANK = "blank"
 MANAGE = re.compile(r"^(python |\./)manage\.py")  # replaced by the command that the user has
 
@@ -125,18 +126,23 @@ def begin(start: Beginning, name: str, seed: int = 1) -> Cluster:
     cluster = clusters.create(
         name, members=start.members, workers=start.workers, profile=start.profile, seed=seed, layout=start.layout
     )
+    install(cluster, start.objects)
+    return cluster
+
+
+def install(cluster: Cluster, objects: tuple[Obj, ...]) -> None:
+    """Give a new cluster its initial objects. If one is rejected, delete the cluster and raise clusters.BadCluster."""
     try:
-        if start.objects:
-            furnish(cluster, start.objects)
+        if objects:
+            furnish(cluster, objects)
     except ApiError as error:
         clusters.delete(cluster)
         raise clusters.BadCluster(
             tr("the API server rejected one of the initial objects: {error}", error=error.message)
         ) from None
-    if cluster.is_kubeadm and start.objects:  # its first checkpoint was saved before it had them
+    if cluster.is_kubeadm and objects:  # its first checkpoint was saved before it had them
         SavedCheckpoint.objects.filter(cluster=cluster).delete()
         checkpoints.keep(cluster, checkpoints.Why.BEGUN)
-    return cluster
 
 
 def furnish(cluster: Cluster, objects: Iterable[Obj]) -> None:

@@ -2,6 +2,7 @@
 
 from core.dashboard.inspect.panel import Act
 from core.kube.objects import Key
+from core.kube.rates import parse_rate, rate_at
 from core.language import tr
 from core.models import LOAD
 from core.readmodel.cluster_view import ClusterView
@@ -12,8 +13,8 @@ FACTOR = 5  # by which the next ones turn them up
 
 def load_of(moment: ClusterView, service: Key) -> int:
     """Requests a second."""
-    rows = moment.status["faults"]
-    return sum(int(row["peer"]) for row in rows if (row["kind"], row["target"]) == (LOAD, _target(service)))
+    rows = (row for row in moment.status["faults"] if (row["kind"], row["target"]) == (LOAD, _target(service)))
+    return sum(round(rate_at(parse_rate(row["peer"]), moment.now - row["since"])) for row in rows)
 
 
 def load_acts(service: Key, requests: int) -> tuple[Act, ...]:

@@ -1,110 +1,105 @@
-"""The `load` fault: requests to a Service from outside the cluster.
+"""Steady load from outside the cluster: the `load` fault, and the users that an annotation declares.
 
-kube-proxy picks endpoints at random, so each ready endpoint gets an equal share. The share is recorded on the listening
-container, where it uses CPU time (`core.runtime.processor`). Only a sample of the requests is sent (`load_samples.py`).
+This only tells the kernel which flows there are (`core.kernel.load`). Requests to a Service enter at the running nodes and
+follow their iptables rules. Requests to an Ingress go to the ingress controller.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 
-from core.client import Informers
-from core.engine.injection.load_samples import LoadSamples
-from core.kube.objects import Key, Obj, labels_of
-from core.kube.wellknown import SERVICE_NAME
+from core.client import Agenda, Informers, Reconciler
+from core.kernel.clock import microseconds
+from core.kernel.load_state import Call, Flow
+from core.kernel.scheduler import Kernel
+from core.kube import users
+from core.kube.ingresses import INGRESSES
+from core.kube.objects import Key, Obj, annotations_of, key_of
+from core.kube.rates import parse_rate
+from core.kube.times import parse_timestamp
 from core.models import LOAD, Fault
-from core.runtime import Disk
-from core.runtime.cri import answer_requests
-from core.runtime.records import Container
+from core.network.servers import INGRESS
+from core.programs.http import Request
 
-SLICES, BY_SERVICE = "endpointslices.discovery.k8s.io", "service"
-Share = tuple[str, str]
-"""A node and a container on it."""
+TIMEOUT = 1.0  # virtual seconds that the clients wait
+USERS_AFTER = 15.0  # seconds from an object's creation, so that its Pods can start
+NOT_HTTP = frozenset({53, 3306, 5432, 5672, 6379, 9092, 11211, 27017})  # ports to which the clients only connect
+HTTP, HTTPS = 80, 443
+WITH_USERS = "with users"
 
 
 class Traffic:
-    """The load on one cluster's Services. `disks` are those of the nodes that this process runs."""
+    """The flows from outside of one cluster. It does nothing until the nodes role calls `follow`."""
 
     def __init__(
         self,
         cluster_id: int,
         informers: Informers,
-        disks: Mapping[str, Disk],
+        kernel: Kernel,
+        agenda: Agenda[Reconciler],
         now: Callable[[], float],
-        samples: LoadSamples,
     ) -> None:
         self.cluster_id = cluster_id
         self.informers = informers
-        self.disks = disks
+        self.kernel = kernel
+        self.agenda = agenda
         self.now = now
-        self.samples = samples
-        self.loads: dict[Key, float] = {}  # requests per second, by Service
-        self.shares: dict[Share, float] | None = None  # as recorded; None until they are read from the disks
-        self._is_sampling = False
+        self._faults: list[tuple[str, str, float]] | None = None
+        self._is_outdated = False
 
     def follow(self) -> None:
-        """Read the loads again."""
-        rows = Fault.objects.filter(cluster_id=self.cluster_id, kind=LOAD, healed=None).values_list("target", "peer")
-        self.loads = {Key(*target.split("/")[1:]): float(requests) for target, requests in rows}
-        if self.shares is None:
-            self.shares = {
-                (disk.node, container.id): container.requests
-                for disk in self.disks.values()
-                for container in disk.containers
-                if container.requests
-            }
-        self.spread()
-        if self.loads and not self._is_sampling:
-            self._is_sampling = True
-            self._sample_at(self.now())
+        """Read the faults again."""
+        for resource in users.RESOURCES if self._faults is None else ():
+            self.informers(resource, **{WITH_USERS: _with_users}).on_event(self._note_change)
+        rows = Fault.objects.filter(cluster_id=self.cluster_id, kind=LOAD, healed=None).order_by("target")
+        self._faults = list(rows.values_list("target", "peer", "since"))
+        self._set_flows()
 
-    def spread(self) -> None:
-        """Update the shares to the current endpoints."""
-        if not (self.loads or self.shares):
-            return
-        wanted = dict(self._wanted())
-        before, self.shares = self.shares or {}, wanted
-        for share in before.keys() | wanted.keys():
-            node, name = share
-            container = self.disks[node].containers.get(name) if node in self.disks else None
-            if container is not None and container.requests != wanted.get(share, 0.0):
-                answer_requests(self.disks[node], container, wanted.get(share, 0.0), self.now())
+    def update(self) -> None:
+        """Follow the changes of Services and Ingresses."""
+        if self._is_outdated:
+            self._set_flows()
 
-    def _sample_at(self, due: float) -> None:
-        self.samples.agenda.at(due, lambda: self._sample(due))
+    def _note_change(self, event: object) -> None:
+        self._is_outdated = True
 
-    def _sample(self, due: float) -> None:
-        """Send the requests of the next period, and those of the time by which this call is late."""
-        self._is_sampling = bool(self.loads)
-        if self.loads:
-            until = self.samples.agenda.now + self.samples.period
-            self.spread()  # a server can start to listen without a change to its endpoint
-            self.samples.send(self.loads, until - due)
-            self._sample_at(until)
+    def _set_flows(self) -> None:
+        self._is_outdated = False
+        if (flows := [*self._of_faults(), *self._of_users()]) != self.kernel.load.outside:
+            self.kernel.load.outside = flows
+            self.kernel.load.invalidate(microseconds(self.now()))
 
-    def _wanted(self) -> Iterator[tuple[Share, float]]:
-        slices = self.informers(SLICES, **{BY_SERVICE: _by_service})
-        for service, requests in self.loads.items():
-            listening = [
-                (node, container.id)
-                for piece in slices.indexed(BY_SERVICE, str(service))
-                for node, container in self._listening(piece)
-            ]
-            for share in listening:
-                yield share, requests / len(listening)
+    def _of_faults(self) -> Iterator[Flow]:
+        for target, rate, since in self._faults or ():
+            yield Flow([self._service_call(Key(*target.split("/")[1:]), "/")], microseconds(since), parse_rate(rate))
 
-    def _listening(self, piece: Obj) -> Iterator[tuple[str, Container]]:
-        """Yield the containers that listen behind the ready endpoints of a slice, each with its node."""
-        port = next((entry.get("port") for entry in piece.get("ports") or ()), None)
-        for endpoint in piece.get("endpoints") or ():
-            pod, disk = endpoint.get("targetRef") or {}, self.disks.get(endpoint.get("nodeName", ""))
-            if disk is None or pod.get("kind") != "Pod" or (endpoint.get("conditions") or {}).get("ready") is False:
-                continue
-            for container in disk.containers.of_pod(f"{pod['namespace']}/{pod['name']}"):
-                if container.task is not None and any(each.accepts(port or 0) for each in container.task.listeners):
-                    yield disk.node, container
-                    break
+    def _of_users(self) -> Iterator[Flow]:
+        for resource in users.RESOURCES:
+            for obj in sorted(self.informers(resource).indexed(WITH_USERS, WITH_USERS), key=key_of):
+                if (start := parse_timestamp(obj["metadata"]["creationTimestamp"]) + USERS_AFTER) > self.now():
+                    self.agenda.at(start, self._set_flows)
+                    continue
+                for stages, path in users.users_of(obj):
+                    call = _ingress_call(obj, path) if resource == INGRESSES else self._service_call(key_of(obj), path)
+                    yield Flow([call], stages=stages)
+
+    def _service_call(self, key: Key, path: str) -> Call:
+        service = self.informers("services").get(*key) or {"spec": {}}
+        port: Obj = next(iter(service["spec"].get("ports") or ()), {})
+        is_http = NOT_HTTP.isdisjoint((port.get("port"), port.get("targetPort")))
+        return Call(str(key), 0, _request(key.name, path) if is_http else "", timeout=TIMEOUT)
 
 
-def _by_service(piece: Obj) -> list[str]:
-    """Index function: the Service of an EndpointSlice."""
-    name = labels_of(piece).get(SERVICE_NAME)
-    return [str(Key(piece["metadata"]["namespace"], name))] if name else []
+def _ingress_call(ingress: Obj, path: str) -> Call:
+    """The users ask for the host of the first rule."""
+    address = INGRESS.peer.address
+    rule: Obj = next(iter(ingress["spec"].get("rules") or ()), {})
+    host = rule.get("host", address).replace("*", "www")
+    tls = host if ingress["spec"].get("tls") else None
+    return Call(address, HTTPS if tls else HTTP, _request(host, path), tls, TIMEOUT)
+
+
+def _request(host: str, path: str) -> str:
+    return Request("GET", path, (("Host", host), ("User-Agent", "cluster-viz-load"))).encode()
+
+
+def _with_users(obj: Obj) -> list[str]:
+    return [WITH_USERS] * (users.USERS in annotations_of(obj))

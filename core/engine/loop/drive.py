@@ -20,6 +20,7 @@ from core.engine.clock import ManualClock
 from core.engine.loop.host import Host
 from core.engine.loop.node_links import NodeLinks
 from core.engine.loop.reconciles import Reconcile, Reconciles
+from core.kernel.clock import SECOND
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import Request
@@ -74,6 +75,7 @@ class Driver:
         """
         host, done = self.host, Driven()
         deadline = None if budget is None else monotonic() + budget
+        host.tasks.kernel.load.count_at = int(until * SECOND) if until is not None and until < inf else 0
         while True:
             host.refresh()
             processes_ran = host.now()
@@ -98,7 +100,8 @@ class Driver:
                 continue
             if until is None or not self._jump(until, deadline):
                 break
-        if not self.reconciles.pending and (host.tasks.is_dirty or self._is_detail_due()):
+        has_counts = host.requests.is_due(host.agenda.now)
+        if not self.reconciles.pending and (host.tasks.is_dirty or has_counts or self._is_detail_due()):
             self._execute(done, steps=False)
         self._driven_at = host.agenda.now
         if until is not None and isinstance(host.clock, ManualClock) and not done.busy and steps is None:
@@ -164,7 +167,11 @@ class Driver:
         host, due = self.host, self.host.tasks.kernel.next_due()
         if due is None or isinstance(host.clock, ManualClock):
             return due
-        return max(due, host.now() + PROCESS_BATCH * host.cluster.speed)
+        return max(due, host.now() + self.process_batch(host.cluster.speed))
+
+    def process_batch(self, speed: float) -> float:
+        """Return the virtual seconds of a batch. In an overload, the outcome depends on how soon a failed probe acts."""
+        return min(PROCESS_BATCH * speed, 1.0 if self.host.tasks.kernel.load.is_overloaded else inf)
 
     def _jump(self, until: float, deadline: float | None) -> bool:
         """Move the manual clock to the next time at which a control loop has work. Return False if `until` comes first.

@@ -27,7 +27,6 @@ from core.engine.host_calls.registry import serve
 from core.engine.injection import node_pressure, pod_kills
 from core.engine.injection.chaos import ExperimentRunner
 from core.engine.injection.dropped_events import DroppedEvents
-from core.engine.injection.load_samples import LoadSamples
 from core.engine.injection.node_drain import Drains
 from core.engine.injection.traffic import Traffic
 from core.engine.loop.clock_changes import schedule_skip_end
@@ -61,6 +60,7 @@ from core.engine.streams.opening import Opener
 from core.etcd import Section, group_status
 from core.journal.events import Relisted
 from core.kernel.clock import SECOND
+from core.kernel.sockets import is_accepting
 from core.kube.addons import CLOUD
 from core.kube.objects import Key
 from core.kube.storage import VOLUMES
@@ -68,6 +68,7 @@ from core.kubelet import PodWorkers
 from core.models import Cluster, Component, Fault, Links, State, api_state, wire_of
 from core.models.cluster import REPORT_EVERY
 from core.runtime import NodeContext
+from core.runtime.latencies import PROFILES
 from core.runtime.tasks import Tasks
 from core.runtime.volumes import Volumes
 
@@ -123,8 +124,8 @@ class Host:
         self.control_plane = ControlPlane(self.disks, self.tasks, self.now)
         self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again)
         self.machines = Machines()
-        samples = LoadSamples(self.tasks.kernel, self.network, self.agenda, self._speed)
-        self.traffic = Traffic(cluster_id, self.informers, self.disks, self.now, samples)
+        self.network.servers.is_accepting = partial(is_accepting, self.tasks.kernel)
+        self.traffic = Traffic(cluster_id, self.informers, self.tasks.kernel, self.agenda, self.now)
         self.authority = ClusterAuthority(settings.DATA_DIR, cluster_id, clock.wall)
         self.lapses = DroppedEvents(cluster_id, self.informers, self.notes)
         self.failures = Failures(cluster_id, roles)
@@ -160,6 +161,7 @@ class Host:
             self.agenda.every(REPORT_EVERY, lambda: None)  # a role without any other timer has to report too
         if NODES in roles:
             self.informers(VOLUMES).on_event(partial(delete_files, self.volumes, self.tasks, self.now))
+            self.network.late_endpoints.follow(self.agenda, self.now, PROFILES[self.cluster.profile].ingress)
         if NODES in roles and isinstance(clock, WallClock):
             self.control_plane.on_change = checkpoints.after_changes(self.agenda, self.cluster_id)
         if CONTROL_PLANE in roles:
@@ -187,6 +189,7 @@ class Host:
         self.cluster = Cluster.read(self.cluster_id)
         self.api.has_written = False
         self.tasks.kernel.set_speed(self._speed())
+        self.tasks.kernel.is_paused = self.cluster.paused
         self.server.cache.catch_up(self.cluster.revision)
         if self.cluster.topology != self.topology:
             self.topology = self.cluster.topology
@@ -203,7 +206,7 @@ class Host:
         """Tell the loops what has changed; and whoever watches, which processes were told."""
         delivery = Delivery(self.units.paused) if self.notes.is_watched() else None
         if self.informers.catch_up(delivery):
-            self.traffic.spread()
+            self.traffic.update()
         self.lapses.catch_up(delivery)
         for told in delivery.told() if delivery else ():
             self.notes.record(told)

@@ -5,12 +5,15 @@ while the API server is down.
 """
 
 import random
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from functools import partial
+from math import ceil
 from operator import is_
 
 from core.client import Informers
 from core.engine.nodes import impaired_traffic
+from core.engine.nodes.late_endpoints import LateEndpoints
+from core.engine.nodes.network_changes import NetworkChanges
 from core.engine.nodes.network_servers import BuiltinServers
 from core.engine.nodes.route_cache import RouteCache, Walked
 from core.engine.nodes.topology import ClusterTopology, Sources
@@ -18,7 +21,9 @@ from core.impairments import Links
 from core.impairments.links import combined
 from core.kernel.errors import Errno
 from core.kernel.interfaces import NO_INTERNET, TCP, Certificate, Exchange, Forward, Reply, Route, Transit
-from core.kernel.state import Connection
+from core.kernel.limits import ENDPOINTS_MAX
+from core.kernel.load.branches import Decisions
+from core.kernel.state import OUTSIDE, Connection
 from core.kernel.task import Pod
 from core.kube import gateways
 from core.kube.ingresses import INGRESS_CLASSES, INGRESSES
@@ -27,6 +32,7 @@ from core.kube.services import has_virtual_ip
 from core.kube.wellknown import API_SERVER_ADDRESS
 from core.models import wire_of
 from core.network.addresses import OUTSIDE_CLIENT, is_in_cluster
+from core.network.ingress import Proxy
 from core.network.objects import POLICIES, SLICES, Index, services_by_address, slices_by_service
 from core.network.packet import send
 from core.network.rules import Packet
@@ -48,6 +54,8 @@ RESOURCES = (
     INGRESS_CLASSES,
     *gateways.RESOURCES,
 )
+PROXIES = (INGRESS.name, GATEWAY)
+ENTRY_NODES_MAX = 8
 LOCAL_DELAY, LINK_DELAY = 100, 400  # microseconds of a round trip on one node, and for each link between nodes
 ERRORS = {
     WalkResult.REFUSED: Errno.ECONNREFUSED,
@@ -94,6 +102,9 @@ class ClusterNetwork:
         self.objects = InformedObjects(informers)
         self.sources = Sources(self.objects, disks.__getitem__, {}, frozenset())
         self.servers = BuiltinServers(self.objects, self._enter, lambda data: call_api(data, now()))
+        self.late_endpoints = LateEndpoints(informers, self.objects, now)
+        self.servers.late_proxy = Proxy(self.late_endpoints)
+        self._changes = NetworkChanges(informers, disks)
         self.now = now
         self.on_exchange = count
         self._running: list[str] = []
@@ -109,15 +120,22 @@ class ClusterNetwork:
         self._running = sorted(filter(self.sources.is_up, nodes))
 
     def route(self, origin: Pod, protocol: str, address: str, port: int, draw: random.Random) -> Route:
-        """Decide where a new connection from a Pod leads."""
+        """Decide where a new connection from a Pod leads. From outside, `address` can be a Service's `namespace/name`."""
+        if origin.id == OUTSIDE:
+            namespace, _, name = address.partition("/")
+            return (
+                self.route_to_service(namespace, name, port, draw)
+                if name
+                else self.route_from_outside(address, port, draw)
+            )
         return self._route(origin.node, Packet(origin.address, address, protocol, 0, port), draw)
 
     def route_from_outside(self, address: str, port: int, draw: random.Random, protocol: str = TCP) -> Route:
         """Decide where a connection from outside leads: to a node or host port, a load balancer, an Ingress or a Gateway."""
         topology, packet = self._topology(), Packet(OUTSIDE_CLIENT, address, protocol, 0, port)
-        if (server := topology.server(address)) is not None and server.name in (INGRESS.name, GATEWAY):
+        if (server := topology.server(address)) is not None and server.name in PROXIES:
             error = None if (protocol, port) in server.ports else Errno.ECONNREFUSED
-            return Route(error, "", server.name, address, port, OUTSIDE_CLIENT, delay=LINK_DELAY)
+            return Route(error, "", server.name, address, port, OUTSIDE_CLIENT, delay=LINK_DELAY, is_proxy=True)
         if (node := topology.node_of(address)) is not None and node.address == address:
             return self._route(node.name, packet, draw)
         service = self._service(address)
@@ -132,7 +150,7 @@ class ClusterNetwork:
         if service is None or not ports or not has_virtual_ip(service) or not self._running:
             return Route(Errno.ETIMEDOUT, service=f"{namespace}/{name}")
         packet = Packet(OUTSIDE_CLIENT, service["spec"]["clusterIP"], TCP, 0, port or ports[0])
-        return self._route(draw.choice(self._running), packet, draw)
+        return self._route(draw.choice(self._entry_nodes(service)), packet, draw)
 
     def route_from_api_server(self, address: str, port: int, draw: random.Random) -> Route:
         """Decide where the API server's connection to the address of a Pod or node leads."""
@@ -174,6 +192,18 @@ class ClusterNetwork:
         """Record a finished connection."""
         self.on_exchange(exchange)
 
+    def version(self) -> tuple[Hashable, int]:
+        """Return a value that changes when the routes of steady load may, and one that changes when names may."""
+        routes, names = self._changes.version()
+        return (routes, self.late_endpoints.version()), names + self._follows
+
+    def _entry_nodes(self, service: Obj) -> Sequence[str]:
+        """Steady load takes a route from each of these nodes to each endpoint, so a large Service gets fewer."""
+        pieces = self.objects.find(SLICES, slices_by_service, str(key_of(service)))
+        endpoints = sum(len(piece.get("endpoints") or ()) for piece in pieces)
+        most = min(max(ENDPOINTS_MAX // 4 // max(endpoints, 1), 1), ENTRY_NODES_MAX)
+        return self._running[:: ceil(len(self._running) / most)]
+
     def _topology(self) -> ClusterTopology:
         return ClusterTopology(self.sources, self.now())
 
@@ -183,7 +213,7 @@ class ClusterNetwork:
         node = topology.node_of(address)
         if node is None or (source == API_SERVER_ADDRESS and wire_of(node.name) in self.sources.cuts):
             return Route(Errno.ETIMEDOUT)
-        return self._route(node.name, Packet(source, address, TCP, 0, port), random.Random(draw.getrandbits(48)))
+        return self._route(node.name, Packet(source, address, TCP, 0, port), draw)
 
     def _entry_node(self, service: Obj, draw: random.Random) -> str:
         """A load balancer uses the nodes that pass its health check."""
@@ -199,16 +229,22 @@ class ClusterNetwork:
         return next(iter(self.objects.find("services", services_by_address, address)), None)
 
     def _route(self, start: str, packet: Packet, draw: random.Random) -> Route:
+        if isinstance(draw, Decisions):
+            self._changes.watch(start)
         version = self.informers.revision, self._follows
         return self._routes.route(version, (start, packet), draw, partial(self._walk, start, packet))
 
     def _walk(self, start: str, packet: Packet, draw: random.Random) -> Walked:
         topology = self._topology()
         walk = send(topology, packet, draw, start=start, is_traced=False)
+        is_steady = walk.portal is not None and isinstance(draw, Decisions)
+        if walk.portal is not None and is_steady:  # in userspace mode, each endpoint's turn is equally likely
+            turn = draw.choice(range(len(walk.portal[0].portals[walk.portal[1]].endpoints) or 1))
+            walk = send(topology, packet, draw, start=start, turn=turn, is_traced=False)
         route = _route_of(topology, walk, walk.seen or walk.aimed or packet, topology.service_of(packet))
         if walk.faults and route.error != Errno.ETIMEDOUT:
             route = impaired_traffic.with_handshake(route, combined(walk.faults), packet.protocol, draw)
-        if walk.portal is not None:
+        if walk.portal is not None and not is_steady:
             turns, port = walk.portal[0].turns, str(walk.portal[1])
             turns[port] = turns.get(port, 0) + 1
         if walk.portal is not None or walk.is_sticky:
@@ -250,4 +286,16 @@ def _route_of(topology: ClusterTopology, walk: Walk, last: Packet, service: str)
     delay = LOCAL_DELAY + LINK_DELAY * len(set(walk.wires))
     pod, name = (sandbox.id, sandbox.pod) if sandbox else ("", "")
     policy = ",".join(walk.policies)
-    return Route(error, pod, builtin, address, last.port, last.source, service, delay, pod_name=name, policy=policy)
+    return Route(
+        error,
+        pod,
+        builtin,
+        address,
+        last.port,
+        last.source,
+        service,
+        delay,
+        pod_name=name,
+        is_proxy=builtin in PROXIES,
+        policy=policy,
+    )

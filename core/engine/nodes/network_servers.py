@@ -76,7 +76,11 @@ class ApiForPods:
 
 
 class BuiltinServers:
-    """`enter(source, address, port, draw)` routes a server's own connection, and `call_api` responds for the API server."""
+    """`enter(source, address, port, draw)` routes a server's own connection, and `call_api` responds for the API server.
+
+    late_proxy    has the endpoints that the ingress controller knows
+    is_accepting  returns whether a process listens at the end of a route
+    """
 
     def __init__(
         self,
@@ -87,7 +91,8 @@ class BuiltinServers:
         self.objects = objects
         self.enter = enter
         self.call_api = call_api
-        self.proxy = ingress.Proxy(objects)
+        self.proxy = self.late_proxy = ingress.Proxy(objects)
+        self.is_accepting: Callable[[Route], bool] = lambda route: True
         self.gateways = gateway.GatewayProxy(objects)
 
     def respond(self, connection: Connection, draw: random.Random) -> Reply | Forward | None:
@@ -190,17 +195,20 @@ class BuiltinServers:
 
     def _connect(self, source: str, backend: ingress.Backend, draw: random.Random) -> tuple[Route, int]:
         """Return a proxy's route to an endpoint of a backend, and the status to respond with if it fails."""
-        endpoints = self.proxy.endpoints(backend)
+        endpoints = (self.late_proxy if source == CONTROLLER_ADDRESS else self.proxy).endpoints(backend)
         route, status, waited = Route(Errno.ECONNREFUSED), 503, 0
-        for address, port in draw.sample(endpoints, min(len(endpoints), TRIES)):
+        for _ in range(min(len(endpoints), TRIES)):
+            address, port = endpoints.pop(draw.choice(range(len(endpoints))))
             route = self.enter(source, address, port, draw)
             status = 504 if route.error == Errno.ETIMEDOUT else 502
             waited += CONNECT_TIMEOUT * (status == 504)
-            if route.error is None:
+            if route.error is None and self.is_accepting(route):
                 break
         if route.builtin:  # the kernel forwards only to Pods
             route = Route(Errno.ECONNREFUSED)
-        return route._replace(service=backend.service, delay=route.delay + waited, notice="", via=backend.via), status
+        return route._replace(
+            service=backend.service, handshake=route.handshake + waited, notice="", via=backend.via
+        ), status
 
 
 def _certificate_in(secret: Obj | None, host: str) -> Certificate:

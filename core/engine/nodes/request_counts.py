@@ -40,6 +40,8 @@ class RequestCounts:
 
     def count(self, exchange: Exchange) -> None:
         """Add a finished connection."""
+        if not exchange.weight:
+            return
         if not self._paths and exchange.time < self._next_write:
             self._agenda.at(self._next_write, lambda: None)  # the driver then finds the counts due
         outcome, weight, millis = outcome_of(exchange), exchange.weight, exchange.seconds * 1000

@@ -196,7 +196,7 @@ def _argument(verb: str, words: list[str]) -> str:
             raise _Wrong(str(error)) from None
         names = peer.split()
     else:
-        names = ",".join(words).split(",") if verb == "split" else words
+        names = ",".join(words).split(",") if verb in ("split", "load") else words
     for name in names:
         _name(name)
     return " ".join(words)

@@ -9,6 +9,7 @@ from core.kernel.calls.pacing import PacingCalls
 from core.kernel.encoding import from_bytes, from_text, is_byte_string
 from core.kernel.errors import Errno, Signal, SystemCallError
 from core.kernel.limits import BYTES_PER_UNIT, OPEN_FILES_MAX, PIPE_CAPACITY, STRING_MAX
+from core.kernel.load_state import NO_TIMEOUT, PROFILE
 from core.kernel.processes import SIGNALS
 from core.kernel.state import DEVICE, FILE, LOG, PIPE, OpenFile
 from core.kernel.tables import FILES
@@ -222,6 +223,8 @@ class DescriptorCalls(PacingCalls):
 
     def _await_input(self, fd: int, timeout: float | None) -> None:
         file = self._file(fd)
+        if file.connection is not None and timeout is not None and file.connection.answered is None:
+            file.connection.timeout = round(min(max(timeout, 0.001), NO_TIMEOUT), 3)
         if not self._has_passed(deadline := self._deadline(timeout)):
             self._block(self._key(fd), wake=streams.first_of(deadline, streams.arrival(self.kernel, file)))
         if file.connection is not None:
@@ -259,7 +262,8 @@ class DescriptorCalls(PacingCalls):
             self._block(self._key(fd))
         self._units += len(data) // BYTES_PER_UNIT
         if file.kind == LOG:
-            kernel.write_log(self.task, int(file.path), data)
+            if self.process.mode != PROFILE:  # a restart repeats such requests
+                kernel.write_log(self.task, int(file.path), data)
             self._units += data.count("\n") // 16
         elif file.kind == FILE:
             files = self.task.files_of(self.process, kernel.now, file)

@@ -2,17 +2,18 @@
 
 import random
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Any, NamedTuple
 
-from core.kernel import sockets, streams, usage
+from core.kernel import sockets, streams, traces
 from core.kernel.calls.descriptors import DescriptorCalls
 from core.kernel.calls.replay import UPDATED
 from core.kernel.clock import SECOND
 from core.kernel.errors import Errno, SystemCallError
-from core.kernel.interfaces import REFUSED, TCP, TIMED_OUT, UNREACHABLE, Certificate
+from core.kernel.interfaces import TCP, Certificate, Route, outcome_of
 from core.kernel.limits import CONNECT_UNITS, HOST_CALL_UNITS
+from core.kernel.load_state import PROFILE
 from core.kernel.processes import CHILD, SIGNALS
-from core.kernel.sockets import CONNECTION_FD
 from core.kernel.state import ANY_PORT, SOCKET, Connection, Listener, OpenFile
 from core.kernel.task import ANY_ADDRESS, LOOPBACK
 
@@ -20,7 +21,7 @@ SYN_RETRIES = (1, 3, 7, 15, 31, 63, 127)  # seconds after the first SYN; the las
 FIRST_PORT, PORTS = 32768, 28232  # net.ipv4.ip_local_port_range
 LISTENERS_MAX = 128
 NODE_DAEMON = "node"  # the built-in server for the ports of the kubelet and kube-proxy
-OUTCOMES = {Errno.ECONNREFUSED: REFUSED, Errno.ETIMEDOUT: TIMED_OUT}
+PROFILE_TRIES = 16
 
 
 class SocketInfo(NamedTuple):
@@ -148,12 +149,12 @@ class NetworkCalls(DescriptorCalls):
         def attempt() -> int:
             local = f"{source or self.address}:{FIRST_PORT + seed % PORTS}"
             connection = Connection(protocol, local, f"{address}:{port}", opened, True, self.process.weight, tls)
+            self._trace_connection(connection, limit)
             fd = self._free_fd()
             key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
             route = sockets.local_route(self.task.pod, address, port, source)
             if route is None:
-                self.work(CONNECT_UNITS)
-                route = self.kernel.network.route(self.task.pod, protocol, address, port, random.Random(seed))
+                route = self._route(protocol, address, port, seed)
             elif self._is_daemon(protocol, port):
                 route = route._replace(pod="", builtin=NODE_DAEMON)
             times = [opened + round(each * SECOND) for each in attempts]
@@ -166,13 +167,13 @@ class NetworkCalls(DescriptorCalls):
                 sockets.establish(self.kernel, self.task, key, route, lazy=self.process.lazy)
             except SystemCallError as error:
                 del self.task.state.open_files[key]
-                later = [at for at in times if at > self.kernel.now]
+                later = [at for at in times if at > self.kernel.now and connection.mode != PROFILE]
                 if error.errno == Errno.ETIMEDOUT and later:
                     self._block(wake=later[0])
                 if error.errno == Errno.ECONNREFUSED and opened == self.kernel.now and self._is_about_to_run(route.pod):
                     self._block(wake=opened + 1)
                 self._add_delay(connection.delay)
-                streams.count(self.kernel, self.task, connection, OUTCOMES.get(error.errno, UNREACHABLE))
+                streams.count(self.kernel, self.task, connection, outcome_of(error.errno))
                 raise
             return self._install(key, fd)
 
@@ -228,20 +229,29 @@ class NetworkCalls(DescriptorCalls):
 
         return [SocketInfo(*row) for row in self.once(read, "sockets")]
 
-    def compute(self, cpu_seconds: float, fd: int = CONNECTION_FD) -> None:
-        """Spend CPU time on the request of a connection. A CPU limit makes it take longer for the client."""
+    def set_attempt(self, attempt: int) -> None:
+        """Mark this thread's next connections as the retry with this number."""
 
-        def spend() -> None:
-            microseconds, limit = round(cpu_seconds * SECOND), self.spec.cpu_limit
-            if not (self.process.lazy or self.process.is_prepaid):
-                usage.add_cpu(self.task.state, self.kernel.now, microseconds * self.process.weight)
-                usage.add_wait(self.task.state, microseconds, limit)
-            took = microseconds * 1000 // min(limit or 1000, 1000) + self._session.delay
-            self._session.delay = 0
-            if (peer := streams.peer_of(self.kernel, self._file(fd))) is not None and peer[2].connection is not None:
-                peer[2].connection.delay += took
+        def mark() -> None:
+            if self.process.trace is not None:
+                self.process.trace.attempt = attempt
 
-        self.once(spend, "compute")
+        self.once(mark, "attempt")
+
+    def _route(self, protocol: str, address: str, port: int, seed: int) -> Route:
+        """A profile shows what a server does when its calls succeed, so its connections look for a route that works."""
+        self.work(CONNECT_UNITS)
+        route = partial(self.kernel.network.route, self.task.pod, protocol, address, port, random.Random(seed))
+        if self.process.mode != PROFILE:
+            return route()
+        tries = (route() for _ in range(PROFILE_TRIES))
+        return (next((each for each in tries if each.error is None), None) or route())._replace(handshake=0)
+
+    def _trace_connection(self, connection: Connection, timeout: float) -> None:
+        connection.mode, connection.connect_timeout = self.process.mode, round(timeout, 3)
+        if (owner := traces.owner_of(self.task, self.process)) is not None and owner.trace is not None:
+            connection.owner, connection.began = owner.pid, connection.opened + self._session.delay
+            connection.attempt = owner.trace.attempt
 
     def _is_daemon(self, protocol: str, port: int) -> bool:
         """Return whether this process is on a node, and one of the node's daemons has the port."""

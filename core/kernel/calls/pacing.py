@@ -8,9 +8,11 @@ import random
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from core.kernel import traces
 from core.kernel.calls.replay import Replay
 from core.kernel.clock import SECOND
 from core.kernel.limits import DELAY_IGNORED
+from core.kernel.load_state import PROFILE
 from core.kernel.processes import SIGNALS
 from core.kernel.tables import FILES
 
@@ -37,11 +39,17 @@ class PacingCalls(Replay):
 
     def monotonic(self) -> int:
         """Return a time in microseconds that includes the delays that were not waited for yet, to measure durations."""
-        return self.once(lambda: self.kernel.now + self._session.delay, "monotonic")
+        return self.once(self._elapsed, "monotonic")
 
     def random(self) -> random.Random:
         """Return a seeded generator."""
-        return random.Random(self.once(lambda: self.task.random().getrandbits(53), "random"))
+
+        def seed() -> int:
+            if (owner := traces.owner_of(self.task, self.process)) is not None and owner.trace is not None:
+                owner.trace.is_random = True
+            return self.task.random().getrandbits(53)
+
+        return random.Random(self.once(seed, "random"))
 
     def sleep(self, seconds: float | None, *, interruptible: bool = False) -> bool:
         """Wait, without end for None. Return False if a caught signal ended an interruptible sleep early."""
@@ -190,6 +198,11 @@ class PacingCalls(Replay):
             if events and process.pending:
                 return False
             if seconds is not None and process.deadline is None and not process.lazy:
+                owner = traces.owner_of(self.task, process)
+                if owner is not None and owner.is_thread and owner.trace is not None:
+                    traces.add_span(owner.trace, traces.DELAY, self._elapsed(), round(min(seconds, 1e9) * SECOND))
+                if process.mode == PROFILE and process.is_thread:
+                    return True
                 delay, self._session.delay = self._session.delay, 0
                 self._deadline(seconds + (delay / SECOND if delay >= DELAY_IGNORED else 0))
                 if process.is_thread:  # a slow response is not one that a probe can take for granted

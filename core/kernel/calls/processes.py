@@ -14,7 +14,6 @@ from core.kernel.processes import CHILD, DEFAULT_PATH, PAUSE_PID, SIGNALS
 from core.kernel.state import DEFAULT, IGNORE, Json, Process
 
 NOT_SIMULATED = 125  # the exit status of a command that the simulator cannot run
-NOTICES_MAX = 20
 CHILD_ALLOWANCE = 50
 CONTAINER, EXEC, KUBELET = "container", "exec", "kubelet"
 
@@ -71,6 +70,7 @@ class ProcessCalls(DescriptorCalls):
         self.task.state.listeners = [each for each in self.task.state.listeners if each.pid != process.pid]
         process.program, process.argv, process.state, process.pending = found, words, {}, []
         process.title = ""
+        self.kernel.set_flows(self.task, process, [])
         process.env = process.env if env is None else self._stored_env(env)
         process.handlers = {name: action for name, action in process.handlers.items() if action == IGNORE}
         self.work(SPAWN_UNITS)
@@ -226,15 +226,7 @@ class ProcessCalls(DescriptorCalls):
 
     def warn(self, message: str) -> None:
         """Have the kubelet report a limit of the simulator as a Warning Event, once for each container."""
-
-        def store() -> None:
-            notices = self.task.state.notices
-            if message not in notices and len(notices) < NOTICES_MAX:
-                notices.append(message)
-                self.kernel.supervisor.reported(self.task)
-
-        message = message[:300]
-        self.once(store, "warn")
+        self.once(lambda: self.kernel.warn(self.task, message[:300]), "warn")
 
     def not_simulated(self, what: str) -> NoReturn:
         """End with a visible refusal, because the real program can do `what` and the simulator cannot."""

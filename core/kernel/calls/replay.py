@@ -30,6 +30,7 @@ from core.kernel.limits import (
     STEPS_PER_UNIT,
     UNITS_PER_SECOND,
 )
+from core.kernel.load_state import UNCOUNTED
 from core.kernel.spec import Spec
 from core.kernel.state import Process, Session
 from core.kernel.tables import KernelTables
@@ -195,7 +196,8 @@ class Replay:
         process.allowance = max(process.allowance - units, 0)
         self.task.state.unmeasured += units
         if not process.hidden:
-            usage.add_cpu(self.task.state, now, units * CPU_PER_UNIT * process.weight * (not process.is_prepaid))
+            is_example = process.mode in UNCOUNTED and process.session < 0  # a script that serves one
+            usage.add_cpu(self.task.state, now, units * CPU_PER_UNIT * process.weight * (not is_example))
 
     def write_notice(self, message: str) -> None:
         """Write a message of the simulator to standard error."""
@@ -208,6 +210,10 @@ class Replay:
     @property
     def _session(self) -> Session:
         return self.task.state.sessions[str(self.process.session)]
+
+    def _elapsed(self) -> int:
+        """Return the time with the delays that were not waited for yet."""
+        return self.kernel.now + self._session.delay
 
     def _share_processor(self) -> None:
         """Wait if the session has spent its budget or collected a delay, and yield after a slice of work."""

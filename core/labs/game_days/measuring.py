@@ -1,7 +1,6 @@
 """Runs a game day's experiment on a copy of a cluster, in virtual time. Use it in a child of `runner/server.py`.
 
-The copy sends every request, while a running cluster samples them more thinly the faster its clock runs. So only the copy
-decides a run, and nothing that happens to the learner's cluster after the start changes the result.
+Only the copy decides a run, and nothing that happens to the learner's cluster after the start changes the result.
 """
 
 from collections.abc import Iterator, Sequence
@@ -57,7 +56,6 @@ def measure(state: Checkpoint, beginning: Beginning, step: Experiment) -> Result
         if problems := guard_rails.before(view, beginning, step):
             return Result([], objective.budget, objective.requests, problems=problems)
         text = chaos_experiment(view, beginning, step)
-        copy.host.traffic.samples.inline_period = 1 / objective.rate
         copy.host.requests.speed = lambda: 3 * COUNTED_EVERY
         elapsed = copy.now() - view.cluster.started  # the phase of the heartbeats must not depend on a click
         copy.run(PHASE * (ceil(elapsed / PHASE) + 1) - elapsed)

@@ -8,6 +8,7 @@ from django.core.management.base import CommandError
 
 from core.apiserver.admission import switching
 from core.apiserver.admission.registry import PLUGINS
+from core.dashboard import gallery
 from core.engine.clock import SPEEDS, WallClock
 from core.engine.creation import clusters
 from core.engine.history import forks
@@ -26,6 +27,12 @@ METHODS = {"import": "open"}
 
 def add_create_options(create: ArgumentParser) -> None:
     """Add the options of `cluster create`."""
+    create.add_argument(
+        "--app",
+        choices=gallery.APPLICATIONS,
+        metavar="APP",
+        help="install an application: `shop`, which has simulated users, or `guestbook`",
+    )
     create.add_argument(
         "--members", type=int, default=3, metavar="N", help="number of etcd members, 1 to 7 (default: 3)"
     )
@@ -119,6 +126,10 @@ class Command(ClusterCommand):
             raise CommandError(str(error)) from None
 
     def create(self, options: dict[str, Any]) -> str:
+        without = [addon.strip() for given in options["without"] for addon in given.split(",")]
+        objects = gallery.start_named(options["app"]).objects if options["app"] else ()
+        if "ingress" in without and any(each["kind"] == "Ingress" for each in objects):
+            raise CommandError(f"the application {options['app']} needs the add-on ingress")
         cluster = clusters.create(
             options["name"],
             members=options["members"],
@@ -126,9 +137,10 @@ class Command(ClusterCommand):
             profile=options["profile"],
             seed=options["seed"],
             layout=options["layout"],
-            without=[addon.strip() for given in options["without"] for addon in given.split(",")],
+            without=without,
             known_images_only=options["known_images_only"],
         )
+        gallery.install(cluster, objects)
         members = "control plane nodes" if cluster.is_kubeadm else "etcd members"
         size = f"{options['members']} {members}, {options['workers']} workers"
         line = export_line(cluster.name)

@@ -33,7 +33,8 @@ class Command(ClusterCommand):
             "peer",
             nargs="*",
             metavar="ARGUMENT",
-            help="for `partition` and `heal`, the other end of the link; for `load`, requests per second; for `exhaust` and "
+            help="for `partition` and `heal`, the other end of the link; for `load`, requests per second, a ramp such as "
+            "`50-500/2m` or a spike such as `800/30s,50`; for `exhaust` and "
             "`relieve`, `memory`, `disk` or `pids`; for `switch`, `iptables` or `userspace`; for `drop`, the resource "
             "whose next watch event is dropped, such as `pods`; for `split`, groups such as `etcd-0,etcd-1`; for `clear`, "
             "a kind of fault and a peer; and: "

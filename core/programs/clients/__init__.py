@@ -8,6 +8,7 @@ PROGRAMS: dict[str, str] = {
     "curl": "curl:main",
     "dig": "dig:main",
     "getent": "getent:main",
+    "hey": "hey:main",
     "host": "nslookup:host",
     "ifconfig": "interfaces:ifconfig",
     "ip": "interfaces:ip",

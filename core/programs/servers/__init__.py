@@ -5,7 +5,7 @@ Start with: `described.py`.
 
 ENTRYPOINT = "entrypoint"
 STAND_IN, OWN_BINARY, OWN_TOOL = "stand-in/server", "stand-in", "stand-in/tool"
-SCRIPT = "described/script"
+SCRIPT, LOAD_GENERATOR = "described/script", "described/load"
 STAND_IN_ENTRYPOINT = "stand-in/entrypoint"
 INTERPRETERS = frozenset({"irb", "java", "jshell", "node", "perl", "php", "python", "ruby"})
 WITH_OWN_FILES = frozenset(
@@ -22,6 +22,7 @@ PROGRAMS: dict[str, str] = {
     STAND_IN_ENTRYPOINT: "standin:entrypoint",
     "stand-in/connection": "standin:connection",
     SCRIPT: "scripts:main",
+    LOAD_GENERATOR: "load_generator:main",
     "described/connection": "described:connection",
     ENTRYPOINT: "entrypoints:main",
     "entrypoint/tool": "entrypoints:tool",

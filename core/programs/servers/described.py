@@ -8,7 +8,7 @@ from core.kernel.encoding import from_text
 from core.kernel.errors import Signal
 from core.kernel.state import CATCH
 from core.programs.http import Request, Response
-from core.programs.servers import listening, scripts, web
+from core.programs.servers import LOAD_GENERATOR, calls, listening, scripts, web
 from core.programs.servers.lifecycle import (
     STOP_SIGNALS,
     is_running,
@@ -30,11 +30,16 @@ def run(system: System, listen: Callable[[], Sequence[int]]) -> int:
     """Start, wait and stop as the image's entry says. `listen` opens the ports and returns them."""
     application = system.spec.application
     if not is_running(system):
+        if "invalid_variable" in application:
+            log(system, from_text(application["invalid_variable"]))
+            return 1
         if application.get("start_seconds") and not _start_slowly(system, application["start_seconds"]):
             return 0
         publish(system, started=(now := system.time()), requests=0)
         values = {"port": str(ports[0]) if (ports := listen()) else ""}
         system.write("".join(f"{fill(system, line, values, now)}\n" for line in application.get("log", ())))
+        if application.get("load"):
+            system.fork({}, program=LOAD_GENERATOR)
         signals = (*STOP_SIGNALS, Signal[application.get("stop_signal", "TERM")])
         start_running(system, () if application.get("deaf") else signals)
     _wait_for_signal(system)
@@ -66,16 +71,22 @@ def connection(system: System) -> None:
     if (request := web.receive(system)) is None:
         return
     values = request_values(system, request)
-    response = _respond(system, request, values)
-    now = web.send(system, request, response)
-    if line := system.spec.application.get("access_log"):
+    found = _response_for(system, request)
+    response = _respond(system, request, found, values)
+    system.pass_delay()
+    now = web.write_response(system, request, response)
+    is_quiet = (found or {}).get("quiet")
+    if (line := system.spec.application.get("access_log")) and not is_quiet:
         values |= {"status": str(response.status), "size": str(len(response.body))}
         _log_request(system, line, values, now)
 
 
-def _respond(system: System, request: Request, values: Mapping[str, str]) -> Response:
-    if (found := _response_for(system, request)) is None:
+def _respond(system: System, request: Request, found: Mapping[str, Any] | None, values: Mapping[str, str]) -> Response:
+    web.work(system, (found or {}).get("cpu"))
+    if found is None:
         return web.text(web.NOT_FOUND, 404)
+    if (failure := calls.make_all(system, found.get("calls", ()), values)) is not None:
+        return failure
     if found.get("delay"):
         system.sleep(found["delay"])
     if "run" in found:

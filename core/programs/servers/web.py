@@ -9,6 +9,7 @@ import orjson
 from core.kernel.calls import System
 from core.kernel.encoding import from_bytes, to_text
 from core.kernel.errors import Errno, SystemCallError
+from core.kernel.load_state import UNCOUNTED
 from core.kernel.sockets import CONNECTION_FD
 from core.programs.http import REASONS, HttpError, Request, Response, read_request, read_response
 from core.programs.resolver import resolve
@@ -52,7 +53,20 @@ def receive(system: System, refuse: Callable[[HttpError], Response] | None = Non
 
 def send(system: System, request: Request, response: Response) -> float:
     """Spend the CPU time of a request and respond. Return the time."""
-    system.compute(system.spec.application.get("request", 1) / 1000)
+    work(system)
+    return write_response(system, request, response)
+
+
+def work(system: System, cpu_seconds: float | None = None) -> None:
+    """Wait for a worker, and spend the CPU time and take the memory of a request."""
+    application = system.spec.application
+    system.compute(application.get("request", 1) / 1000 if cpu_seconds is None else cpu_seconds)
+    if "request_memory" in application and system.process.mode not in UNCOUNTED:
+        system.use(memory_mib=application["request_memory"])
+
+
+def write_response(system: System, request: Request, response: Response) -> float:
+    """Respond, and return the time."""
     now = system.time()
     headers = [("Date", format_time(now, HTTP_DATE)), *response.headers, ("Connection", "close")]
     headers.sort(key=lambda header: header[0] != "Server")
@@ -88,17 +102,27 @@ def split_url(url: str) -> tuple[str, int, str, bool]:
 
 def dial(system: System, host: str, port: int, timeout: float, protocol: str = "tcp", tls: str | None = None) -> int:
     """Resolve a name and connect to it. Raises FetchError."""
+    return connect(system, look_up(system, host, protocol), port, timeout, protocol, tls)
+
+
+def look_up(system: System, host: str, protocol: str = "tcp") -> str:
+    """Return a host's first address. Raises FetchError."""
     try:
         addresses = resolve(system, host or "localhost")
     except SystemCallError:
         raise FetchError(f"dial {protocol}: lookup {host}: i/o timeout") from None
     if not addresses:
         raise FetchError(f"dial {protocol}: lookup {host}: no such host")
+    return addresses[0]
+
+
+def connect(system: System, address: str, port: int, timeout: float, protocol: str, tls: str | None) -> int:
+    """Return a connection. Raises FetchError."""
     try:
-        return system.connect(addresses[0], port, protocol=protocol, timeout=timeout, tls=tls)
+        return system.connect(address, port, protocol=protocol, timeout=timeout, tls=tls)
     except SystemCallError as error:
         why = "i/o timeout" if error.errno == Errno.ETIMEDOUT else f"connect: {str(error).lower()}"
-        raise FetchError(f"dial {protocol} {addresses[0]}:{port}: {why}") from None
+        raise FetchError(f"dial {protocol} {address}:{port}: {why}") from None
 
 
 def fetch(system: System, url: str, method: str = "GET", body: str = "", timeout: float = 5) -> Response:

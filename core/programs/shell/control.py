@@ -31,6 +31,7 @@ def stop_pacing(shell: Shell) -> None:
     shell.printed = None
     shell.system.set_lazy(False)
     shell.system.set_weight(1)
+    shell.system.repeat((), 0)
     shell.system.use(cpu_millis=0)
 
 

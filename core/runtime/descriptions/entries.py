@@ -7,10 +7,11 @@ from typing import Any
 from core.programs.servers import OWN_BINARY, SCRIPT
 from core.programs.servers.web import GRPC_HEALTH, SERVING
 from core.runtime.descriptions.keys import BASE, OWN_DIRECTORY
+from core.runtime.descriptions.variables import HAS_VARIABLES, has_variables
 
 ENTRYPOINT, SERVER, MAIN = "docker-entrypoint.sh", "server", "main"
 SERVER_COMMAND = re.compile(rf"(?<![\w.-]){SERVER}(?![\w.:-])")
-FIXED = {"base": BASE, "size": 10, "layers": 2, "has": ["bash", "curl", "jq"], "entrypoint": [ENTRYPOINT]}
+FIXED = {"base": BASE, "size": 10, "layers": 2, "has": ["ab", "bash", "curl", "hey", "jq"], "entrypoint": [ENTRYPOINT]}
 
 
 def runs_server(given: Mapping[str, Any]) -> bool:
@@ -25,6 +26,10 @@ def to_entry(given: Mapping[str, Any]) -> dict[str, Any]:
     entry["env_errors"] = [{"when": {name: ""}, "message": f"error: {name} is not set"} for name in required]
     if "responses" in given:
         entry["responses"] = _with_grpc_health(given["responses"])
+    elif "load" in given and "ports" not in given:
+        entry |= {"responses": [], "ports": []}
+    if has_variables(given):
+        entry[HAS_VARIABLES] = True
     if "memory" in given and not runs_server(given):
         entry["script_memory"] = given["memory"]
     if (user := given.get("user", "0"))[0].isalpha() or user[0] == "_":

@@ -4,9 +4,12 @@ import re
 from typing import Any
 
 from core.kernel.inodes import DIRECTORY
+from core.kube import rates
+from core.programs.servers.calls import SCHEMES
 from core.runtime.descriptions.values import (
     InvalidValue,
     Type,
+    flag,
     list_of,
     map_of,
     matching,
@@ -17,6 +20,7 @@ from core.runtime.descriptions.values import (
     text,
     whole,
 )
+from core.runtime.descriptions.variables import or_variable
 from core.runtime.layers import base_layer
 
 BASE, OWN_DIRECTORY = "alpine", "/usr/local/bin"
@@ -40,8 +44,54 @@ def _variable_value(value: Any) -> str:
     return str(value) if type(value) is int else text(value)
 
 
+def _rate(value: Any) -> list[list[float]]:
+    if not (stages := rates.parse_rate(str(value))):
+        raise InvalidValue(f"must be {rates.EXPECTED}")
+    return stages
+
+
 VARIABLE = matching(r"[A-Za-z_][\w.-]*", "the name of an environment variable")
 USER = matching(r"\d{1,9}(:\d{1,9})?|[a-z_][a-z0-9_-]{0,31}", 'a user such as "1000", "1000:1000" or "app"')
+
+URL = matching(
+    rf"(?:(?:{'|'.join(SCHEMES)})://|\$)[!-~]{{1,500}}", f"a URL that starts with {'://, '.join(SCHEMES)}://"
+)
+
+REQUEST: dict[str, Type] = {
+    "url": URL,
+    "method": one_of("GET", "POST", "PUT", "PATCH", "DELETE"),
+    "command": matching(r"\w[ -~]{0,500}", 'a Redis command such as "GET cart"'),
+    "timeout": or_variable(seconds(3600, 0.001)),
+    "retries": or_variable(whole(0, 10)),
+    "backoff": or_variable(seconds(60)),
+}
+LOAD: dict[str, Type] = {
+    "rate": or_variable(_rate),
+    "users": or_variable(whole(0, 100_000)),
+    "pause": or_variable(seconds(3600)),
+}
+
+
+def _request(keys: dict[str, Type], value: Any) -> dict[str, Any]:
+    request: dict[str, Any] = table(REQUEST | keys, required=("url",))(value)
+    for key, scheme in (("method", "http"), ("command", "redis")):
+        if key in request and not request["url"].startswith((scheme, "$")):
+            raise InvalidValue(f"has no effect unless the URL starts with {scheme}://", key)
+    return request
+
+
+def _call(value: Any) -> dict[str, Any]:
+    return _request({"optional": or_variable(flag)}, value)
+
+
+def _load(value: Any) -> dict[str, Any]:
+    load = _request(LOAD, value)
+    if ("rate" in load) == ("users" in load):
+        raise InvalidValue('needs either the key "rate" or the key "users"')
+    if "pause" in load and "rate" in load:
+        raise InvalidValue('has no effect without "users"', "pause")
+    return load
+
 
 RESPONSE: dict[str, Type] = {
     "path": text,
@@ -51,8 +101,11 @@ RESPONSE: dict[str, Type] = {
     "status": whole(200, 599),
     "type": text,
     "body": text,
-    "delay": seconds(3600),
+    "cpu": or_variable(seconds(60)),
+    "delay": or_variable(seconds(3600)),
+    "calls": list_of(_call),
     "run": text,
+    "quiet": flag,
 }
 
 IMAGE: dict[str, Type] = {
@@ -72,11 +125,15 @@ IMAGE: dict[str, Type] = {
     "log": list_of(text),
     "access_log": text,
     "responses": list_of(table(RESPONSE)),
+    "workers": or_variable(whole(1, 10_000)),
+    "queue": or_variable(whole(0, 100_000)),
+    "request_memory": mebibytes,
+    "load": list_of(_load),
 }
 
 OF_REGISTRY = ("tags", "logins")
 """The keys that a tag cannot override."""
-OF_SERVER = ("start_seconds", "ports", "log", "access_log", "responses")
+OF_SERVER = ("start_seconds", "ports", "log", "access_log", "responses", "workers", "queue", "request_memory", "load")
 """The keys that have no effect unless the server runs."""
 OVERRIDE = {key: kind for key, kind in IMAGE.items() if key not in OF_REGISTRY}
 DESCRIPTION = table(IMAGE | {"by_tag": map_of(text, table(OVERRIDE))})

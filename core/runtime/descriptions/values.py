@@ -31,6 +31,13 @@ def text(value: Any) -> str:
     return value
 
 
+def flag(value: Any) -> bool:
+    """true or false."""
+    if not isinstance(value, bool):
+        raise InvalidValue("must be true or false, without quotation marks")
+    return value
+
+
 def matching(pattern: str, what: str) -> Type:
     """A string that matches a regular expression. `what` describes it."""
 
@@ -53,14 +60,14 @@ def whole(least: int, most: int) -> Type:
     return convert
 
 
-def seconds(most: float) -> Type:
+def seconds(most: float, least: float = 0) -> Type:
     """A number of seconds, or a duration such as "20ms". The result is in seconds."""
 
     def convert(value: Any) -> float:
         with suppress(ValueError):
             value = parse_duration(value) if isinstance(value, str) else value
-        if type(value) not in (int, float) or not 0 <= value <= most:
-            raise InvalidValue(f'must be a number of seconds from 0 to {most:g}, or a duration such as "20ms"')
+        if type(value) not in (int, float) or not least <= value <= most:
+            raise InvalidValue(f'must be a number of seconds from {least:g} to {most:g}, or a duration such as "20ms"')
         return float(value)
 
     return convert

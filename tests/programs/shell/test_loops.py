@@ -119,7 +119,7 @@ def test_a_load_generator_sends_two_real_requests_a_second(head):
     node.run(5)
     node.network.exchanges.clear()
     node.run(20)
-    assert 36 <= len(node.network.exchanges) <= 44
+    assert 36 <= sum(bool(each.spans) for each in node.network.exchanges) <= 44
     assert sum(each.weight for each in node.network.exchanges) > 50 * 20
 
 
@@ -130,7 +130,7 @@ def test_a_faster_clock_samples_less_often_and_counts_as_many_requests():
     node.run(10)
     node.network.exchanges.clear()
     node.run(120)
-    assert 29 <= len(node.network.exchanges) <= 31
+    assert 29 <= sum(bool(each.spans) for each in node.network.exchanges) <= 31
     assert sum(each.weight for each in node.network.exchanges) > 50 * 120
 
 

@@ -33,14 +33,14 @@ from core.etcd.envelopes import INBOX_MAX, Envelope
 from core.etcd.members import COLUMNS, MEMBERS_MAX, Member
 from core.etcd.metadata import Generation, Metadata
 from core.etcd.raft import Configuration, Log, Memory
-from core.faults.burdens import REQUESTS_MAX, RESOURCES
+from core.faults.burdens import RESOURCES
 from core.faults.joining import NEW_MEMBER, NEW_NODE
 from core.impairments import ETCD, IMPAIRMENTS
 from core.journal import KINDS
 from core.kube.addons import ADDONS
 from core.kube.controlplane import kind_of, node_of
 from core.kube.errors import BadRequest
-from core.kube.numbers import count
+from core.kube.rates import parse_rate
 from core.kube.resources import ADMISSION, CRDS, REGISTRY, Resource, resource_of_key, stored_resource
 from core.language import noted
 from core.models import (
@@ -227,7 +227,7 @@ def check_fault(row: Row, known: _Known) -> None:
     possible = {
         PARTITION: target in ends and peer in ends,
         KILL_POD: target.startswith("pod/") and target.count("/") == 2,
-        LOAD: target.startswith("service/") and target.count("/") == 2 and bool(count(peer, REQUESTS_MAX)),
+        LOAD: target.startswith("service/") and target.count("/") == 2 and bool(parse_rate(peer)),
         SHORTAGE: target in known.targets and peer in RESOURCES,
         **dict.fromkeys(LAPSES, target in known.targets and (not peer or peer in REGISTRY)),
         NO_PREVOTE: target == ETCD,

@@ -14,7 +14,7 @@ import orjson
 from core.kernel import inodes
 from core.kernel.clock import SECOND
 from core.kernel.errors import SystemCallError
-from core.kernel.limits import BYTES_PER_UNIT, SAMPLE_PERIOD
+from core.kernel.limits import BYTES_PER_UNIT, SAMPLE_PERIOD, SPAWN_DELAY
 from core.kernel.state import DEVICE, LOG
 from core.kernel.usage import ONE_CORE
 from core.programs.shell import arithmetic, children, control, variables
@@ -125,23 +125,43 @@ def _sample(shell: Shell, analysis: Analysis, before: Pacing) -> Pacing:
     if after["digest"] == before.get("digest"):
         after["changes"], after["at"] = system.activity().changes, system.monotonic()
         duration = after["at"] - before.get("at", 0)
-        if after["changes"] == before.get("changes") and duration <= SAMPLE_PERIOD // 2:
-            after["same"] = before.get("same", 0) + 1
-            if after["same"] >= (SAME_ITERATIONS_PIPED if shell.subshell == "pipe" else SAME_ITERATIONS):
-                return after | _wait_for_sample(shell, analysis, before, duration, free)
+        loops = system.parallel_loops() if after["changes"] == before.get("changes") else 0
+        if loops and duration <= loops * SAMPLE_PERIOD // 2:
+            after |= _count_repetition(shell, analysis, before, duration, loops, free)
+            if after.get("paced"):
+                return after
     if before.get("paced"):
         control.stop_pacing(shell)
     return after
 
 
-def _wait_for_sample(shell: Shell, analysis: Analysis, before: Pacing, duration: int, free: Iterable[str]) -> Pacing:
+def _count_repetition(
+    shell: Shell, analysis: Analysis, before: Pacing, duration: int, loops: int, free: Iterable[str]
+) -> Pacing:
+    """Sample a loop that has repeated itself often enough. Its requests then go on as steady load.
+
+    Parallel loops of requests slow each other down and share a budget, so they are sampled sooner and more thinly.
+    """
+    calls, took = shell.system.next_iteration()
+    if duration - took > SAMPLE_PERIOD // 2:
+        return {}
+    same, loops = before.get("same", 0) + 1, loops if calls else 1
+    if same < (SAME_ITERATIONS_PIPED if shell.subshell == "pipe" else max(SAME_ITERATIONS // loops, 2)):
+        return {"same": same}
+    shell.system.repeat(calls, max(duration - took, SPAWN_DELAY) / SECOND)
+    return {"same": same} | _wait_for_sample(shell, analysis, before, duration, loops, free)
+
+
+def _wait_for_sample(
+    shell: Shell, analysis: Analysis, before: Pacing, duration: int, loops: int, free: Iterable[str]
+) -> Pacing:
     system, is_busy = shell.system, duration <= 0
     if analysis.prints and before.get("paced") and not shell.has_sampled:
         shell.has_sampled = True
         shell.write_error(f"cluster-viz: {SAMPLED}\n")
     if is_busy != before.get("busy", False):
         system.use(cpu_millis=ONE_CORE * is_busy)
-    period = system.sample_period()
+    period = system.sample_period() * loops
     weight = period // (BUSY_ITERATION if is_busy else duration)
     system.set_weight(1 if is_busy else weight)
     if system.sleep((period if is_busy else (weight - 1) * duration) / SECOND, interruptible=True):

@@ -1,0 +1,49 @@
+"""Notices the changes that can affect the routes of steady load. A Lease or an Event is not one of them."""
+
+from collections.abc import Hashable, Mapping
+
+from core.client import Informers
+from core.client.transport import WatchEvent
+from core.kube import gateways
+from core.kube.ingresses import INGRESS_CLASSES, INGRESSES
+from core.kube.objects import labels_of
+from core.network.objects import POLICIES, SLICES
+from core.runtime import Disk
+from core.runtime.records import Portals, Rules
+
+OF_NAMES = ("services", POLICIES)
+OF_ROUTES = (*OF_NAMES, "pods", "nodes", "namespaces", SLICES, INGRESSES, INGRESS_CLASSES, *gateways.RESOURCES)
+HEADLESS = "service.kubernetes.io/headless"
+
+
+class NetworkChanges:
+    """It starts to watch at the first call of `version`, so a cluster without steady load pays nothing."""
+
+    def __init__(self, informers: Informers, disks: Mapping[str, Disk]) -> None:
+        self.informers, self.disks = informers, disks
+        self._routes = self._names = 0
+        self._rules: dict[str, tuple[object, ...]] = {}
+        self._is_watching = False
+
+    def watch(self, node: str) -> None:
+        """A route starts on this node, so it depends on kube-proxy's rules there."""
+        if node not in self._rules:
+            self._rules[node] = self._rules_of(node)
+
+    def version(self) -> tuple[Hashable, int]:
+        """Return the number of changes to routes, and to names."""
+        for resource in () if self._is_watching else OF_ROUTES:
+            self.informers(resource).on_event(self._count)
+        self._is_watching = True
+        if any(self._rules_of(node) != rules for node, rules in self._rules.items()):
+            self._routes += 1
+            self._rules = {}
+        return self._routes, self._names
+
+    def _count(self, event: WatchEvent) -> None:
+        self._routes += 1
+        self._names += event.resource in OF_NAMES or HEADLESS in labels_of(event.object)
+
+    def _rules_of(self, node: str) -> tuple[object, ...]:
+        disk = self.disks.get(node)
+        return () if disk is None else (disk.notes.get(Rules.key), disk.notes.get(Portals.key))

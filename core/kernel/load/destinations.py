@@ -1,0 +1,99 @@
+"""Asks the network where a call can lead: through DNS, iptables, policies, a proxy and the injected faults."""
+
+import random
+from collections import defaultdict
+from functools import partial
+
+from core.kernel import sockets
+from core.kernel.clock import SECOND
+from core.kernel.interfaces import ANSWERED, CLOSED, TCP, TIMED_OUT, UDP, UNREACHABLE, Forward, Route, outcome_of
+from core.kernel.limits import ENDPOINTS_MAX
+from core.kernel.load.branches import branches
+from core.kernel.load.model import Destination
+from core.kernel.load_state import Call
+from core.kernel.state import Connection
+from core.kernel.tables import KernelTables
+from core.kernel.task import Pod
+from core.kernel.traces import status_of
+
+DNS_PORT, DNS_TIMEOUT = 53, 5.0
+TRANSITS_MAX = 32
+NOWHERE = Route()
+
+Destinations = dict[Destination, float]
+
+
+def destinations_of(kernel: KernelTables, origin: Pod, call: Call) -> Destinations:
+    """Return the share of each destination."""
+    if not call.address:
+        return {Destination(NOWHERE, outcome=UNREACHABLE): 1.0}
+    failures = _lookup_failures(kernel, origin, call) if call.name_server else {}
+    resolved = 1 - sum(failures.values())
+    reached = _reached(kernel, origin, call, TCP) if resolved > 1e-9 else {}
+    return failures | {each: share * resolved for each, share in reached.items()}
+
+
+def _lookup_failures(kernel: KernelTables, origin: Pod, call: Call) -> Destinations:
+    """The resolver asks twice if it gets no response."""
+    query = Call(call.name_server, DNS_PORT, call.question, timeout=DNS_TIMEOUT)
+    found = _reached(kernel, origin, query, UDP)
+    lost = sum(share for each, share in found.items() if each.outcome not in ("", ANSWERED, CLOSED))
+    errors = sum(share for each, share in found.items() if each.outcome == CLOSED)
+    failures = {
+        Destination(NOWHERE, DNS_TIMEOUT, TIMED_OUT): lost**2,
+        Destination(NOWHERE, 0.0, UNREACHABLE): errors * (1 + lost),
+    }
+    return {each: share for each, share in failures.items() if share}
+
+
+def _reached(kernel: KernelTables, origin: Pod, call: Call, protocol: str) -> Destinations:
+    found: Destinations = defaultdict(float)
+    for routed, share in branches(partial(_route, kernel, origin, call, protocol), ENDPOINTS_MAX).items():
+        arrivals = branches(partial(_transit, kernel, origin, call, protocol, routed), TRANSITS_MAX)
+        total = sum(arrivals.values())
+        for each, part in arrivals.items():
+            found[each] += share * part / total
+    return found
+
+
+def _route(kernel: KernelTables, origin: Pod, call: Call, protocol: str, draw: random.Random) -> Destination:
+    route = sockets.local_route(origin, call.address, call.port)
+    route = route or kernel.network.route(origin, protocol, call.address, call.port, draw)
+    seconds = (route.delay + route.handshake) / SECOND
+    outcome = outcome_of(route.error) if route.error is not None else ""
+    if outcome == TIMED_OUT or route.handshake / SECOND > call.connect_timeout:
+        return Destination(route, call.connect_timeout, TIMED_OUT)
+    if outcome or not (route.is_proxy and call.data):
+        return Destination(route, seconds, outcome, data=call.data)
+    reply = kernel.network.respond(origin, _connection(origin, call, protocol, route), draw)
+    if not isinstance(reply, Forward):
+        return Destination(route, seconds, ANSWERED, status_of(reply.data) if reply else 0)
+    seconds += (reply.route.delay + reply.route.handshake) / SECOND
+    outcome = "" if reply.route.error is None else ANSWERED
+    return Destination(reply.route, seconds, outcome, status_of(reply.fallback), reply.data)
+
+
+def _transit(
+    kernel: KernelTables, origin: Pod, call: Call, protocol: str, routed: Destination, draw: random.Random
+) -> Destination:
+    if routed.outcome:
+        return routed
+    server, connection = kernel.pods.get(routed.route.pod), _connection(origin, call, protocol, routed.route)
+    transit = kernel.network.transit(origin, server, connection, routed.data, lambda: draw) if routed.data else None
+    arrived = routed._replace(outcome=ANSWERED) if routed.route.builtin else routed
+    if transit is None:
+        return arrived
+    if transit.lag is None:
+        return routed._replace(seconds=call.timeout, outcome=TIMED_OUT, status=0)
+    arrived = arrived._replace(seconds=routed.seconds + transit.lag / SECOND)
+    if not transit.response:
+        return arrived
+    status = status_of(transit.response)
+    return arrived._replace(outcome=ANSWERED if status else CLOSED, status=status)
+
+
+def _connection(origin: Pod, call: Call, protocol: str, route: Route) -> Connection:
+    local, remote = f"{origin.address or route.source}:0", f"{call.address}:{call.port}"
+    connection = Connection(protocol, local, remote, 0, True, tls=call.tls, sent=call.data)
+    connection.service, connection.builtin = route.service, route.builtin
+    return connection

@@ -1,0 +1,125 @@
+"""Builds the graph of steady load, from the flows down to the last server that they reach."""
+
+from collections.abc import Iterable, Sequence
+
+from core.kernel import capacity, sockets
+from core.kernel.clock import SECOND
+from core.kernel.interfaces import ANSWERED, REFUSED, TCP, outcome_of
+from core.kernel.limits import CALL_DEPTH_MAX, CALLS_PER_REQUEST, EDGES_MAX, LOOP_DETECTED, TOO_MANY_CALLS
+from core.kernel.load.destinations import NOWHERE, Destinations, destinations_of
+from core.kernel.load.model import Destination, Edge, Graph, Handler, Server, Source, Step
+from core.kernel.load.profiles import Key, Profiles, key_of
+from core.kernel.load_state import Call, Flow, Load
+from core.kernel.tables import KernelTables
+from core.kernel.task import Task
+from core.kernel.traces import SERVER_ERROR
+
+WALKS_AT_ONCE = 200
+TOO_MANY_PATHS = f"steady load can take {EDGES_MAX} paths between Pods in the simulator"
+
+Routes = dict[tuple[str, Call], Destinations]
+"""By the client's Pod and the call."""
+
+
+class Builder:
+    """One attempt to build the graph. It adds to `routes` and `profiles`, so the next attempt gets further."""
+
+    def __init__(self, kernel: KernelTables, profiles: Profiles, routes: Routes) -> None:
+        self.kernel, self.profiles, self.routes = kernel, profiles, routes
+        self.graph = Graph()
+        self.handlers: dict[Key, Handler] = {}
+        self.used_routes: Routes = {}
+        self.pods: set[str] = set()  # that a call leads to, whether or not they listen
+        self._open: list[Key] = []
+        self._walks = 0
+        self._started = profiles.started
+
+    @property
+    def is_complete(self) -> bool:
+        """If not, let the processes run, and build again."""
+        return self._walks < WALKS_AT_ONCE and self.profiles.started == self._started
+
+    def add_sources(self, flows: Iterable[tuple[Task, Flow]]) -> None:
+        """Add flows, and everything that they reach."""
+        for task, flow in flows:
+            handler = Handler(task, None, ANSWERED, steps=self._steps(task, flow.calls))
+            self.graph.handlers.append(handler)
+            self.graph.sources.append(Source(flow, handler))
+
+    def server(self, task: Task) -> Server:
+        """Return a container's server, with the queue that it has now."""
+        if task.id not in self.graph.servers:
+            load = task.state.load or Load()
+            self.graph.servers[task.id] = Server(
+                task=task,
+                cores=capacity.cores_of(self.kernel, task),
+                workers=capacity.workers_of(task),
+                waiting=load.waiting_at(self.kernel.now),
+                before=load,
+                wait=load.wait_at(load.at + SECOND),
+                refused=load.refused,
+                random_wait=load.random_wait,
+            )
+        return self.graph.servers[task.id]
+
+    def _steps(self, task: Task, calls: Sequence[Call]) -> list[Step]:
+        return [Step(call, self._edges(task, call)) for call in calls]
+
+    def _edges(self, task: Task, call: Call) -> list[Edge]:
+        if self.graph.edges >= EDGES_MAX:
+            return [self._over_limit(task, 1.0, Destination(NOWHERE), TOO_MANY_PATHS)]
+        if (key := (task.pod.id, call)) not in self.routes:
+            if self._walks >= WALKS_AT_ONCE:
+                return []
+            self.routes[key] = destinations_of(self.kernel, task.pod, call)
+            self._walks += len(self.routes[key])
+        found = self.used_routes[key] = self.routes[key]
+        self.graph.edges += len(found)
+        return [self._edge(task, call, destination, share) for destination, share in found.items()]
+
+    def _edge(self, client: Task, call: Call, destination: Destination, share: float) -> Edge:
+        route = destination.route
+        self.pods.add(route.pod)
+        if destination.outcome:
+            return Edge(share, destination)
+        pod = self.kernel.pods.get(route.pod)
+        found = sockets.find_listener(self.kernel, pod, TCP, route.address, route.port) if pod is not None else None
+        if found is None or found[0].state.refusal:
+            outcome = REFUSED if found is None else outcome_of(found[0].state.refusal)
+            seconds = destination.seconds if outcome == REFUSED else call.connect_timeout
+            return Edge(
+                share, destination._replace(outcome=ANSWERED if destination.status else outcome, seconds=seconds)
+            )
+        task, tls = found[0], None if destination.status else call.tls  # a proxy ends TLS
+        if task.pod is not client.pod or route.service:
+            destination = destination._replace(route=route._replace(pod_name=task.pod.name))
+        if not destination.data:
+            return Edge(share, destination._replace(outcome=ANSWERED))
+        key = key_of(task, destination, tls)
+        if key in self._open or len(self._open) > CALL_DEPTH_MAX:
+            return self._over_limit(client, share, destination, TOO_MANY_CALLS)
+        return Edge(share, destination, self.handlers.get(key) or self._handler(key, task, destination, tls))
+
+    def _handler(self, key: Key, task: Task, destination: Destination, tls: str | None) -> Handler:
+        profile, server = self.profiles.get(key, task, destination, tls), self.server(task)
+        failure = SERVER_ERROR if "responses" in task.spec.application else 0
+        handler = Handler(task, server, profile.outcome, profile.status, failure, profile.cpu, profile.delay)
+        self._open.append(key)
+        for call in profile.calls:
+            step = Step(call, self._edges(task, call))
+            handler.calls += 1 + max((edge.handler.calls for edge in step.edges if edge.handler), default=0)
+            if handler.calls > CALLS_PER_REQUEST:
+                handler.status = LOOP_DETECTED
+                self.kernel.warn(task, TOO_MANY_CALLS)
+                break
+            handler.steps.append(step)
+        self._open.pop()
+        self.handlers[key] = handler
+        server.handlers.append(handler)
+        self.graph.handlers.append(handler)
+        return handler
+
+    def _over_limit(self, client: Task, share: float, destination: Destination, message: str) -> Edge:
+        if client is not self.kernel.outside:
+            self.kernel.warn(client, message)
+        return Edge(share, destination._replace(outcome=ANSWERED, status=LOOP_DETECTED))

@@ -1,0 +1,137 @@
+"""The graph of steady load. Rates are per second, and durations are seconds.
+
+A `Handler` is one kind of request at one `Server`. It takes `Step`s in order, and each step's call leads along one of
+several `Edge`s to another handler, or to a failure. A `Source` starts the requests of a flow.
+"""
+
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from core.kernel.capacity import queue_limit
+from core.kernel.interfaces import Route
+from core.kernel.load_state import Call, Flow, Load
+from core.kernel.task import Task
+
+
+class Result(NamedTuple):
+    """How a `share` of the requests ends."""
+
+    share: float
+    outcome: str
+    status: int
+    seconds: float
+
+
+class Destination(NamedTuple):
+    """Where a call leads. Unless it ends on the way with an `outcome`, the Pod of `route` gets `data` after `seconds`.
+
+    If a proxy has passed it on, `status` is the proxy's response to a refusal.
+    """
+
+    route: Route
+    seconds: float = 0.0
+    outcome: str = ""
+    status: int = 0
+    data: str = ""
+
+
+@dataclass(slots=True, eq=False)
+class Server:
+    """A container that serves requests. The fields are those of `Load`, and `wait` is the wait a second from now.
+
+    worker_capacity   the requests a second that its workers can take
+    """
+
+    task: Task
+    cores: float
+    workers: int
+    waiting: float
+    before: Load
+    wait: float
+    refused: float
+    random_wait: float
+    handlers: list["Handler"] = field(default_factory=list)
+    arrivals: float = 0.0
+    cpu: float = 0.0
+    holding: float = 0.0
+    capacity: float = 1.0
+    worker_capacity: float | None = None
+
+    @property
+    def served(self) -> float:
+        """The requests that it starts to work on in the next second."""
+        return min(self.waiting + self.arrivals, self.capacity)
+
+    def queue_after(self, arrivals: float) -> tuple[float, float]:
+        """Return the length of the queue after a second of `arrivals`, and the share of them that it refuses."""
+        excess = max(self.waiting + arrivals - self.capacity, 0.0)
+        overflow = min(max(excess - queue_limit(self.task, self.capacity), 0.0), arrivals) if excess else 0.0
+        return excess - overflow, overflow / arrivals if overflow else 0.0
+
+
+class Edge(NamedTuple):
+    """A `share` of a call's attempts. It has a handler unless its destination has an outcome."""
+
+    share: float
+    destination: Destination
+    handler: "Handler | None" = None
+
+
+@dataclass(slots=True, eq=False)
+class Step:
+    """A call of a handler.
+
+    reach      the share of the handler's requests that make it;  attempts  how often they try, on average
+    results    of one attempt, by its route
+    """
+
+    call: Call
+    edges: list[Edge]
+    reach: float = 1.0
+    attempts: float = 1.0
+    results: list[tuple[Route, Result]] = field(default_factory=list)
+
+
+@dataclass(slots=True, eq=False)
+class Handler:
+    """What a container does for one kind of request. A source's handler has no server.
+
+    failure     the status after a failed call, or 0 to respond as a proxy does
+    calls       how many calls one request causes, without retries
+    results     from when a worker takes the request;  holding  their mean time
+    waits_for   how often that time includes each other server's wait
+    """
+
+    task: Task
+    server: Server | None
+    outcome: str
+    status: int = 0
+    failure: int = 0
+    cpu: float = 0.0
+    delay: float = 0.0
+    steps: list[Step] = field(default_factory=list)
+    calls: int = 0
+    arrivals: float = 0.0
+    served: float = 0.0
+    results: list[Result] = field(default_factory=list)
+    holding: float = 0.0
+    waits_for: dict[Server, float] = field(default_factory=dict)
+
+
+@dataclass(slots=True, eq=False)
+class Source:
+    """A flow, and the rate at which it starts rounds."""
+
+    flow: Flow
+    handler: Handler
+    rate: float = 0.0
+
+
+@dataclass(slots=True, eq=False)
+class Graph:
+    """`handlers` lists each one after those that it calls. `servers` are by task id."""
+
+    sources: list[Source] = field(default_factory=list)
+    handlers: list[Handler] = field(default_factory=list)
+    servers: dict[str, Server] = field(default_factory=dict)
+    edges: int = 0

@@ -1,0 +1,100 @@
+"""Writes the results of a solved graph into the stored state: each server's `Load`, and the totals of a flow."""
+
+from dataclasses import fields
+from math import ceil, isclose
+
+from core.kernel import capacity, usage
+from core.kernel.calls.replay import UPDATED
+from core.kernel.clock import SECOND
+from core.kernel.load.model import Server, Source
+from core.kernel.load.outcomes import latency_class
+from core.kernel.load_state import Load
+from core.kernel.tables import KernelTables
+
+FIGURES = [each.name for each in fields(Load) if each.name != "at"]
+GROWTH_MIN = 1e-3  # requests a second by which a queue counts as changing
+
+
+def store_load(kernel: KernelTables, server: Server) -> bool:
+    """Update a server's `Load`. Return whether it has changed, or is changing."""
+    task, load = server.task, _load_of(server, kernel.now)
+    if task.id not in kernel.tasks:
+        return True
+    if _is_same(load, task.state.load):
+        return False
+    kernel.catch_up(task.pod)
+    task.state.load = load
+    kernel.dirty[task.id] = task
+    if load is None or (load.cpu_millis, load.memory_mib) != (server.before.cpu_millis, server.before.memory_mib):
+        kernel.supervisor.usage_changed(task)
+    if load is not None and capacity.can_fail_probe(load):
+        kernel.wake_lazy(task.pod)
+    if load is not None and load.memory_mib > server.before.memory_mib:
+        kernel.check_memory(task)
+    return True
+
+
+def _load_of(server: Server, now: int) -> Load | None:
+    if not (server.arrivals or server.waiting):
+        return None
+    waiting = server.wait * server.capacity
+    growth = waiting - server.waiting
+    in_service = server.served * server.holding
+    busy = min(in_service + waiting, server.workers) if server.workers else in_service
+    return Load(
+        at=now,
+        arrivals=server.arrivals,
+        capacity=server.capacity,
+        refused=server.refused,
+        waiting=server.waiting,
+        growth=growth if abs(growth) > GROWTH_MIN or not waiting else 0.0,
+        random_wait=server.random_wait,
+        cpu=server.cpu,
+        holding=server.holding,
+        busy_workers=busy,
+        workers=server.workers,
+        cpu_millis=round(_cpu_millis(server), 3),
+        available_millis=server.cores * usage.ONE_CORE,
+        memory_mib=busy * server.task.spec.application.get("request_memory", 0.0),
+    )
+
+
+def _cpu_millis(server: Server) -> float:
+    """A server with a queue at its limit would use at least a whole core, so its control group counts throttling."""
+    used, limit = server.served * server.cpu * usage.ONE_CORE, server.task.spec.cpu_limit
+    if limit is None or not server.wait or used < 0.99 * limit:
+        return used
+    return float((limit // usage.ONE_CORE + 1) * usage.ONE_CORE)
+
+
+def _is_same(load: Load | None, before: Load | None) -> bool:
+    if load is None or before is None:
+        return load is before
+    pairs = ((getattr(load, name), getattr(before, name)) for name in FIGURES)
+    return not (load.growth or before.growth) and all(isclose(*pair, rel_tol=0.005, abs_tol=1e-6) for pair in pairs)
+
+
+def end_of(source: Source, now: int) -> int | None:
+    """Return when a flow sends its last request, at its present rate."""
+    flow = source.flow
+    ends = [flow.until] if flow.until else []
+    if flow.total and source.rate:
+        ends.append(now + ceil(max(flow.total - flow.sent - 1e-6, 0.0) / source.rate * SECOND))
+    return min(ends, default=None)
+
+
+def add_totals(kernel: KernelTables, source: Source, seconds: float) -> None:
+    """Add a period to the results of a flow that can end, and wake its process if it has."""
+    flow, handler, now = source.flow, source.handler, kernel.now
+    if flow.ended or not (flow.total or flow.until) or handler.task.id not in kernel.tasks:
+        return
+    rounds = source.rate * seconds / sum(each.share for each in handler.results)
+    for share, outcome, status, took in handler.results:
+        sums = flow.results.setdefault(f"{outcome} {status} {latency_class(took)}", [0.0, 0.0])
+        sums[0] += rounds * share
+        sums[1] += rounds * share * took
+    kernel.dirty[handler.task.id] = handler.task
+    if (end := end_of(source, now)) is not None and end <= now:
+        loads = ((server.task.state.load, times) for server, times in handler.waits_for.items())
+        flow.ended = now + round(SECOND * sum(times * load.wait_at(now) for load, times in loads if load is not None))
+        kernel.notify(handler.task, UPDATED)

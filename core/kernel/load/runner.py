@@ -1,0 +1,185 @@
+"""Decides when steady load is solved and counted.
+
+The graph is solved right after a change, and then once a virtual second until no queue changes. In between, its rates
+hold, and only the counts are reported. None of these times depends on the clock's speed.
+"""
+
+from collections.abc import Hashable, Iterator
+
+from core.kernel.capacity import can_fail_probe
+from core.kernel.clock import SECOND
+from core.kernel.limits import SAMPLE_PERIOD
+from core.kernel.load import records
+from core.kernel.load.counts import Counts
+from core.kernel.load.examples import Examples
+from core.kernel.load.graph import Builder, Routes
+from core.kernel.load.model import Graph
+from core.kernel.load.profiles import Profiles
+from core.kernel.load.solver import solve
+from core.kernel.load_state import Flow
+from core.kernel.streams import first_of
+from core.kernel.tables import KernelTables
+from core.kernel.task import Task
+from core.kernel.traces import is_failure
+from core.kube.rates import constant_for
+
+REPORT_EVERY, SOLVE_EVERY = 5 * SECOND, 30 * SECOND  # while nothing changes
+PAUSE_MIN, PAUSE_PER_EDGE = SECOND // 10, 2_000  # microseconds from one solution to the next
+
+
+class SteadyLoad:
+    """The steady load of one cluster.
+
+    outside    the flows from outside the cluster;  task_ids  the tasks that may have flows or a `Load`
+    count_at   a time at which a reader needs the counts;  is_overloaded  the load can fail a probe
+    """
+
+    def __init__(self, kernel: KernelTables) -> None:
+        self.kernel = kernel
+        self.outside: list[Flow] = []
+        self.task_ids: set[str] = set()
+        self.graph = Graph()
+        self.profiles, self.counts, self.examples = Profiles(kernel), Counts(), Examples(kernel)
+        self._routes: Routes = {}
+        self._version: tuple[Hashable, int] | None = None
+        self._pods: set[str] = set()
+        self._nodes: set[str] = set()
+        self._work: dict[str, int] = {}
+        self._solve_at: int | None = None
+        self._report_at: int | None = None
+        self._solved = self._counted = self._examples_sent = self.count_at = 0
+        self._is_building = self.is_overloaded = False
+
+    @property
+    def due(self) -> int | None:
+        """When `step` has to run."""
+        if self._solve_at is None:
+            return None
+        return first_of(self._solve_at, self._report_at, self.count_at if self.count_at > self._counted else None)
+
+    def invalidate(self, now: int) -> None:
+        """Solve again soon, because something has changed at the time `now`."""
+        pause = min(max(PAUSE_MIN, PAUSE_PER_EDGE * self.graph.edges), SECOND) if self.graph.sources else 0
+        if self._solve_at is None:
+            self._report_at, self._counted = None, max(now, self._counted)
+        self._solve_at = first_of(self._solve_at, max(now, self._counted, self._solved + pause))
+
+    def resume(self, now: int) -> None:
+        """Go on with the flows and queues of tasks that were loaded."""
+        if self.task_ids and self._solve_at is None:
+            self.invalidate(now)
+
+    def check_network(self, now: int) -> None:
+        """Solve again if routes or names have changed."""
+        if self.graph.sources and not self._is_building and self.kernel.network.version() != self._version:
+            self.invalidate(now)
+
+    def pod_changed(self, task: Task) -> None:
+        """A Pod's files, sockets or processes have changed."""
+        if task.pod.id in self._pods:
+            self.invalidate(self.kernel.now)
+
+    def usage_changed(self, task: Task) -> None:
+        """A container leaves its neighbors another amount of CPU."""
+        if task.pod.node in self._nodes:
+            self.invalidate(self.kernel.now)
+
+    def add_work(self, task: Task, microseconds: int) -> None:
+        """Put the CPU time of a single request into the queue of a server that is under steady load."""
+        if task.state.load is not None:
+            self._work[task.id] = self._work.get(task.id, 0) + microseconds
+            self.invalidate(max(self.kernel.now, self._solved + SECOND))
+
+    def step(self) -> None:
+        """Do what is due at the kernel's time."""
+        now = self.kernel.now
+        self.count()
+        self.examples.close_finished()
+        if self._solve_at is not None and self._solve_at <= now:
+            self._solve()
+        self._report_at = (now // REPORT_EVERY + 1) * REPORT_EVERY
+        period = REPORT_EVERY * self.kernel.sample_period // SAMPLE_PERIOD
+        if now % period == 0 and now > self._examples_sent and not self._is_building:
+            self._examples_sent = now
+            self.examples.send(self.graph, period / SECOND, now // period)
+
+    def count(self) -> None:
+        """Report the requests up to the kernel's time."""
+        start, now = self._counted, self.kernel.now
+        if now <= start:
+            return
+        self._counted = now
+        for source in self.graph.sources:
+            records.add_totals(self.kernel, source, (now - start) / SECOND)
+        while self.graph.sources and start < now:
+            end = min((start // SECOND + 1) * SECOND, now)
+            for exchange in self.counts.during(start / SECOND, (end - start) / SECOND):
+                self.kernel.network.count(exchange)
+            start = end
+
+    def _solve(self) -> None:
+        kernel = self.kernel
+        builder = self._build()
+        self._is_building = not builder.is_complete
+        if self._is_building:
+            return
+        graph = self.graph = builder.graph
+        for id, server in graph.servers.items():
+            if server.before.cpu:
+                server.waiting += self._work.get(id, 0) / SECOND / server.before.cpu
+        solve(graph, kernel.now)
+        self.counts.set_rates(graph)
+        changes = [records.store_load(kernel, server) for server in graph.servers.values()]
+        self._remember(builder)
+        self._solved = kernel.now
+        self._solve_at = self._next_solution(is_changing=any(changes))
+        self.is_overloaded = any(
+            each.task.state.load and can_fail_probe(each.task.state.load) for each in graph.servers.values()
+        )
+
+    def _build(self) -> Builder:
+        if not self._is_building:
+            version = self.kernel.network.version()
+            if version != self._version:
+                self._version, self._routes, self.profiles.names = version, {}, version[1]
+        tasks = [self.kernel.tasks[id] for id in sorted(self.task_ids) if id in self.kernel.tasks]
+        builder = Builder(self.kernel, self.profiles, self._routes)
+        builder.add_sources((self.kernel.outside, flow) for flow in self.outside)
+        for task in tasks:
+            builder.add_sources((task, flow) for flow in _running_flows(task))
+            if task.state.load is not None:
+                builder.server(task)
+        return builder
+
+    def _remember(self, builder: Builder) -> None:
+        """Keep what the graph depends on, and forget the rest."""
+        tasks = self.kernel.tasks
+        known = (tasks[id] for id in self.task_ids | self.graph.servers.keys() if id in tasks)
+        active = [task for task in known if task.state.flows or task.state.load is not None]
+        self.task_ids = {task.id for task in active}
+        self._pods = builder.pods | {task.pod.id for task in active}
+        self._nodes = {server.task.pod.node for server in self.graph.servers.values()}
+        self._routes, self._work = builder.used_routes, {}
+        self.profiles.keep_only(set(builder.handlers))
+        for key, handler in builder.handlers.items():
+            is_unresolved = not all(step.call.address for step in handler.steps)
+            failed = sum(each.share for each in handler.results if is_failure(each.outcome, each.status))
+            if is_unresolved or failed > 0.99:
+                self.profiles.note_failure(key)
+
+    def _next_solution(self, *, is_changing: bool) -> int | None:
+        now = self.kernel.now
+        if not (self.outside or self.task_ids or self.examples.open):
+            return None
+        times = [now + (SECOND if is_changing else SOLVE_EVERY), self.profiles.next_due()]
+        for source in self.graph.sources:
+            times.append(records.end_of(source, now))
+            if (seconds := constant_for(source.flow.stages, (now - source.flow.since) / SECOND)) is not None:
+                times.append(now + (round(seconds * SECOND) or SECOND))
+        return max(first_of(*times) or now, now + 1)
+
+
+def _running_flows(task: Task) -> Iterator[Flow]:
+    for pid, flows in task.state.flows.items():
+        if not task.processes[int(pid)].stopped:
+            yield from (flow for flow in flows if not flow.ended)
