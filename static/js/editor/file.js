@@ -8,6 +8,7 @@ import { tr } from '../language.js';
 import { Draft } from './drafts.js';
 import { helpFrom } from './help.js';
 import { look } from './look.js';
+import { pasteBlocks } from './paste.js';
 import { phrases } from './phrases.js';
 
 const root = document.getElementById('file-editor');
@@ -54,7 +55,7 @@ export class FileEditor {
       lineNumbers(), highlightActiveLineGutter(), highlightActiveLine(), history(), drawSelection(), bracketMatching(), indentUnit.of('  '), search({ top: true }),
       isYaml ? [yaml(), lintGutter(), autocompletion({ override: [help.complete] }), help.explain, linter(() => this.check(), { delay: 500 })] : [],
       keymap.of([command('Mod-s', () => this.save()), command('Mod-Enter', () => this.finish()), ...completionKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab]),
-      EditorView.contentAttributes.of({ 'aria-label': this.path, tabindex: '0' }), look, phrases,
+      EditorView.contentAttributes.of({ 'aria-label': this.path, tabindex: '0' }), look, phrases, pasteBlocks,
       EditorView.updateListener.of((update) => update.docChanged && this.changed()),
     ];
   }

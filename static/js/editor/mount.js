@@ -8,6 +8,7 @@ import { token } from '../commands.js';
 import { Draft } from './drafts.js';
 import { helpFrom } from './help.js';
 import { look } from './look.js';
+import { pasteBlocks } from './paste.js';
 import { phrases } from './phrases.js';
 
 export function mount(form, { focus }) {
@@ -36,7 +37,7 @@ export function mount(form, { focus }) {
     return [
       lineNumbers(), highlightActiveLineGutter(), lintGutter(), history(), drawSelection(), indentUnit.of('  '), yaml(), bracketMatching(), closeBrackets(),
       autocompletion({ override: [help.complete] }), help.explain, highlightActiveLine(), highlightSelectionMatches(), search({ top: true }),
-      linter(check, { delay: 500 }), look, phrases,
+      linter(check, { delay: 500 }), look, phrases, pasteBlocks,
       keymap.of([
         { key: 'Mod-Enter', run: () => { form.querySelector('[data-main]').click(); return true; } },
         ...closeBracketsKeymap, ...completionKeymap, ...lintKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab,
