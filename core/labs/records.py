@@ -73,6 +73,7 @@ class Fact:
     question: Question
     given: Any
     truth: Truth
+    seq: int = 0  # the journal position at which the result became known
 
     @property
     def is_met(self) -> bool:

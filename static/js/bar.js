@@ -1,4 +1,5 @@
 // Keeps the top bar on one row: items that do not fit move into the menu, in the order of their `data-overflow`.
+// An item with `data-in-menu` always moves.
 
 export class Bar {
   constructor(bar) {
@@ -19,7 +20,7 @@ export class Bar {
   fit() {
     const focused = document.activeElement;
     for (const [item, place] of this.places) if (place.nextSibling !== item) place.after(item);
-    for (const item of this.places.keys()) if (this.isTight && item.offsetWidth) this.overflow.prepend(item);
+    for (const item of this.places.keys()) if ((this.isTight || 'inMenu' in item.dataset) && item.offsetWidth) this.overflow.prepend(item);
     if (focused !== document.activeElement) focused?.focus();
   }
 }

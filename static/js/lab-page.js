@@ -30,6 +30,17 @@ function arrangePanes() {
   showStep({ id: `${location.pathname}${place}`, layout: article().dataset.layout, hasProgram: has('[data-code]'), hasCommand: has('.prose [data-type]') });
 }
 
+const NEWS = ['#step-results .predictions > div', 'article:has(#step-footer) .hints > li'];
+const counts = NEWS.map((selector) => column.querySelectorAll(selector).length);
+
+/** Scroll to a result or a hint that has just appeared. */
+function showNews(isNewStep) {
+  const [results, hints] = NEWS.map((selector) => column.querySelectorAll(selector));
+  if (!isNewStep && results.length > counts[0]) column.querySelector('#step-results').scrollTop = results[0].offsetTop - 10;
+  if (!isNewStep && hints.length > counts[1]) hints[hints.length - 1].scrollIntoView({ block: 'nearest' });
+  counts.splice(0, 2, results.length, hints.length);
+}
+
 /** Another step starts at its top, in its own layout. */
 document.addEventListener('htmx:after:swap', () => {
   const isNew = article().dataset.place !== place;
@@ -38,6 +49,7 @@ document.addEventListener('htmx:after:swap', () => {
   if (triggers !== before) asking.hear(); // a batch may have arrived before this response
   if (isNew) document.dispatchEvent(new Event('step:changed'));
   showProgram(place);
+  showNews(isNew);
   if (!isNew) return;
   arrangePanes();
   column.scrollTop = 0;

@@ -253,6 +253,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "written": record.given if record.draft is None else record.draft,
         "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
         "facts": [(fact, *_compared(fact, say)) for fact in state.facts],
+        "new_facts": [(fact, *_compared(fact, say)) for fact in state.facts[::-1] if fact.seq >= record.began.seq],
         "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
         "is_last": session.run.step + 1 == len(session.lab.steps),
         "started": session.run.cluster.started,

@@ -218,7 +218,7 @@ class LabSession:
                 continue
             self._find_truth(place, step)
             if (record := self.record(step)) and record.truth and place <= self.run.step:
-                found.append(Fact(step.question, record.given, record.truth))
+                found.append(Fact(step.question, record.given, record.truth, record.judged.seq if record.judged else 0))
         return found
 
     def lock_predictions(self) -> None:

@@ -45,7 +45,7 @@ function defaultSizes(columns, { width, height, favorsTerminal }) {
     'lesson.width': lessonWidth(width),
     'inspector.width': inspectorWidth(width),
     'editor.width': clamp(rest - DIAGRAM_FULL, EDITOR_USABLE, EDITOR_FULL),
-    'inspector.height': height * 0.52,
+    'inspector.height': height * (columns[0].includes('inspector') ? 0.42 : 0.52),
     'editor.height': height * 0.36,
     'terminal.height': clamp(height * (isBelowEditor ? 0.23 : favorsTerminal ? 0.48 : 0.3), 140, 480),
   };
