@@ -48,6 +48,7 @@ export function bind(page, play, inspector, zoom, room) {
       room.past.follow();
       inspector.follow();
     }
+    event.target.closest('.action-list .item')?.closest('.menu').firstElementChild.focus(); // the item is about to be hidden
     for (const menu of openMenus()) menu.open = menu.contains(event.target) && !event.target.closest(CLOSES_MENU);
     for (const [selector, answer] of clicks) {
       const found = event.target.closest(selector);

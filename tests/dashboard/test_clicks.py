@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 
 from bench.manifests import config_map
 from tests.builders import make_pod
+from tests.dashboard.menus import action
 from tests.machine import Machine
 from tests.volumes import make_claim
 
@@ -113,7 +114,7 @@ def test_packet_goes_from_node_to_node_while_their_wire_is_whole(page: Page) -> 
     panel.locator("select[name=to]").select_option("node/worker-1")
     panel.get_by_role("button", name="Send", exact=True).click()
     expect(panel.locator(".why")).to_contain_text("and worker-1 responded")
-    panel.get_by_role("button", name="Partition worker-1 – worker-2").click()
+    action(panel, "Partition worker-1 – worker-2").click()
     expect(panel.locator(".why")).to_contain_text("timed out")
     panel.get_by_role("button", name="Reconnect worker-1 – worker-2").click()
     expect(panel.locator(".why")).to_contain_text("and worker-1 responded")
@@ -122,14 +123,14 @@ def test_packet_goes_from_node_to_node_while_their_wire_is_whole(page: Page) -> 
 def test_service_dies_with_a_kube_proxy_of_the_first_mode(page: Page) -> None:
     page.locator('#picture [data-inspect="component/kube-proxy/worker-1"]').click()
     panel = page.locator("#inspector")
-    panel.get_by_role("button", name="Switch to userspace mode").click()
+    action(panel, "Switch to userspace mode").click()
     expect(panel).to_contain_text("Proxy ports and their endpoints")
     page.evaluate("location.hash = 'packet/node/worker-1,service/default/web,,1'")
     expect(panel.locator(".why")).to_contain_text(re.compile(r"and default/web\S+ responded"))
     panel.get_by_role("button", name="Kill kube-proxy on worker-1").click()
     expect(panel.locator(".why")).to_contain_text("connection refused")
     panel.get_by_role("button", name="Restart kube-proxy on worker-1").click()
-    panel.get_by_role("button", name="Switch to iptables mode").click()
+    action(panel, "Switch to iptables mode").click()
     expect(panel).to_contain_text("KUBE-SVC-")
 
 
@@ -180,7 +181,7 @@ def test_group_is_opened_by_its_gauge_grows_and_leads_to_its_keys(page: Page) ->
     panel.get_by_role("button", name="etcd-3", exact=True).click()
     panel.get_by_role("button", name="Promote").click()
     expect(page.locator("#quorum")).to_have_attribute("title", "4 of 4 running: tolerates one failure")
-    panel.get_by_role("button", name="Remove member").click()
+    action(panel, "Remove member").click()
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 running"))
     page.locator('#picture [data-inspect="etcd/"]').click()
     for name in ("Browse keys", "configmaps/", "kube-system/"):
@@ -191,7 +192,7 @@ def test_group_is_opened_by_its_gauge_grows_and_leads_to_its_keys(page: Page) ->
 def test_standby_takes_over_from_a_killed_scheduler(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     inspector = page.locator("#inspector")
-    inspector.get_by_role("button", name="Start a standby").click()
+    action(inspector, "Start a standby").click()
     leader = page.locator("#picture .replica.leads")
     expect(leader).to_have_count(1)
     expect(inspector).to_contain_text("only the leader is active")
@@ -203,7 +204,7 @@ def test_component_that_lost_an_event_acts_on_the_past_until_it_lists_anew(machi
     """It runs before the tests that lose a node: the next change of a busy object would repair the cache at once."""
     page.locator('#picture [data-inspect="controllers/"]').first.click()
     panel = page.locator("#inspector")
-    panel.get_by_role("button", name="Drop next watch event").click()
+    action(panel, "Drop next watch event").click()
     expect(page.locator("#said")).not_to_be_empty()
     demo = machine.cluster("demo")
     demo.post("/api/v1/namespaces/default/configmaps", config_map("unheard-of")).raise_for_status()
@@ -215,7 +216,7 @@ def test_component_that_lost_an_event_acts_on_the_past_until_it_lists_anew(machi
 def test_machine_that_is_terminated_at_the_cloud_takes_its_node_with_it(machine: Machine, page: Page) -> None:
     room = page.locator('#picture [data-inspect="node/worker-3"]')
     room.first.click()
-    page.locator("#inspector").get_by_role("button", name="Terminate instance").click()
+    action(page.locator("#inspector"), "Terminate instance").click()
     expect(page.locator("#picture")).to_contain_text("no machine")
     machine.control("POST", "/demo/clock/speed", speed=10)
     expect(room).to_have_count(0, timeout=60_000)
@@ -225,11 +226,11 @@ def test_machine_that_is_terminated_at_the_cloud_takes_its_node_with_it(machine:
 def test_node_that_runs_short_of_memory_by_a_click_says_so_and_gets_it_back(page: Page) -> None:
     page.locator('#picture [data-inspect="node/worker-2"]').first.click()
     panel = page.locator("#inspector")
-    panel.get_by_role("button", name="Exhaust memory").click()
+    action(panel, "Exhaust memory").click()
     expect(page.locator("#picture")).to_contain_text("Ready · MemoryPressure")
     expect(panel).to_contain_text("The node is low on memory")
     panel.get_by_role("button", name="Free memory").click()
-    expect(panel.get_by_role("button", name="Exhaust memory")).to_be_visible()
+    expect(action(panel, "Exhaust memory")).to_be_visible()
 
 
 def test_who_watches_is_listed_and_an_admission_plugin_switched(page: Page) -> None:

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from bench.manifests import deployment
+from tests.dashboard.menus import action
 from tests.machine import Machine
 
 pytestmark = pytest.mark.slow
@@ -153,7 +154,7 @@ def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine:
 def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(page: Page) -> None:
     page.locator("#picture .member.leader").click()
     panel = page.locator("#inspector")
-    panel.get_by_role("button", name="Predict…").click()
+    action(panel, "Predict…").click()
     guess = panel.get_by_role("button", name="after a short delay")
     guess.click()
     expect(guess).to_have_attribute("aria-pressed", "true")

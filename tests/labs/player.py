@@ -16,6 +16,7 @@ from core.labs.loading.loader import read_lab
 from core.labs.model.lab import Lab
 from core.labs.solutions.placeholders import Seen, named
 from core.why.silence import panel_of
+from tests.dashboard.menus import revealed
 from tests.labs.hands import Mouse
 from tests.machine import ClusterClient, Machine, eventually
 from tests.scenarios import transcript
@@ -139,11 +140,11 @@ class Player:
         self.open("etcd/" if verb == "add" else panel_of(target))
         control = f'#inspector [data-verb="{verb}"][data-target="{target}"]'
         if verb in BY_VERB and BY_VERB[verb].quantity:
-            self.hand.press(self.page.locator("#impair"))
+            self.hand.press(revealed(self.page.locator("#impair"), self.hand.press))
             self.hand.write(self.page.locator(f"{control} input"), peer[-1])
             self.hand.press(self.page.locator(control).get_by_role("button", name="Inject"))
         else:
-            self.hand.press(self.page.locator(f"{control}{of(peer)}").first)
+            self.hand.press(revealed(self.page.locator(f"{control}{of(peer)}").first, self.hand.press))
         expect(self.page.locator("#said")).not_to_be_empty()
         self.hand.close_panel()
 

@@ -7,6 +7,7 @@ from django.views.decorators.http import require_GET
 from core.dashboard.access.rights import Permission
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.found import UnknownCluster, cluster_named
+from core.dashboard.inspect.action_bar import action_bar
 from core.dashboard.inspect.panel_access import as_seen, why_not
 from core.dashboard.inspect.panel_terms import PANEL_TERMS
 from core.dashboard.inspect.registry import ONLY_NOW, PANELS
@@ -57,6 +58,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     ]  # the second for what has no part of its own
     context = {"panel": panel, "cluster": cluster, "was": was, "facts": panel.facts, **panel.rows}
     context |= {"glossary_terms": PANEL_TERMS.get(kind, ()), "may_work": Permission.WORK in rights}
+    context["buttons"] = action_bar(panel)
     context["is_drill"] = EXPLANATIONS in moment.hidden
     response = render(request, templates, context)
     response.headers["Cache-Control"] = "no-store"
