@@ -34,7 +34,7 @@ def _by_urgency(view: ClusterView) -> Iterator[Outlook | None]:
         yield nodes
     covered = frozenset(f"node/{name}" for name in unheard)
     yield from _each(view, (warning.subject for warning in warnings(view.objects, view.now)), covered)
-    yield from _each(view, _busy_services(view), covered)
+    yield from _each(view, busy_services(view), covered)
     stopped = (part for part in view.parts.values() if not part.runs and part.node not in unheard)
     yield from (of_component(view, part) for part in stopped)
     yield from of_members(view)
@@ -49,7 +49,7 @@ def _each(view: ClusterView, subjects: Iterable[str], covered: frozenset[str]) -
     return (of_subject(view, subject, covered) for subject in islice(subjects, SUBJECTS_MAX))
 
 
-def _busy_services(view: ClusterView) -> Iterable[str]:
+def busy_services(view: ClusterView) -> Iterable[str]:
     """The Services with recent requests: those with failures first, then the slowest."""
     counts = [count for entry in view.traffic(view.now - TRAFFIC_SECONDS) for count in entry.counts]
     counts.sort(key=lambda count: (count.outcome == Outcome.SUCCESS, -count.millis))

@@ -10,6 +10,7 @@ from core.dashboard.converters import ClusterName
 from core.dashboard.manual import views as manual
 from core.dashboard.views import commands, editor, history, trials
 from core.dashboard.views.compare import compare
+from core.dashboard.views.find import find
 from core.dashboard.views.glossary import glossary
 from core.dashboard.views.home import home, open_file
 from core.dashboard.views.inspector import inspect, misspelt
@@ -59,6 +60,7 @@ urlpatterns = [
     path("clusters/<cluster:name>/outlook.json", outlook, name="outlook"),
     path("clusters/<cluster:name>/history/", history.page, name="history"),
     path("clusters/<cluster:name>/history.json", history.data, name="history-data"),
+    path("clusters/<cluster:name>/find", find, name="find"),
     path("clusters/<cluster:name>/text/", text, name="text"),
     path("clusters/<cluster:name>/inspect/<str:kind>/", inspect, name="inspect"),
     path("clusters/<cluster:name>/inspect/<str:kind>/<path:subject>", inspect, name="inspect-subject"),

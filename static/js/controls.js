@@ -5,7 +5,7 @@ import { cycleLevel } from './level-switch.js';
 import { asked, keepAsked, linkLanguages } from './address.js';
 import { resizeInspector, togglePane } from './panes/page.js';
 
-const CLOSES_MENU = '[data-inspect], #reset, .item:not([data-copy], [data-theme-button])';
+const CLOSES_MENU = '[data-inspect], #reset, #find-button, .item:not([data-copy], [data-theme-button])';
 const openMenus = () => [...document.querySelectorAll('.menu[open]')];
 
 /** Bind the page's buttons, links and keys to the play, the inspector, the zoom and the time bar. */

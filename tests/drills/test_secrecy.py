@@ -32,7 +32,7 @@ from tests.drills.test_runs import NAME, Learner, broken_cluster
 pytestmark = pytest.mark.django_db(transaction=True)
 
 PAGES = {
-    *("home", "labs", "drills", "begin-drill", "stage", "lab", "lab-step", "text", "compare", "outlook"),
+    *("home", "labs", "drills", "begin-drill", "stage", "lab", "lab-step", "text", "compare", "outlook", "find"),
     *("snapshot", "replay", "timeline", api.CLUSTERS, api.CLUSTER, api.STATUS, api.FAULTS),
 }
 """Routes that `everything` reads."""

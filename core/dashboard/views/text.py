@@ -43,8 +43,11 @@ def told(request: HttpRequest, cluster: Cluster, moment: ClusterView) -> dict[st
     """What the tables show. Whose processes drive the cluster is for those who may change it."""
     from core.dashboard.inspect.twin.tables import tables  # it imports most panels, which would delay the start
     from core.dashboard.outlook import outlook_fields
+    from core.dashboard.search import search
 
     visitor, age = visitor_of(request), log.age(moment)
-    found = tables(moment) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
+    results = search(moment, request.GET.get("q") or request.POST.get("q", ""))
+    only = frozenset(results.subjects) if results and not results.error else None
+    found = tables(moment, only) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
     more = {"age": age, "was": moment.is_past, "log": log.lines(moment, age), "may": visitor.offered(cluster.name)}
-    return {"cluster": cluster, "outlook": outlook_fields(moment), **more, **found}
+    return {"cluster": cluster, "results": results, "outlook": outlook_fields(moment), **more, **found}

@@ -46,9 +46,14 @@ IN_DRILL = marked(
 )
 
 
-def tables(moment: ClusterView) -> dict[str, Any]:
-    """Every table by the name its template knows it by."""
+def tables(moment: ClusterView, only: frozenset[str] | None = None) -> dict[str, Any]:
+    """Every table by the name its template knows it by. With `only`, the tables of objects have just these subjects."""
+
+    def is_shown(subject: str) -> bool:
+        return only is None or subject in only
+
     status, pods, unheard = moment.status, moment.objects.all("pods"), unheard_nodes(moment)
+    pods = [pod for pod in pods if is_shown(f"pod/{key_of(pod)}")]
     counted, paths = traffic.of_cluster(moment)
     return {
         "status": status,
@@ -64,18 +69,24 @@ def tables(moment: ClusterView) -> dict[str, Any]:
             for part in moment.parts.values()
             if not part.node
         ],
-        "nodes": nodes(moment),
+        "nodes": [node for node in nodes(moment) if is_shown(f"node/{node.name}")],
         "workloads": [
-            (one, workload_words.tally(one), workload_words.is_lacking(one)) for one in workloads.every(moment)
+            (one, workload_words.tally(one), workload_words.is_lacking(one))
+            for one in workloads.every(moment)
+            if is_shown(f"object/{one.resource}/{one.key}")
         ],
         "pods": [brief(pod, unheard) for pod in pods[:PODS_SHOWN]],
         "more_pods": max(0, len(pods) - PODS_SHOWN),
         "simulated": tr(SIMULATED),
-        "services": services.every(moment),
+        "services": [one for one in services.every(moment) if is_shown(f"service/{one.key}")],
         "counted": counted,
         "paths": paths,
         "connections": traffic.connections(moment),
-        "volumes": [(one, volume_words.tally(one), volume_words.is_lacking(one)) for one in volumes.every(moment)],
+        "volumes": [
+            (one, volume_words.tally(one), volume_words.is_lacking(one))
+            for one in volumes.every(moment)
+            if is_shown(one.subject)
+        ],
         "loops": [
             (loop, did(loop.last) if loop.last else "")
             for manager in controllers.MANAGERS

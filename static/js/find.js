@@ -1,0 +1,92 @@
+// @ts-check
+// Find: the server lists what matches a query (core/dashboard/search.py), and the event `cv:filter` passes the matches to the
+// diagram. Its detail is {subjects}, which is null without a filter. The filter follows the cluster until you clear it.
+import { asked, keepAsked } from './address.js';
+import { listenEverywhere } from './keys.js';
+import { tr } from './language.js';
+
+const [TYPING_PAUSE, REFRESH] = [150, 3000]; // milliseconds
+
+const form = /** @type {HTMLFormElement} */ (document.getElementById('find'));
+const input = /** @type {HTMLInputElement} */ (form.elements.namedItem('q'));
+const results = /** @type {HTMLElement} */ (document.getElementById('find-results'));
+const button = /** @type {HTMLElement} */ (document.getElementById('find-button'));
+const help = results.innerHTML;
+let [timer, newestRequest, shown] = [0, 0, help];
+
+/** Returns the results as HTML, or null if the server gave none. */
+async function request() {
+  const query = new URLSearchParams({ q: input.value.slice(0, 1000) });
+  const at = asked('at');
+  if (at !== null) query.set('at', at);
+  try {
+    const response = await fetch(`${form.action}?${query}`, { redirect: 'error' });
+    return response.ok ? await response.text() : null;
+  } catch {
+    return null;
+  }
+}
+
+async function update() {
+  clearTimeout(timer);
+  const number = ++newestRequest;
+  const hasQuery = Boolean(input.value.trim());
+  const html = !hasQuery ? help : document.hidden ? shown : await request();
+  if (number !== newestRequest) return;
+  keepAsked('q', hasQuery ? input.value.slice(0, 1000) : null);
+  show(html ?? `<p class="find-status">${tr('The server is not responding. Retrying…')}</p>`);
+  if (hasQuery) timer = setTimeout(update, REFRESH);
+}
+
+/** @param {string} html */
+function show(html) {
+  if (html === shown) return;
+  const focused = links().find((link) => link === document.activeElement);
+  results.innerHTML = shown = html;
+  if (focused) (links().find((link) => link.hash === focused.hash) ?? input).focus();
+  const subjects = results.querySelector('ul')?.dataset.subjects?.split(' ').filter(Boolean) ?? null;
+  button.classList.toggle('first', subjects !== null);
+  button.querySelector('kbd')?.replaceChildren(String(subjects?.length ?? '/'));
+  form.querySelector('output')?.replaceChildren(results.querySelector('p')?.textContent ?? '');
+  document.dispatchEvent(new CustomEvent('cv:filter', { detail: { subjects } }));
+}
+
+const links = () => [...results.querySelectorAll('a')];
+
+/** @param {KeyboardEvent} event */
+function onKey(event) {
+  event.stopPropagation(); // the dashboard's shortcuts do not apply here
+  if (event.key === 'Escape') form.reset();
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (!step) return;
+  event.preventDefault();
+  const stops = [input, ...links()];
+  stops.at((stops.findIndex((stop) => stop === event.target) + step) % stops.length)?.focus();
+}
+
+form.addEventListener('keydown', onKey);
+form.addEventListener('input', () => {
+  clearTimeout(timer);
+  newestRequest += 1;
+  timer = setTimeout(update, TYPING_PAUSE);
+});
+form.addEventListener('submit', async (event) => {
+  event.preventDefault();
+  await update();
+  links()[0]?.click();
+});
+form.addEventListener('reset', () => {
+  input.value = '';
+  form.hidePopover();
+  update();
+});
+results.addEventListener('click', (event) => /** @type {Element} */ (event.target).closest('a') && form.hidePopover());
+listenEverywhere({
+  '/': () => {
+    form.showPopover();
+    input.select();
+  },
+});
+
+input.value = asked('q') ?? '';
+if (input.value) update();
