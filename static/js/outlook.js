@@ -12,6 +12,7 @@ const BACKOFF = 8; // a busy server gets a pause this many times as long as its 
 const TIMEOUT = 20_000;
 const SLOW_MILLIS = 250;
 const TRAFFIC_SECONDS = 15;
+const OPEN_PREDICTION = 'article[data-kind="predict"]:not([data-standing="passed"])';
 
 /**
  * @typedef {object} Outlook
@@ -32,6 +33,7 @@ export class OutlookLine {
     this.text = /** @type {HTMLElement} */ (root.querySelector('.outlook-text'));
     this.why = /** @type {HTMLAnchorElement} */ (root.querySelector('#outlook-why'));
     this.skip = /** @type {HTMLButtonElement} */ (root.querySelector('#skip-ahead'));
+    this.lesson = document.getElementById('lab');
     this.health = /** @type {HTMLElement} */ (document.getElementById('faults'));
     /** @type {Outlook} */
     this.outlook = {};
@@ -66,7 +68,7 @@ export class OutlookLine {
   tick(state, now, at) {
     const hasWarning = ['bad', 'wait'].includes(this.health.dataset.tone ?? '');
     const mayFail = hasWarning || state.faults.length > 0 || now - this.badRequestAt < TRAFFIC_SECONDS;
-    const isSecret = isHidden(state);
+    const isSecret = isHidden(state) || Boolean(this.lesson?.querySelector(OPEN_PREDICTION));
     if (mayFail && !isSecret) this.refresh(state, now, at);
     else [this.outlook, this.last.key] = [{}, ''];
     this.draw(now, isSecret);

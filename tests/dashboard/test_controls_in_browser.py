@@ -68,6 +68,7 @@ def test_goals_result_and_continue_stay_in_sight_beside_a_panel(machine: Machine
     title = page.locator("#lab article h3")
     while (before := title.inner_text()) != "Lose the quorum":
         if before == "What if a second member fails?":
+            expect(page.locator("#outlook")).to_contain_text("This exercise hides what happens next.")
             page.locator("#lab [value=takes]").check()
             page.get_by_role("button", name="Save prediction").click()
             expect(page.locator("#lab-on")).to_have_text("Continue")
