@@ -113,7 +113,7 @@ def _node_cause(view: View, nodes: list[Obj]) -> str:
     zone = labels_of(nodes[0]).get(ZONE)
     in_zone = {key_of(node).name for node in view.objects.all("nodes") if labels_of(node).get(ZONE) == zone}
     if zone and in_zone == set(names):
-        return tr("Zone {zone} is unreachable ({nodes}).", zone=zone, nodes=some(names))
+        return tr("Zone {zone} is unreachable: {nodes}.", zone=zone, nodes=some(names))
     return tr("The nodes {nodes} are unreachable.", nodes=some(names))
 
 

@@ -10,7 +10,7 @@ from core.kube.pods import node_of
 from core.readmodel.secrecy import EXPLANATIONS
 from tests.builders import make_pod
 from tests.dashboard.demo import moment_of
-from tests.dashboard.test_outlook import get, inject, web_cluster
+from tests.why.test_outlook import get, inject, web_cluster
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -69,11 +69,15 @@ def test_each_timer_of_a_node_failure_fires_when_the_line_says():
         (["kill node/worker-1", "kill etcd-1", "kill etcd-2"], "etcd-1 is stopped. etcd-2 is stopped. Writes resume"),
         (["kill etcd-1"], "etcd-1 is not responding. etcd still has a quorum: 2 of 3 members"),
         (["kill apiserver"], "The API server is stopped. Pods keep running"),
-        (["kill node/worker-1", "kill controller-manager"], "The controller manager is stopped."),
-        (["kill kube-proxy/worker-1"], "The kube-proxy on worker-1 is stopped."),
+        (
+            ["kill node/worker-1", "kill controller-manager"],
+            "The controller manager is stopped. Pods keep running, but lost",
+        ),
+        (["kill kube-proxy/worker-1"], "worker-1 is stopped. The node's rules for Services are no longer"),
+        (["kill scheduler"], "The scheduler is stopped. Pods keep running, but new ones stay Pending."),
         (["partition node/worker-1 apiserver"], "worker-1 and the API server is partitioned. Kubernetes still"),
         (["partition node/worker-1 node/worker-2"], "node/worker-1 is partitioned from node/worker-2."),
-        (["kill node/worker-1", "kill node/worker-2"], "Zone east is unreachable (worker-1, worker-2)."),
+        (["kill node/worker-1", "kill node/worker-2"], "Zone east is unreachable: worker-1, worker-2."),
         (["kill node/worker-1", "kill node/worker-3"], "The nodes worker-1, worker-3 are unreachable."),
     ],
 )
@@ -101,6 +105,15 @@ def test_a_bad_rollout_of_one_replica_has_a_cause_and_a_timer(container, cause):
     assert fields["headline"] == "Deployment web has not finished rolling out."
     assert cause in fields["detail"]
     assert "the kubelet" in fields["event"]
+
+
+def test_two_nodes_fail_as_one_incident():
+    world = web_cluster()
+    inject(world, "kill node/worker-1", "kill node/worker-2")
+    world.run(55)
+    assert "The nodes are NotReady, and so are their Pods. In 4 min" in line(world)
+    world.run(330)
+    assert "2 Pods were evicted. Replacements ready: 2." in line(world)
 
 
 def test_an_exercise_that_hides_a_component_gets_no_line():
