@@ -19,7 +19,9 @@ from bench import (
     layouts,
     looking,
     pods,
+    real_server,
     restarting,
+    shop,
     streams,
 )
 from bench.budgets import BUDGETS
@@ -54,7 +56,10 @@ LAYOUTS = {"kubeadm_ready_s", "kubeadm_idle_ratio"}
 GRADEBOOK = {"gradebook_s"}
 WAKE = {"wake_s"}
 CUSTOM = {"custom_create_ratio"}
-PLAIN = set(BUDGETS).difference(
+SHOP_CLASS = {name for name in BUDGETS if name.startswith("shop_class_")}
+SHOP = {"shop_cpu_percent", "shop_60x_cpu_percent", "shop_10x_rate_ratio", "shop_speed_gap_points"}
+REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
+PLAIN = (set(BUDGETS) - SHOP - SHOP_CLASS - REAL_SERVER).difference(
     SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, WAKE, CUSTOM
 )
 MANY_CLUSTERS, MANY_NODES = 40, 5
@@ -73,6 +78,9 @@ def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]
         (COPYING, (), copying.figures),
         (MANY, ("--no-demo",), _many_figures),
         (CONTAINERS, ("--no-demo",), containers.figures),
+        (SHOP, ("--no-demo",), shop.figures),
+        (SHOP_CLASS, ("--no-demo",), shop.class_figures),
+        (REAL_SERVER, ("--no-demo",), real_server.figures),
         (CLASS, ("--no-demo",), _class_figures),
         (WAKE, ("--no-demo",), _wake_figures),
         (DRILLS, ("--no-demo",), drills.figures),

@@ -1,0 +1,79 @@
+"""What the shop costs, alone and in a class, and whether an overload ends alike at two speeds of the clock."""
+
+import time
+from collections.abc import Iterator
+from functools import partial
+from typing import Any
+
+import yaml
+
+from bench import classroom
+from bench.student import DEPLOYMENTS, MERGE, NAMESPACE
+from bench.usage import cpu_percent, rss_mib
+from bench.visitor import Browser
+from tests.machine import ROOT, Machine, eventually
+
+INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
+PATHS = {"Deployment": DEPLOYMENTS, "Service": f"{NAMESPACE}/services", "Ingress": INGRESSES}
+SETTLE, SECONDS, FAST = 5, 20, 60
+SPIKE, SPIKE_SECONDS = "0/10s,0-200/30s,200/30s,0", 150
+
+
+def figures(machine: Machine) -> Iterator[tuple[str, float]]:
+    """CPU figures are those of the whole instance, with the cluster's own upkeep. Ten times the rate overloads the shop."""
+    machine.manage("cluster", "create", "shop", "--app", "shop")
+    eventually(partial(_has_users, machine, "shop"), 90, 1)
+    usual = _cpu_at(machine, 1)
+    yield "shop_cpu_percent", usual
+    yield "shop_60x_cpu_percent", _cpu_at(machine, FAST)
+    fast, slow = _failed_percent(machine, FAST), _failed_percent(machine, 1)
+    yield "shop_speed_gap_points", abs(fast - slow)
+    users = {"metadata": {"annotations": {"cluster-viz.dev/users": "1800 /; 200 /checkout"}}}
+    cluster = machine.cluster("shop")
+    cluster.session.patch(f"{cluster.url}{INGRESSES}/shop", json=users, headers=MERGE).raise_for_status()
+    yield "shop_10x_rate_ratio", _cpu_at(machine, 1) / usual
+
+
+def class_figures(machine: Machine) -> Iterator[tuple[str, float]]:
+    """The class benchmark, while each student's cluster also runs the shop."""
+    _, *objects = yaml.safe_load_all((ROOT / "core/dashboard/gallery/starts/shop.yaml").read_text())
+    empty = rss_mib(machine)
+    with classroom.lesson(f"http://127.0.0.1:{machine.port}") as running:
+        for student in running.students:
+            for obj in objects:
+                student.kubectl.request("POST", PATHS[obj["kind"]], obj)
+        for student in running.students:
+            eventually(partial(_has_users, machine, student.cluster), 120, 1)
+        latencies = running.work()
+        assert not latencies.pop("class_failed_requests")
+        yield from ((f"shop_{name}", value) for name, value in latencies.items())
+        yield "shop_class_mib_per_student", (rss_mib(machine) - empty) / len(running.students)
+
+
+def _cpu_at(machine: Machine, speed: int) -> float:
+    machine.control("POST", "/shop/clock/speed", speed=speed)
+    time.sleep(SETTLE)
+    return cpu_percent(machine, SECONDS)
+
+
+def _counts(machine: Machine, cluster: str) -> Any:
+    """Return the storefront's rows of second, requests, failures and latency."""
+    timeline = Browser(f"http://127.0.0.1:{machine.port}").look(f"/clusters/{cluster}/timeline.json").json()
+    return timeline["traffic"].get("default/storefront", [])
+
+
+def _has_users(machine: Machine, cluster: str) -> bool:
+    return any(requests >= 199 and not failed for _, requests, failed, _ in _counts(machine, cluster)[-3:])
+
+
+def _failed_percent(machine: Machine, speed: int) -> float:
+    """Return the share of failed requests during a spike and the recovery."""
+    machine.control("POST", "/shop/clock/speed", speed=speed)
+    before = _counts(machine, "shop")[-1][0]
+    machine.control("POST", "/shop/faults", verb="load", target="service/default/storefront", peer=SPIKE)
+    time.sleep((SPIKE_SECONDS + 20) / speed + SETTLE)
+    rows = _counts(machine, "shop")
+    start = next(second for second, requests, _, _ in rows if second > before and requests > 205)
+    during = [row for row in rows if start <= row[0] < start + SPIKE_SECONDS]
+    assert len(during) == SPIKE_SECONDS
+    return float(100 * sum(row[2] for row in during) / sum(row[1] for row in during))
