@@ -34,7 +34,11 @@ def test_requests_succeed_in_the_first_half_minute() -> None:
 def test_requests_fail_until_the_endpoints_of_a_dead_node_are_removed(node: str) -> None:
     world = demo()
     act(world.cluster, "kill", f"node/{node}", now=world.clock.now)
-    world.run(65)
+    share = [pod["spec"]["nodeName"] for pod in world.all("pods", "default")].count(node) / 4
+    for _ in range(5):
+        world.run(2)
+        assert requests(world, 1).failed == pytest.approx(20 * share, abs=2)
+    world.run(55)
     assert 0 < requests(world, 65).failed < requests(world, 65).requests
     world.run(20)
     assert requests(world, 20).requests > requests(world, 20).failed == 0

@@ -5,6 +5,7 @@ from core.engine.lifecycle.servers import server_of
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import ADMIN, Request
+from core.kube.users import USERS
 from core.kube.wellknown import HOSTNAME
 from core.models import Cluster
 
@@ -59,11 +60,11 @@ def deployment() -> Obj:
 
 
 def service() -> Obj:
-    """Its address is what the first packet is sent to."""
+    """Its address is what the first packet is sent to. Its users make a failure show as a curve."""
     return {
         "apiVersion": "v1",
         "kind": "Service",
-        "metadata": {"name": "web", "namespace": "default", "labels": {"app": "web"}},
+        "metadata": {"name": "web", "namespace": "default", "labels": {"app": "web"}, "annotations": {USERS: "20"}},
         "spec": {"selector": {"app": "web"}, "ports": [{"port": 80, "targetPort": 80}]},
     }
 
