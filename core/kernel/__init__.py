@@ -5,5 +5,5 @@ function that makes system calls (`calls/`). `scheduler.py` runs the processes o
 
 Text in this package is a *byte string*: a `str` with one character for each byte. Convert with `encoding.py` at the edge.
 
-May import: kube. Start with: `calls/replay.py`.
+May import: `kube`. Start with: `calls/replay.py`.
 """

@@ -31,7 +31,7 @@ def test_no_file_is_forgotten_and_each_start_has_three_things_to_try() -> None:
 
 
 def test_unknown_start_names_those_there_are() -> None:
-    with pytest.raises(UnknownStart, match="choose from: guestbook, election"):
+    with pytest.raises(UnknownStart, match="choose from: guestbook, shop, election"):
         start_named("../settings")
 
 

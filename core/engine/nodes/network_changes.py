@@ -4,6 +4,7 @@ from collections.abc import Hashable, Mapping
 
 from core.client import Informers
 from core.client.transport import WatchEvent
+from core.controllers.network.endpointfacts import HEADLESS
 from core.kube import gateways
 from core.kube.ingresses import INGRESS_CLASSES, INGRESSES
 from core.kube.objects import labels_of
@@ -13,7 +14,6 @@ from core.runtime.records import Portals, Rules
 
 OF_NAMES = ("services", POLICIES)
 OF_ROUTES = (*OF_NAMES, "pods", "nodes", "namespaces", SLICES, INGRESSES, INGRESS_CLASSES, *gateways.RESOURCES)
-HEADLESS = "service.kubernetes.io/headless"
 
 
 class NetworkChanges:
