@@ -8,7 +8,7 @@ diagram.
   call `actions.py`.
 - `inspect/` builds the panels.
 - `feed/` sends a snapshot, and then the changes, to each open dashboard.
-- `history/` reads the lanes and charts of the History view.
+- `history/` reads the lanes and charts of the History view, and `recording/` writes a period as one HTML file.
 - `terminal/` connects the browser terminal to `core.workstation`.
 - `manual/` serves the pages of docs/.
 - `hooks.py` lists the places where labs extend the dashboard.

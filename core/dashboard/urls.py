@@ -8,7 +8,7 @@ from core.dashboard.api.copies import download
 from core.dashboard.api.urls import routes
 from core.dashboard.converters import ClusterName
 from core.dashboard.manual import views as manual
-from core.dashboard.views import commands, editor, history, trials
+from core.dashboard.views import commands, editor, history, recording, trials
 from core.dashboard.views.compare import compare
 from core.dashboard.views.find import find
 from core.dashboard.views.glossary import glossary
@@ -39,6 +39,8 @@ urlpatterns = [
     path("clusters/<cluster:name>/do/keep", commands.keep, name="do-keep"),
     path("clusters/<cluster:name>/do/share", share, name="do-share"),
     path("clusters/<cluster:name>/file", require_GET(download), name="cluster-file"),
+    path("clusters/<cluster:name>/record/", recording.form, name="record"),
+    path("clusters/<cluster:name>/recording.html", recording.download, name="recording"),
     path("clusters/<cluster:name>/do/admission", commands.admission, name="do-admission"),
     path("clusters/<cluster:name>/do/deed", commands.deed, name="do-deed"),
     path("clusters/<cluster:name>/do/apply", editor.apply, name="do-apply"),

@@ -11,9 +11,10 @@ const LIVES = [60, 120, 300, 600, 1200, 1800, 3600, 5400, 7200]; // virtual seco
 const SPARE = 0.04; // of what is shown lies ahead
 
 /** The times at both ends of the bar. `span`: so many seconds, 0 for all; the moment `at`, if there is one, is within. Pure. */
-export function ends({ first }, now, span, at = null) {
+export function ends({ first, isFinal }, now, span, at = null) {
   const life = now - first;
   if (!span || life <= span) {
+    if (isFinal) return [first, now]; // a recording does not grow
     const whole = LIVES.find((one) => life <= one * (1 - SPARE)) ?? life / (1 - SPARE);
     return [first, first + whole];
   }

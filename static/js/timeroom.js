@@ -86,7 +86,7 @@ export class TimeRoom {
       this.isStale = false;
       if (!this.timeline) return;
       const { at, isOn } = this.past;
-      const word = isOn || !this.isLive() ? [tr('PAST STATE'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('SUSPENDED') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
+      const word = isOn || !this.isLive() ? [this.timeline.isFinal ? '' : tr('PAST STATE'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('SUSPENDED') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
       drawSlowClock(this.slow, isOn || !this.isLive() ? {} : this.timeline);
       this.bar.draw(this.timeline, this.now(), isOn ? this.timeline.started + at : null, word);
       if (this.bar.range) this.plots.draw(this.timeline.traffic, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject);
@@ -107,7 +107,7 @@ export class TimeRoom {
     toggle.setAttribute('aria-pressed', String(replay.isOn));
     toggle.setAttribute('aria-label', replay.isOn ? tr('Pause the replay') : tr('Replay from here'));
     const icon = toggle.querySelector('use');
-    icon.setAttribute('href', icon.getAttribute('href').replace(/#.*/, replay.isOn ? '#pause' : '#play'));
+    icon.setAttribute('href', icon.getAttribute('href').replace(/(play|pause)$/, replay.isOn ? 'pause' : 'play'));
     document.dispatchEvent(new CustomEvent('time:moved', { detail: at }));
     if (replay.isOn && replay.isWaiting !== this.isWaiting) this.turn();
     this.draw();

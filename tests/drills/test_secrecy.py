@@ -174,6 +174,7 @@ def test_manifest_fault_is_explained_only_after_the_debrief(client, monkeypatch,
             assert (response.status_code, "until the debrief" in response.text) == (409, True), route
     assert client.get(f"{viewer}/clusters/{NAME}/faults/1/").status_code == 409
     assert command("cluster", "fork", NAME, "copy") == command("cluster", "export", NAME, str(tmp_path / "a.cvz")) == ""
+    assert command("cluster", "record", NAME, str(tmp_path / "a.html")) == ""
     assert (Cluster.objects.count(), list(tmp_path.iterdir())) == (1, [])
 
     learner.do("debrief")

@@ -34,6 +34,29 @@ def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
     core.engine.history.past.Forgotten."""
     present = Cluster.objects.get(pk=server.cluster_id)
     now, then = WallClock().now(present), moment_at(present, time)
+    hidden = hidden_in(present.pk)
+    slices, known = _next_slices(server, present, then, now, step)
+    told = slices[:BATCHES]
+    until = told[-1][-1].time if len(slices) > BATCHES else known.time
+    return {"until": until, "batches": list(_batches(present, then, told, hidden, server.cache.registry))}
+
+
+def batches_between(server: ApiServer, start: float, end: float, step: float) -> Iterator[Batch]:
+    """Yield all batches between two virtual times. Raises core.engine.history.past.Forgotten."""
+    present = Cluster.objects.get(pk=server.cluster_id)
+    then = moment_at(present, start)
+    while True:
+        slices, reached = _next_slices(server, present, then, end, step)
+        yield from _batches(present, then, slices, hidden_in(present.pk), server.cache.registry)
+        if (reached.revision, reached.seq) == (then.revision, then.seq):
+            return
+        then = reached
+
+
+def _next_slices(
+    server: ApiServer, present: Cluster, then: Then, now: float, step: float
+) -> tuple[list[list[Happened]], Then]:
+    """Return what happened between `then` and `now`, as far as one read reaches, and the position after it."""
     server.cache.catch_up()
     objects = RetainedObjects(server.cache, then.revision)
     objects.follow(changes_after(present, then, AHEAD))
@@ -45,10 +68,10 @@ def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
         *(redacted(entry, hidden) for entry in entries if is_told(entry.event, hidden)),
     ]
     happened = sorted((one for one in happened if one.time <= known), key=lambda one: one.time)
-    slices = [list(some) for _, some in groupby(happened, key=lambda one: int((one.time - time) / step))]
-    told = slices[:BATCHES]
-    until = told[-1][-1].time if len(slices) > BATCHES else known
-    return {"until": until, "batches": list(_batches(present, then, told, hidden, server.cache.registry))}
+    slices = [list(some) for _, some in groupby(happened, key=lambda one: int((one.time - then.time) / step))]
+    revision = max((change.revision for change in changes if change.time <= known), default=then.revision)
+    seq = max((entry.seq for entry in entries if entry.time <= known), default=then.seq)
+    return slices, Then(known, revision, seq)
 
 
 def _batches(

@@ -51,8 +51,12 @@ def counts(changes: Iterable[WatchEvent]) -> Counts:
 
 def timeline(cluster: Cluster) -> dict[str, Any]:
     """`first` is how far one can look back; times are seconds of the cluster."""
-    first, now = earliest(cluster), WallClock().now(cluster)
-    marks, hidden = newest(cluster.pk, MARKED, MARKS_MAX, since=first), hidden_in(cluster.pk)
+    return timeline_between(cluster, earliest(cluster), WallClock().now(cluster))
+
+
+def timeline_between(cluster: Cluster, first: float, now: float) -> dict[str, Any]:
+    """Return the timeline of a period. `cluster` is the row as it was at its end."""
+    marks, hidden = newest(cluster.pk, MARKED, MARKS_MAX, since=first, until=cluster.journal_seq), hidden_in(cluster.pk)
     return {
         "at": [cluster.revision, cluster.journal_seq],
         "started": cluster.started,

@@ -15,7 +15,7 @@ from core.readmodel.secrecy import CLOSED, EXPLANATIONS
 CLOSED_ROUTES = frozenset(
     {
         *("do-fork", api.FORK, "cluster-file", api.FILE, "hand-in", "post-mortem"),  # a copy hides nothing
-        *("history", "history-data"),
+        *("history", "history-data", "record", "recording"),
         *("do-guess", "do-look", api.PREDICTIONS, "do-programme", api.PROGRAMMES, "fault-page", api.COST),
         *("save-drill", "do-admission", api.ADMISSION, api.WHY, api.FOLLOW),
     }

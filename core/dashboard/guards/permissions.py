@@ -48,6 +48,7 @@ BY_ROUTE: Mapping[str, Permission] = {
     **dict.fromkeys(("compare", "cluster-file", "kubeconfig", "terminal", "shell", "workstation"), Permission.WORK),
     **dict.fromkeys((api.CLUSTER, api.STATUS, api.FAULTS, api.COST, api.PREDICTIONS, api.PROGRAMMES), Permission.WORK),
     **dict.fromkeys((api.ADMISSION, api.WHY, api.RESET, api.FILE, api.CLOCK, api.FOLLOW), Permission.WORK),
+    **dict.fromkeys(("record", "recording"), Permission.WORK),  # as for an export
     "post-mortem": Permission.WORK,
     **dict.fromkeys(("do-fork", "do-share", "delete", api.FORK), Permission.KEEP),
 }

@@ -8,6 +8,7 @@ TOPICS: Mapping[str, str] = {
     "text": "dashboard/#find-out-what-happened",
     "compare": "time-travel/#fork-a-cluster",
     "history": "history/",
+    "record": "recordings/",
     "fault-page": "faults/#impact-reports",
     "labs": "labs/#the-path-and-progress",
     "lab": "dashboard/",

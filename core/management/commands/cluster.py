@@ -1,10 +1,11 @@
-"""`manage.py cluster create|list|delete|speed|pause|resume|sleep|step|admission|fork|reset|export|import`."""
+"""`manage.py cluster create|list|delete|speed|pause|resume|sleep|step|admission|fork|reset|export|import|record`."""
 
 from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
 from django.core.management.base import CommandError
+from django.utils import translation
 
 from core.apiserver.admission import switching
 from core.apiserver.admission.registry import PLUGINS
@@ -17,6 +18,7 @@ from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import export_line
 from core.engine.loop import control
 from core.journal.actors import author
+from core.language import ENGLISH, LANGUAGES, speaking
 from core.management.commands._command import NAME_HELP, ClusterCommand, named, outside_drill, save
 from core.models import Cluster
 from core.processes.wakeups import line
@@ -70,6 +72,28 @@ def add_create_options(create: ArgumentParser) -> None:
     )
 
 
+def add_record_options(record: ArgumentParser) -> None:
+    """Add the arguments of `cluster record`."""
+    record.add_argument("file", type=Path, metavar="FILE", help="the file to write, such as `incident.html`")
+    record.add_argument(
+        "--from",
+        dest="start",
+        default="",
+        metavar="TIME",
+        help="start on the cluster's clock, such as `90` or `1:30` (default: ten minutes before the end)",
+    )
+    record.add_argument(
+        "--to", dest="end", default="", metavar="TIME", help="end (default: ten minutes after `--from`, or now)"
+    )
+    record.add_argument(
+        "--language",
+        choices=list(LANGUAGES),
+        default=ENGLISH,
+        metavar="CODE",
+        help="language of the recording: `en` or `de` (default: `en`)",
+    )
+
+
 class Command(ClusterCommand):
     help = "Create, copy and delete clusters, and control their clocks."
 
@@ -112,6 +136,7 @@ class Command(ClusterCommand):
             metavar="NAME",
             help="name of the new cluster (default: the name in the file)",
         )
+        add_record_options(action("record", "Write a period as one HTML file that replays it without a server."))
         admission = action("admission", "List the API server's admission plugins, or enable or disable one.")
         admission.add_argument(
             "plugin", nargs="?", metavar="PLUGIN", help="the plugin to change, such as `AlwaysPullImages`"
@@ -188,6 +213,17 @@ class Command(ClusterCommand):
         content = forks.pack(outside_drill(options["name"]))
         save(options["file"], content)
         return f"cluster {options['name']} exported to {options['file']} ({len(content):,} bytes)"
+
+    def record(self, options: dict[str, Any]) -> str:
+        from core.dashboard.recording.page import recording_of  # slow to import, and no other verb needs them
+        from core.dashboard.recording.period import period_of
+
+        period = period_of(outside_drill(options["name"]), options["start"], options["end"])
+        self.stdout.write(f"recording {period.end - period.start:.0f} s of cluster time...")
+        with speaking(options["language"]), translation.override(options["language"]):
+            content = recording_of(period)
+        save(options["file"], content)
+        return f"cluster {options['name']} recorded in {options['file']} ({len(content):,} bytes)"
 
     def open(self, options: dict[str, Any]) -> str:
         with options["file"].open("rb") as file:

@@ -71,6 +71,7 @@ PAGES = {
     "dashboard/api_docs.html": ("api/docs", "phone"),
     "dashboard/text.html": (f"{STAGE}text/", "phone"),
     "dashboard/history.html": (f"{STAGE}history/?table", "screen"),
+    "recording/form.html": (f"{STAGE}record/", "phone"),
     "labs/labs.html": ("labs/", "laptop"),
     "labs/own.html": ("own-labs/", "phone"),
     "drills/list.html": ("drills/", "phone"),
@@ -172,7 +173,13 @@ def test_no_panel_and_no_page_is_forgotten() -> None:
     )
     pages = {str(path.relative_to(folder)) for path in folder.rglob("*.html") if whole.search(path.read_text())}
     on_the_way = re.findall(r'\.judge\("(\S+\.html)"\)', Path(__file__).read_text())
-    bases = {"dashboard/base.html", "classroom/course.html", "drills/base.html", "manual/base.html"}
+    bases = {
+        "dashboard/base.html",
+        "classroom/course.html",
+        "drills/base.html",
+        "manual/base.html",
+        "recording/base.html",
+    }
     assert pages - bases == {*PAGES, *MISHAPS, *on_the_way}
     assert SUBJECTS.keys() == PANELS.keys()
 
@@ -204,6 +211,17 @@ def test_pages_that_have_an_address(visit: Visit, look: str) -> None:
             assert answer is not None
             assert answer.ok != (template in ("404.html", "classroom/no-link.html")), address
             one.judge(template)
+
+
+def test_a_recording(visit: Visit, tmp_path: Path) -> None:
+    one = visit("laptop")
+    one.page.goto(f"{STAGE}record/")
+    with one.page.expect_download() as download:
+        one.page.locator("#record button").click()
+    download.value.save_as(tmp_path / "eventful.html")
+    one.enter((tmp_path / "eventful.html").as_uri())
+    one.press("#open-history", "#history .lane")
+    one.judge("recording/player.html")
 
 
 def test_mishaps(visit: Visit) -> None:

@@ -1,0 +1,73 @@
+"""Asks *Why?* at the turning points of a recording, because its player has no server to ask."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import islice, pairwise
+from typing import Any
+
+from core.dashboard.lanes import Document, Period
+from core.dashboard.outlook import TRAFFIC_SECONDS, outlook_of
+from core.readmodel.cluster_view import ClusterView, NothingThere
+from core.readmodel.explanations import explain, problems
+from core.why.subjects import UnknownSubject
+
+TIMES_MAX, TIMES_MIN = 80, 10
+WORK_MAX = 10_000  # times × lanes; each time reads all objects
+SUBJECTS_MAX = 20  # at one time, of each group
+SYMPTOM_DELAY = 6.0  # seconds after a marker by which failed requests are counted
+
+
+def turning_points(history: Document) -> list[float]:
+    """Return the times at which an explanation can have changed. Of times that are close together, the last is kept."""
+    times = {marker["at"] + delay for marker in history["markers"] for delay in (0, SYMPTOM_DELAY)}
+    for lane in history["lanes"]:
+        times |= {new["at"] for old, new in pairwise(lane["changes"]) if old["tone"] != new["tone"]}
+    for chart in (chart for chart in history["charts"] if chart["metric"] == "requests"):
+        turns = (new[1] for old, new in pairwise(chart["points"]) if bool(old[3]) != bool(new[3]))
+        times |= {time + delay for time in turns for delay in (0, TRAFFIC_SECONDS)}
+    times.update(range(int(history["start"]), int(history["end"]), 30))  # latency changes without a turning point
+    kept, width = sorted(time for time in times if history["start"] < time < history["end"]), 0.5
+    while len(kept) > max(TIMES_MIN, min(TIMES_MAX, WORK_MAX // (len(history["lanes"]) + 1))):
+        kept = list({time // width: time for time in kept}.values())
+        width *= 1.5
+    return [history["start"], *kept, history["end"]]
+
+
+def explanations_of(period: Period, history: Document) -> Iterator[dict[str, Any]]:
+    """Yield the caption at each turning point, and the explanation of each subject that waits or fails then."""
+    for at in turning_points(history):
+        view = ClusterView.at(period.cluster, max(period.start, period.cluster.started + at))
+        caption = _caption(view)
+        chains = dict(islice(problems(view), SUBJECTS_MAX))
+        for subject in (caption.get("subject"), *islice(_unhealthy(history, at), SUBJECTS_MAX)):
+            with suppress(UnknownSubject, NothingThere):
+                if subject and subject not in chains and (chain := explain(view, subject)):
+                    chains[subject] = chain
+        answers = {
+            subject: {
+                "question": chain.question,
+                "reasons": [
+                    *({"verdict": clause.verdict, "text": clause.text} for clause in chain.clauses),
+                    *({"verdict": "next", "text": step.said} for step in chain.next),
+                ],
+            }
+            for subject, chain in chains.items()
+        }
+        yield {"at": at, "caption": caption, "answers": answers}
+
+
+def _caption(view: ClusterView) -> dict[str, Any]:
+    outlook = outlook_of(view)
+    if outlook is None:
+        return {}
+    caption: dict[str, Any] = {"subject": outlook.subject, "headline": outlook.headline, "detail": outlook.detail}
+    if outlook.next and outlook.seconds is not None:
+        return caption | {"event": outlook.next.text, "due": view.now + outlook.seconds}
+    return caption | {"next": outlook.next.said if outlook.next else ""}
+
+
+def _unhealthy(history: Document, at: float) -> Iterator[str]:
+    for lane in history["lanes"]:
+        tone = next((change["tone"] for change in reversed(lane["changes"]) if change["at"] <= at), "")
+        if tone in ("bad", "wait", "gone"):
+            yield lane["subject"]

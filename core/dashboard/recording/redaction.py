@@ -1,0 +1,83 @@
+"""Removes confidential values from the text of a recording.
+
+A recording holds no whole objects, and its diffs hide such values. But an Event or an explanation can quote one.
+"""
+
+import re
+from base64 import b64decode
+from collections.abc import Callable, Iterator
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import orjson
+from django.conf import settings
+from django.db.models import Q
+
+from core.dashboard.history.diffs import HIDDEN
+from core.dashboard.inspect.veil import SECRETS
+from core.journal.events import LoopTurned, RequestAnswered
+from core.models import Cluster, Revision
+
+LENGTH_MIN, LENGTH_MAX = 4, 4096  # a shorter value, such as `1` or `on`, occurs in any text
+TEXT_FIELDS = frozenset({"message", "gist", "say", "why", "note", "detail", "text"})
+"""Text even without a space. Any other string without one is a name or a keyword, which the player needs."""
+
+
+def confidential_values(cluster: Cluster) -> set[str]:
+    """Return the values of Secrets, ConfigMaps, environment variables and host paths in all stored revisions."""
+    rows = Revision.objects.filter(cluster=cluster, value__isnull=False)
+    values = {str(settings.DATA_DIR), str(settings.BASE_DIR), str(Path.home())}
+    for resource, value in (
+        rows.filter(resource__in=(SECRETS, "configmaps")).values_list("resource", "value").iterator(20)
+    ):
+        for text in (orjson.loads(value or "").get("data") or {}).values():
+            values.add(text)
+            if resource == SECRETS:
+                values.update(b64decode(text).decode(errors="replace").splitlines())
+    templates = rows.filter(Q(value__contains='"env"') | Q(value__contains='"hostPath"'))
+    for value in templates.values_list("value", flat=True).iterator(100):
+        values.update(_in_spec(orjson.loads(value or "").get("spec")))
+    names = {key.rpartition("/")[2] for key in rows.order_by().values_list("key", flat=True).distinct()}
+    return {value.strip() for value in values if LENGTH_MIN <= len(value.strip()) <= LENGTH_MAX} - names
+
+
+def _in_spec(value: Any, parent: str = "") -> Iterator[str]:
+    if isinstance(value, list):
+        for item in value:
+            yield from _in_spec(item, parent)
+    elif isinstance(value, dict):
+        for name, part in value.items():
+            if (parent, name) in (("env", "value"), ("hostPath", "path")):
+                yield str(part)
+            else:
+                yield from _in_spec(part, name)
+
+
+def redacted(content: Any, values: set[str]) -> Any:
+    """Return JSON `content` without `values` in its text."""
+    longest_first = sorted(values, key=lambda value: (-len(value), value))
+
+    @cache
+    def redact(text: str) -> str:
+        for value in longest_first:
+            if value in text:
+                is_word = value.isalnum() and len(value) < 2 * LENGTH_MIN  # `info` must not damage "informer"
+                text = re.sub(rf"\b{value}\b", HIDDEN, text) if is_word else text.replace(value, HIDDEN)
+        return text
+
+    return _walk(content, "", redact)
+
+
+def _walk(value: Any, field: str, redact: Callable[[str], str]) -> Any:
+    if isinstance(value, str):
+        if field == "error":  # an exception of the simulator can name any file of the server
+            return value and HIDDEN
+        return redact(value) if " " in value or field in TEXT_FIELDS else value
+    if isinstance(value, list | tuple):
+        return [_walk(item, field, redact) for item in value]
+    if not isinstance(value, dict):
+        return value
+    if value.get("k") in (RequestAnswered.kind, LoopTurned.kind):  # a rejected request's values were never stored
+        value = value | dict.fromkeys(TEXT_FIELDS & value.keys(), "")
+    return {name: _walk(part, name, redact) for name, part in value.items()}

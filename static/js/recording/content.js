@@ -1,0 +1,14 @@
+// @ts-check
+// The content of a recording, which loader.js has unpacked. core/dashboard/recording/page.py writes it.
+
+/**
+ * @typedef {{question: string, reasons: {verdict: string, text: string}[]}} Answer
+ * @typedef {{at: number, caption: import('../outlook.js').Outlook, answers: Record<string, Answer>}} Explanation
+ */
+
+/** @type {{snapshot: any, batches: any[], timeline: any, history: import('../history/types.js').History, explanations: Explanation[]}} */
+export const recording = Reflect.get(globalThis, 'recording');
+
+/** @param {number} seconds on the cluster's clock */
+export const explanationAt = (seconds) =>
+  recording.explanations.findLast(({ at }) => at <= seconds) ?? recording.explanations[0];

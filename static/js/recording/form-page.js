@@ -1,0 +1,31 @@
+// @ts-check
+// Downloads a recording. That takes seconds, so the form shows that it is waiting, and then the result.
+import { decimal, tr } from '../language.js';
+
+const form = /** @type {HTMLFormElement} */ (document.getElementById('record'));
+const progress = /** @type {HTMLElement} */ (form.querySelector('progress'));
+const status = /** @type {HTMLElement} */ (document.getElementById('record-status'));
+const [start, end] = form.querySelectorAll('input');
+const preset = form.querySelector('select');
+
+/** Returns a message for the user. */
+async function download() {
+  const response = await fetch(`${form.action}?${new URLSearchParams({ from: start.value, to: end.value })}`);
+  if (response.status === 400) return tr('Nothing was saved: {why}.', { why: await response.text() });
+  if (!response.headers.has('Content-Disposition')) throw new Error(response.statusText);
+  const file = await response.blob();
+  Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: form.dataset.file }).click();
+  return tr('Saved {name} ({size} MB).', { name: form.dataset.file, size: decimal(file.size / 1e6, 1) });
+}
+
+preset?.addEventListener('change', () => ([start.value, end.value] = preset.value.split(' ')));
+form.addEventListener('submit', async (event) => {
+  event.preventDefault();
+  if (!progress.hidden) return;
+  progress.hidden = false;
+  status.textContent = tr('Creating the recording…');
+  status.textContent = await download().catch(() =>
+    tr('The server did not send the recording. Reload the page and try again.'),
+  );
+  progress.hidden = true;
+});

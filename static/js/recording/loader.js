@@ -1,0 +1,42 @@
+// @ts-check
+// The only script in the markup of a recording. It unpacks the other files (core/dashboard/recording), and runs them from blob: URLs.
+{
+  const { nonce, dataset } = /** @type {HTMLScriptElement} */ (document.currentScript);
+
+  /** @type {(tag: string, properties: object) => void} */
+  const add = (tag, properties) => document.head.append(Object.assign(document.createElement(tag), properties));
+
+  const unpack = () => {
+    const bytes = Uint8Array.from(atob(document.getElementById('payload')?.textContent ?? ''), (letter) =>
+      letter.charCodeAt(0),
+    );
+    return new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'))).json();
+  };
+
+  const start = async () => {
+    const { files, styles, scripts, content } = await unpack();
+    /** @type {Record<string, string>} */
+    const imports = {};
+    for (const [path, text] of Object.entries(files)) {
+      imports[path] = URL.createObjectURL(
+        new Blob([text], { type: path.endsWith('.css') ? 'text/css' : 'text/javascript' }),
+      );
+    }
+    Object.assign(globalThis, { recording: content });
+    add('script', { type: 'importmap', nonce, textContent: JSON.stringify({ imports }) });
+    await new Promise((onload, onerror) => add('link', { rel: 'stylesheet', href: imports[styles], onload, onerror }));
+    for (const path of scripts) await import(imports[path]);
+  };
+
+  document.documentElement.style.opacity = '0'; // until it has its styles
+  addEventListener('DOMContentLoaded', async () => {
+    try {
+      await start();
+    } catch (error) {
+      document.body.textContent = dataset.message ?? '';
+      throw error;
+    } finally {
+      document.documentElement.style.opacity = '';
+    }
+  });
+}

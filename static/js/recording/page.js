@@ -1,0 +1,11 @@
+// @ts-check
+// The entry module of a recording: the dashboard's own, with the modules in replacements/ in place of those that need a server.
+import '../panes/page.js';
+import '../stage-page.js';
+import { recording } from './content.js';
+
+document.getElementById('history')?.setAttribute('data-histories', JSON.stringify([recording.history]));
+document.getElementById('show-licenses')?.addEventListener('click', () => {
+  /** @type {HTMLDialogElement} */ (document.getElementById('licenses')).showModal();
+});
+for (const link of document.querySelectorAll('a[href^="/"]')) link.removeAttribute('href');
