@@ -3,7 +3,7 @@
 /** @import {Change, Group, History, Lane, Range, Row, Selection} from './types.js' */
 import { tr } from '../language.js';
 
-const GROUP_MAX = 10; // lanes before a group folds
+const GROUP_MAX = 15; // lanes before a group folds
 const SHORTEST = 1; // seconds
 const KIND_ORDER = [
   'Lease',
@@ -42,6 +42,10 @@ export function barsOf({ changes }, [start, end]) {
 
 /** @type {(lane: Lane, range: Range) => boolean} */
 const fails = (lane, range) => barsOf(lane, range).some(({ change }) => change.tone === 'bad');
+
+/** @type {(lane: Lane, range: Range) => number} */
+const waited = (lane, range) =>
+  barsOf(lane, range).reduce((sum, bar) => sum + (bar.change.tone === 'wait' ? bar.end - bar.start : 0), 0);
 
 /**
  * Whether the control plane only created an object that has no state, such as a built-in role.
@@ -119,7 +123,10 @@ export function groupsOf(
     .sort(([, a], [, b]) => hasFault(b) - hasFault(a) || firstChange(a) - firstChange(b))
     .map(([title, members]) => {
       members.sort(inOrder);
-      const ranked = members.toSorted((a, b) => Number(failing.has(b.lane.id)) - Number(failing.has(a.lane.id)));
+      const ranked = members.toSorted(
+        ({ lane: a }, { lane: b }) =>
+          Number(failing.has(b.id)) - Number(failing.has(a.id)) || waited(b, range) - waited(a, range),
+      );
       const kept = new Set(isUnfolded(title) ? ranked : ranked.slice(0, GROUP_MAX * histories.length));
       const shown = members.filter((row) => kept.has(row) || pinned.has(row.lane));
       return { title, rows: shown, folded: members.length - shown.length };

@@ -37,10 +37,10 @@ test('a lane that changed in one fork shows beside that of the other', () => {
   assert.deepEqual(names(groupsOf(histories, RANGE, {})), [['default/web', 'quiet0', 'quiet1']]);
 });
 
-test('a large group folds, and keeps what fails', () => {
-  const pods = Array.from({ length: 1000 }, (_, i) => pod(`pod-${i}`, '', [1, i === 999 ? 'bad' : 'ok']));
+test('a large group folds, and keeps what fails or waits', () => {
+  const pods = Array.from({ length: 1000 }, (_, i) => pod(`pod-${i}`, '', [1, { 998: 'wait', 999: 'bad' }[i] ?? 'ok']));
   const [{ rows, folded }] = groupsOf([history(...pods)], RANGE, {});
-  assert.deepEqual([rows.at(-1).lane.name, folded], ['pod-999', 990]);
+  assert.deepEqual([rows.at(-2).lane.name, rows.at(-1).lane.name, folded], ['pod-998', 'pod-999', 985]);
 });
 
 test('an incident ends after its last change, unless something still fails', () => {
