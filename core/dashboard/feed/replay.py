@@ -14,7 +14,7 @@ from core.dashboard.feed.batches import Batch, Position, batch
 from core.dashboard.feed.reading import lineage_then, link_of, parts_of
 from core.dashboard.feed.store import drawn
 from core.engine.clock import WallClock
-from core.engine.history.past import Then, changes_after, cluster_then, etcd_then, moment_at, status_then
+from core.engine.history.past import Then, changes_after, cluster_then, entry_at, etcd_then, moment_at, status_then
 from core.journal.events import RequestsCounted
 from core.journal.reading import Entry, RawEntry, after
 from core.kube.registry import Registry
@@ -93,6 +93,8 @@ def _batches(
         made = batch(changes, list(map(RawEntry.of, entries)), at, lineage, registry) | {"now": then.time}
         before = status
         if any(not (entry.event.fine or isinstance(entry.event, RequestsCounted)) for entry in entries):
+            # The undo records of a transaction can follow its last event, and would take the change back.
+            then = then._replace(seq=max(then.seq, entry_at(present, then.time)))
             status = parts_of(as_shown(status_then(present, then), hidden))
         elif changes and INTERNALS not in hidden:  # nothing happened to anybody: the members' logs grew
             status = status | {"etcd": drawn(etcd_then(present, then))}

@@ -80,6 +80,13 @@ def test_no_change_is_lost_between_two_reads(monkeypatch):
     assert last_states() == at_once
 
 
+def test_replay_names_the_new_leader_in_the_batch_of_its_election(client):
+    incident()
+    batches = client.get("/clusters/demo/replay.json", {"at": 110}).json()["batches"]
+    batch, event = next((one, each) for one in batches for each in one["journal"] if each["k"] == "raft.election")
+    assert batch["status"]["etcd"]["leader"] == event["member"]
+
+
 def test_player_refers_to_no_file_outside_the_recording():
     outside = re.compile(r"""import\.meta\.url|(?:from|import) ?\(?['"`]\.|url\(["']?[./]|@import \"""")
     assert [path for path, text in assets.player_files().items() if outside.search(text)] == []
