@@ -66,7 +66,7 @@ WITHOUT_CLUSTER_STATE = {
 }
 CLOSED_PANELS = {
     *("packet", "follow", "attempt", "controller", "container", "files", "secret-file", "keys", "values"),
-    *("versions", "predict", "fault", "chaos", "workers", "raft", "impair"),
+    *("versions", "predict", "fault", "chaos", "workers", "raft", "impair", "waterfall"),
 }
 VARYING = re.compile(
     r"\b[A-Za-z0-9]{64}\b|\d{4}-\d\d-\d\dT[\d:.]+Z"

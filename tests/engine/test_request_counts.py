@@ -29,7 +29,7 @@ def written(exchanges: list[Exchange], speed: float = 1.0, *, save_each: bool = 
         if save_each:
             counts.save(section, one.time)
     counts.save(section, 1e9)
-    return entries
+    return [entry for entry in entries if isinstance(entry, RequestsCounted)]
 
 
 def test_requests_are_counted_by_second_outcome_and_latency() -> None:
@@ -90,7 +90,7 @@ def test_counts_have_a_past_and_expire_without_displacing_other_entries(monkeypa
     fork = rewound(cluster, start + 10.5).checkpoint.parts[JournalEntry]
     assert sum(row["kind"] == "traffic" for row in fork) == 10
 
-    others = JournalEntry.objects.exclude(kind="traffic")
+    others = JournalEntry.objects.exclude(kind__startswith="traffic")
     kept = others.count()
     monkeypatch.setattr(retention, "JOURNAL_KEPT", kept)
     monkeypatch.setattr(retention, "LOOK_BACK", 8.0)

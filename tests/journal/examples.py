@@ -34,10 +34,12 @@ from core.journal.events import (
     Relisted,
     RequestAnswered,
     RequestCount,
+    RequestSampled,
     RequestsCounted,
     RoleChanged,
     RuntimeCalled,
     ShellUsed,
+    Span,
     UsageSampled,
     VoteCast,
     Waited,
@@ -91,4 +93,5 @@ EXAMPLES = [
         (EdgeCount("Pod/default/client", "", "Service/default/web", 3, 0, 1.5),),
     ),
     UsageSampled("worker-1", 40, 700, (PodUsage("default/web", "Pod/default/web", 5, 0, 8, 100, 200, 16, 64),)),
+    RequestSampled("default/web", "typical", 5200, "", (Span(0, "call", 0, 1500, "default/web"), Span(1, "cpu", 0, 900))),
 ]  # fmt: skip

@@ -51,6 +51,7 @@ PANELS: dict[str, Callable[[ClusterView, str], Panel]] = {
     "files": _lazy("core.dashboard.inspect.files.panel.files"),
     "secret-file": _lazy("core.dashboard.inspect.files.panel.secret_file"),
     "service": _lazy("core.dashboard.inspect.service.panel.service"),
+    "waterfall": _lazy("core.dashboard.inspect.waterfall.waterfall"),
     "packet": _lazy("core.dashboard.inspect.packet.panel.packet"),
     "autoscaler": _lazy("core.dashboard.inspect.autoscaler.panel.autoscaler"),
     "object": _lazy("core.dashboard.inspect.object.panel.thing"),

@@ -8,7 +8,8 @@ from core.cost.counted import periods
 from core.dashboard.inspect.widgets.strips import Piece, Strip, strip
 from core.journal.events import Outcome, RequestCount
 from core.journal.traffic import Totals, by_service, counts_in, edges_in, totals_of
-from core.language import decimal, marked, tr, trn
+from core.journal.traffic_text import OUTCOMES, latency_text
+from core.language import tr, trn
 from core.language.durations import duration
 from core.readmodel.cluster_view import ClusterView
 from core.readmodel.secrecy import EXPLANATIONS
@@ -16,14 +17,6 @@ from core.readmodel.secrecy import EXPLANATIONS
 RECENT = 60.0  # virtual seconds that the figures cover
 HISTORY = 600.0  # virtual seconds that the strip covers
 PATHS_SHOWN, CONNECTIONS_SHOWN = 20, 400
-OUTCOMES: dict[str, str] = {
-    Outcome.SUCCESS: marked("succeeded"),
-    Outcome.ERROR: marked("HTTP error"),
-    Outcome.REFUSED: marked("connection refused"),
-    Outcome.TIMEOUT: marked("timed out"),
-    Outcome.UNREACHABLE: marked("no route to host"),
-    Outcome.CLOSED: marked("connection closed"),
-}
 
 
 class Figures(NamedTuple):
@@ -138,15 +131,9 @@ def _figures(name: str, counts: list[RequestCount]) -> Figures:
 def _formatted(name: str, totals: Totals) -> Figures:
     if not totals.requests:
         return Figures(name, 0, 0, "–", "–")
-    return Figures(name, totals.requests, totals.failed, _success(totals), _latency(totals.millis))
+    return Figures(name, totals.requests, totals.failed, _success(totals), latency_text(totals.millis))
 
 
 def _success(totals: Totals) -> str:
     """Round down, so that only a Service without a failure shows 100 %."""
     return percent((totals.requests - totals.failed) * 100 // totals.requests / 100)
-
-
-def _latency(millis: float) -> str:
-    return decimal(
-        f"{millis:.1f} ms" if millis < 10 else f"{millis:.0f} ms" if millis < 1000 else f"{millis / 1000:.1f} s"
-    )

@@ -12,8 +12,10 @@ from math import inf
 
 from core.client import Agenda, Reconciler
 from core.engine.nodes.pod_groups import PodGroups
+from core.engine.nodes.request_examples import RequestExamples
 from core.etcd import Section
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
+from core.journal.events.traffic import FIRST_ERROR
 from core.journal.traffic import merged_edges
 from core.kernel.interfaces import ANSWERED, Exchange
 from core.network.objects import ListedObjects, Objects
@@ -21,7 +23,6 @@ from core.network.objects import ListedObjects, Objects
 ENTRIES_PER_SECOND = 3  # of wall time
 BURST = 3  # entries that can follow each other without a pause
 PATHS_MAX, EDGES_MAX = 40, 400  # in one entry
-FIRST_ERROR = 400  # HTTP status
 
 
 class RequestCounts:
@@ -29,6 +30,7 @@ class RequestCounts:
 
     def __init__(self, agenda: Agenda[Reconciler], speed: Callable[[], float], objects: Objects | None = None) -> None:
         self._groups = PodGroups(objects or ListedObjects(lambda resource: ()))
+        self._examples = RequestExamples()
         self._agenda = agenda
         self.speed = speed
         self._requests: Counter[tuple[int, str, str, int]] = Counter()  # by second, Service, outcome and latency class
@@ -39,12 +41,14 @@ class RequestCounts:
         self._next_write = -inf
 
     def count(self, exchange: Exchange) -> None:
-        """Add a finished connection."""
-        if not exchange.weight:
+        """Add a finished connection. One with a weight of 0 is only an example of steady load."""
+        outcome, weight, millis = outcome_of(exchange), exchange.weight, exchange.seconds * 1000
+        if exchange.service:
+            self._examples.offer(exchange, outcome)
+        if not weight:
             return
         if not self._paths and exchange.time < self._next_write:
             self._agenda.at(self._next_write, lambda: None)  # the driver then finds the counts due
-        outcome, weight, millis = outcome_of(exchange), exchange.weight, exchange.seconds * 1000
         self._start, self._end = min(self._start, exchange.time), max(self._end, exchange.time)
         self._paths[exchange.client, exchange.service, exchange.pod, outcome] += weight
         self._edges.append(self._edge_of(exchange, outcome))
@@ -65,6 +69,7 @@ class RequestCounts:
             requests=weight,
             failed=weight * (outcome != Outcome.SUCCESS),
             millis=exchange.seconds * 1000,
+            retries=weight * (exchange.attempt > 0),
             policy=exchange.policy,
         )
 
@@ -86,6 +91,7 @@ class RequestCounts:
             pending.clear()
         self._start, self._end = inf, -inf
         speed = self.speed()
+        self._examples.save(section, now, speed)
         pause = max(1.0, speed / ENTRIES_PER_SECOND)
         self._next_write = max(self._next_write, now - (BURST - 1) * pause) + pause if speed else -inf
 

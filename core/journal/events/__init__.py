@@ -36,7 +36,16 @@ from core.journal.events.components import (
 )
 from core.journal.events.etcd import Committed, Elected, QuorumChanged, RaftMessage, RoleChanged, VoteCast, Waited
 from core.journal.events.objects import Bound, Reported, Written
-from core.journal.events.traffic import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
+from core.journal.events.traffic import (
+    EdgeCount,
+    Example,
+    Outcome,
+    PathCount,
+    RequestCount,
+    RequestSampled,
+    RequestsCounted,
+    Span,
+)
 from core.journal.events.usage import PodUsage, UsageSampled
 from core.journal.happening import Happening
 
@@ -66,6 +75,7 @@ __all__ = [
     "Elected",
     "EtcdChanged",
     "EventLost",
+    "Example",
     "Intervened",
     "LeaseLost",
     "Line",
@@ -83,10 +93,12 @@ __all__ = [
     "Reported",
     "RequestAnswered",
     "RequestCount",
+    "RequestSampled",
     "RequestsCounted",
     "RoleChanged",
     "RuntimeCalled",
     "ShellUsed",
+    "Span",
     "UsageSampled",
     "VoteCast",
     "Waited",
@@ -99,7 +111,7 @@ JOURNALED: tuple[type[Happening], ...] = (
     RequestAnswered, WatchDelivered, Relisted, EventLost, CopyMended,
     Reconciled, QueuesStood, LoopTurned, LeaseLost, Decided, BackedOff, RuntimeCalled,
     Intervened, ComponentTurned, ProgrammeTurned, DrainTurned, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
-    ShellUsed, Before, Dropped, RequestsCounted, UsageSampled,
+    ShellUsed, Before, Dropped, RequestsCounted, UsageSampled, RequestSampled,
 )  # fmt: skip
 """The events that the journal stores and numbers."""
 
@@ -108,7 +120,7 @@ DERIVED: tuple[type[Happening], ...] = (Bound, Written, Reported)
 
 KINDS = {event.kind: event for event in JOURNALED}
 
-SAMPLES = (UsageSampled.kind,)
+SAMPLES = (UsageSampled.kind, RequestSampled.kind)
 """The kinds that hold measurements. Each has its own size limit."""
 
 UNTOLD = [event.kind for event in JOURNALED if event.untold]

@@ -1,10 +1,12 @@
-"""The journal event that counts the requests to Services and between Pods."""
+"""The journal events that count the requests to Services and between Pods, and keep examples of them."""
 
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
 from core.journal.happening import Happening, each
+
+FIRST_ERROR = 400  # HTTP status
 
 
 class Outcome(StrEnum):
@@ -71,3 +73,52 @@ class RequestsCounted(Happening):
     counts: tuple[RequestCount, ...] = each(RequestCount._make)
     paths: tuple[PathCount, ...] = each(PathCount._make)
     edges: tuple[EdgeCount, ...] = each(EdgeCount._make)
+
+
+class Example(StrEnum):
+    """Why a request was kept. The typical and the slowest one have succeeded."""
+
+    TYPICAL = "typical"
+    SLOWEST = "slowest"
+    FAILED = "failed"
+
+
+class Span(NamedTuple):
+    """A part of a request, in microseconds from the start of the request. Only a call has the fields from `target` on.
+
+    depth     the number of calls that contain it
+    target    the name of the Service or Pod, if there was one;  request  the method and path, or the address
+    outcome   `answered`, or the `Outcome` of a call without a response;  attempt  0, or the number of the retry
+    """
+
+    depth: int
+    kind: str
+    start: int
+    duration: int
+    target: str = ""
+    pod: str = ""
+    outcome: str = ""
+    status: int = 0
+    attempt: int = 0
+    request: str = ""
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether it is a call that got no response, or an HTTP error."""
+        return self.outcome not in ("", "answered") or self.status >= FIRST_ERROR
+
+
+@dataclass(frozen=True, slots=True)
+class RequestSampled(Happening):
+    """A request to a Service was kept as an `example`: `typical`, `slowest` or `failed`. `ended` is in virtual
+    milliseconds. The first row of `spans` is the whole request. Each has a depth, a kind (`queue`, `cpu`, `throttled`,
+    `delay` or `call`), a start and a duration in microseconds, and for a call its target, Pod, outcome, HTTP status,
+    retry number, and method and path. Only panels read these entries."""
+
+    kind = "traffic.example"
+    untold = True
+    service: str
+    example: str
+    ended: int
+    client: str
+    spans: tuple[Span, ...] = each(Span._make)

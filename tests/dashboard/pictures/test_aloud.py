@@ -47,6 +47,7 @@ SUBJECTS = {
     "files": "default/lone/app/etc",
     "secret-file": "default/lone/app/etc/hostname",
     "service": "default/web",
+    "waterfall": "default/web",
     "autoscaler": "default/web",
     "claim": "default/files",
     "storageclass": "standard",

@@ -7,6 +7,7 @@ from core.dashboard.inspect.load import load_acts, load_of
 from core.dashboard.inspect.panel import Panel, well
 from core.dashboard.inspect.service import facts, words
 from core.dashboard.inspect.silence import stale
+from core.dashboard.inspect.waterfall import example_links
 from core.dashboard.inspect.widgets.yaml import highlighted
 from core.kube.wellknown import SERVICE_NAME
 from core.language import tr
@@ -40,7 +41,11 @@ def service(moment: ClusterView, subject: str) -> Panel:
         ),
         facts=found,
         degradable=degradable(moment, f"service/{subject}"),
-        rows={"rules": facts.rules(moment, found), "counted": traffic.of_service(moment, str(found.key))},
+        rows={
+            "rules": facts.rules(moment, found),
+            "counted": traffic.of_service(moment, str(found.key)),
+            "examples": example_links(moment, str(found.key)),
+        },
         yaml=highlighted(moment.served(moment.find("services", namespace, name))),
         hands=hands(moment.find("services", namespace, name)),
     )
