@@ -4,6 +4,7 @@ import { decimal } from '../language.js';
 
 /** @typedef {[source: string, via: string, target: string, requests: number, failed: number, millis: number, retries: number, policy: string]} EdgeRow */
 /** @typedef {{ start: number, end: number, edges?: EdgeRow[] }} Entry */
+/** @typedef {{ start: number, end: number, requests: number, failed: number, millis: number, retries: number, policy: string }} Count */
 
 /**
  * @typedef {object} Edge
@@ -18,8 +19,9 @@ import { decimal } from '../language.js';
  */
 
 export const USERS = 'Users';
-export const SLOW_MILLIS = 500;
+export const SLOW_MILLIS = 250; // as in core/why/slow_service.py
 const WINDOW = 10; // virtual seconds over which the figures are averaged
+const LATE = 6; // virtual seconds by which an entry can arrive later than expected
 const PAUSE = 45; // virtual seconds between two entries that mean that the traffic had stopped
 
 /**
@@ -30,70 +32,63 @@ const PAUSE = 45; // virtual seconds between two entries that mean that the traf
  * @returns {Edge[]}
  */
 export function edgeRates(entries, time) {
-  const { first, seconds } = currentWindow(entries, time);
-  const earlier = entries.slice(0, first).flatMap((entry) => addUp([entry], Infinity, time - entry.end < PAUSE));
-  const edges = new Map([...earlier, ...addUp(entries.slice(first), seconds, true)]);
-  return [...edges].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, edge]) => edge);
+  return [...countsByEdge(entries)]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, counts]) => edgeOf(key, counts, time));
 }
 
 /**
- * The index of the first current entry, and the seconds that the entries from there cover.
+ * For each edge, its counts in the entries that have any. Steady load is reported less often than single requests, so each edge needs its own window.
  *
  * @param {Entry[]} entries
- * @param {number} time
+ * @returns {Map<string, Count[]>}
  */
-function currentWindow(entries, time) {
-  let base = entries.length - 1; // its end is the start of the window
-  const end = entries[base]?.end ?? -Infinity;
-  while (base > 0 && end - entries[base].end < WINDOW && entries[base].end - entries[base - 1].end < PAUSE) base -= 1;
-  const seconds = base < 0 ? 0 : end - entries[base].end;
-  if (time - end > 2 * Math.max(WINDOW, seconds)) return { first: entries.length, seconds };
-  if (seconds >= 1) return { first: base + 1, seconds };
-  return { first: base, seconds: Math.max(1, Math.ceil(end - entries[base].start)) };
+function countsByEdge(entries) {
+  const byEdge = new Map();
+  for (const { start, end, edges = [] } of entries) {
+    for (const [client, via, server, requests, failed, millis, retries, policy] of edges) {
+      const stops = [client || USERS, via, server].filter(Boolean);
+      for (const [index, target] of stops.slice(1).entries()) {
+        const key = `${stops[index]} ${target}`;
+        if (!byEdge.has(key)) byEdge.set(key, []);
+        const own = { retries: index === 0 ? retries : 0, policy: target === server ? policy : '' };
+        byEdge.get(key).push({ start, end, requests, failed, millis: millis * requests, ...own });
+      }
+    }
+  }
+  return byEdge;
+}
+
+/** @type {(key: string, counts: Count[], time: number) => Edge} */
+function edgeOf(key, counts, time) {
+  const [source, target] = key.split(' ');
+  const { end, policy } = counts[counts.length - 1];
+  const { current, seconds } = lastWindow(counts);
+  const sum = (/** @type {'requests' | 'failed' | 'millis' | 'retries'} */ name) =>
+    current.reduce((total, count) => total + count[name], 0);
+  const interval = seconds / new Set(current.map((count) => count.end)).size;
+  const requests = sum('requests');
+  const rate = time - end <= 2 * interval + LATE ? requests / seconds : 0;
+  const means = {
+    failed: sum('failed') / requests,
+    retried: sum('retries') / requests,
+    millis: sum('millis') / requests,
+  };
+  return { source, target, rate, ...means, policy, isRecent: rate > 0 || time - end < PAUSE };
 }
 
 /**
- * @param {Entry[]} entries
- * @param {number} seconds
- * @param {boolean} isRecent
- * @returns {[string, Edge][]}
+ * The newest counts of an edge, and the seconds that they cover.
+ *
+ * @param {Count[]} counts
  */
-function addUp(entries, seconds, isRecent) {
-  const sums = new Map();
-  for (const [client, via, server, requests, failed, millis, retries, policy] of entries.flatMap(
-    (entry) => entry.edges ?? [],
-  )) {
-    const stops = [client || USERS, via, server].filter(Boolean);
-    for (const [index, target] of stops.slice(1).entries()) {
-      const key = `${stops[index]} ${target}`;
-      const sum = sums.get(key) ?? {
-        source: stops[index],
-        target,
-        requests: 0,
-        failed: 0,
-        millis: 0,
-        retries: 0,
-        policy: '',
-      };
-      sum.requests += requests;
-      sum.failed += failed;
-      sum.millis += millis * requests;
-      if (index === 0) sum.retries += retries;
-      if (target === server) sum.policy = policy;
-      sums.set(key, sum);
-    }
-  }
-  return [...sums].map(([key, { requests, failed, millis, retries, ...names }]) => [
-    key,
-    {
-      ...names,
-      rate: requests / seconds,
-      failed: failed / requests,
-      retried: retries / requests,
-      millis: millis / requests,
-      isRecent,
-    },
-  ]);
+function lastWindow(counts) {
+  let base = counts.length - 1; // its end is the start of the window
+  const { end } = counts[base];
+  while (base > 0 && end - counts[base].end < WINDOW && counts[base].end - counts[base - 1].end < PAUSE) base -= 1;
+  const seconds = end - counts[base].end;
+  if (seconds >= 1) return { current: counts.filter((count) => count.end > counts[base].end), seconds };
+  return { current: counts.slice(base), seconds: Math.floor(end - counts[base].start) + 1 };
 }
 
 /**

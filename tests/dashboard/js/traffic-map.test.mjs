@@ -29,6 +29,16 @@ test('the rate does not depend on how long the entries are', () => {
   }
 });
 
+test('load that is reported every four seconds keeps its rate among requests that are reported every second', () => {
+  const mixed = entries([row('a', 'b')]).map((entry, i) =>
+    i % 4 ? entry : { ...entry, edges: [...entry.edges, row('', 'web', { requests: 400 })] },
+  );
+  assert.deepEqual(
+    edgeRates(mixed, 12).map(({ rate }) => rate),
+    [10, 100],
+  );
+});
+
 test('a request through an Ingress is on two edges, and the policy only on the second', () => {
   const { links } = graphOf([row('', 'web', { via: 'Ingress/default/site', failed: 10, policy: 'default/deny' })]);
   assert.deepEqual(
