@@ -30,11 +30,10 @@ def why(view: View, service: Thing) -> Answer | None:
         return None  # also where the simulator itself serves the port, as for the cluster's DNS
     for _, port, protocol, _ in ports_of(service.obj, ready[0]):
         if protocol == "TCP" and not any(each.accepts(port) for each in listeners):
-            text = tr(
-                "It forwards to port {port}, but its Pods listen on {ports}",
-                port=port,
-                ports=some([str(each) for each in sorted({each.port for each in listeners if each.port})]),
-            )
+            if ports := some([str(each) for each in sorted({each.port for each in listeners if each.port})]):
+                text = tr("It forwards to port {port}, but its Pods listen on {ports}", port=port, ports=ports)
+            else:  # only a stand-in listens, which leaves this port to the container that declares it
+                text = tr("It forwards to port {port}, but no process in its Pods listens on that port", port=port)
             return answer(REFUSES, fails(text, service.address, "spec.ports"), *port_assumption(ready[0]))
     return None
 

@@ -105,3 +105,12 @@ def test_a_debug_container_does_not_make_its_pod_a_stand_in(world):
     pod = world.get("pods", "default", "web")
     assert "running" in pod["status"]["ephemeralContainerStatuses"][0]["state"]
     assert "stand_in" not in compact.pod(pod)
+
+
+def test_a_closed_target_port_beside_a_stand_in_lists_no_ports(world):
+    sleeper = {"name": "web", "image": "busybox", "command": ["sleep", "999"], "ports": [{"containerPort": 9999}]}
+    create_pod(world, "pair", sleeper)
+    kubectl(world, "label pod pair app=pair")
+    kubectl(world, "expose pod pair --port=9999")
+    world.run(15)
+    assert "port 9999, but no process in its Pods listens on that port." in why(world, "service/default/pair")
