@@ -4,10 +4,12 @@ from collections.abc import Iterable, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from core.journal.events import EdgeCount, Outcome, RequestCount, RequestsCounted
+from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
 from core.models import JournalEntry
 
 PAGE = 100  # entries that are read at a time
+WINDOW = 10.0  # virtual seconds that current figures cover, as on the traffic map
+LATE_MAX = 30.0  # virtual seconds by which the counts can lag behind a fast clock
 
 
 def counted_between(cluster_id: int, since: float, until: float, last: int | None = None) -> list[RequestsCounted]:
@@ -92,3 +94,16 @@ def sum_of_edges(edges: Sequence[EdgeCount]) -> EdgeCount:
 def edges_in(entries: Iterable[RequestsCounted]) -> list[EdgeCount]:
     """Add up the edges of several entries."""
     return merged_edges(edge for entry in entries for edge in edges_of(entry))
+
+
+class RecentTraffic(NamedTuple):
+    """The requests of the last seconds that have been counted."""
+
+    edges: list[EdgeCount]
+    paths: list[PathCount]
+
+
+def recent_in(entries: Sequence[RequestsCounted]) -> RecentTraffic:
+    """Add up the entries of the `WINDOW` that ends with the newest."""
+    recent = [entry for entry in entries if entry.end > entries[-1].end - WINDOW]
+    return RecentTraffic(edges_in(recent), [path for entry in recent for path in entry.paths])

@@ -27,7 +27,7 @@ from core.journal.events import RequestsCounted, UsageSampled
 from core.journal.happening import Happening
 from core.journal.reading import Entry, newest
 from core.journal.terms import term
-from core.journal.traffic import counted_between
+from core.journal.traffic import LATE_MAX, RecentTraffic, counted_between, recent_in
 from core.journal.usage import usage_between
 from core.kube.objects import Key, Obj
 from core.kube.registry import BUILT_IN, Registry
@@ -248,6 +248,11 @@ class ClusterView:
             )
             for row in self.status["components"]
         }
+
+    @cached_property
+    def recent_traffic(self) -> RecentTraffic:
+        """The requests of the last seconds."""
+        return recent_in(self.traffic(self.now - LATE_MAX))
 
     @cached_property
     def cuts(self) -> Mapping[frozenset[str], float]:

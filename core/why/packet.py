@@ -1,5 +1,7 @@
 """Packet unanswered: the packet was dropped on its path, or no process accepted it."""
 
+from collections.abc import Iterable
+
 from core.journal.terms import term
 from core.language import marked, retold, tr, trc
 from core.language.durations import span
@@ -51,20 +53,29 @@ def place(walk: Walk, address: str) -> tuple[Clause, ...]:
 
 def policies(walk: Walk) -> tuple[Clause, ...]:
     """The NetworkPolicies that isolate the Pod for which the packet was dropped."""
+    return blocking(walk.policies)
+
+
+def blocking(names: Iterable[str]) -> tuple[Clause, ...]:
+    """Return a clause for each NetworkPolicy that drops a connection."""
     return tuple(
         fails(
             tr("The NetworkPolicy {name} selects the Pod, and none of its rules allows this connection", name=name),
             f"object/{POLICIES}/{name}",
             trc("a proof", "its rules"),
         )
-        for name in walk.policies
+        for name in names
     )
 
 
 def cut(view: View, walk: Walk) -> tuple[Clause, ...]:
     """A wire on its way that swallows it, and who cut that."""
-    for wire in walk.wires:
-        ends = frozenset(f"node/{end}" for end in wire)
+    return partitioned(view, (frozenset(f"node/{end}" for end in wire) for wire in walk.wires))
+
+
+def partitioned(view: View, links: Iterable[frozenset[str]]) -> tuple[Clause, ...]:
+    """Return the clauses for the first of these links between nodes that is partitioned."""
+    for ends in links:
         if ends in view.cuts:
             one, other = sorted(ends)
             text = tr(

@@ -21,6 +21,7 @@ from core.why.answer import Answer, Clause, Next, Verdict, answer, clause, fails
 from core.why.containers import Reported, reported
 from core.why.kubelets import look_of, then, wait_for
 from core.why.log_lines import last_line
+from core.why.saturation import probe_clauses
 from core.why.spoken import ago, capitalized, quoted
 from core.why.subjects import Thing
 from core.why.symptoms import Symptom, in_status
@@ -125,6 +126,7 @@ def who(view: View, pod: Thing, container: Reported) -> Iterator[Clause]:
                 pod.address,
                 tr("the Event {reason}", reason="Killing"),
             )
+            yield from probe_clauses(view, pod.obj, view.now - end)
             break
     for past in view.journal(Intervened, most=1, target=f"pod/{pod.key}"):
         if abs(view.now - past.age - end) < SAME_TIME:

@@ -15,7 +15,7 @@ from core.kubelet.pod.rules.volumes import missing_volume
 from core.kubelet.prober import READINESS, STARTUP
 from core.language import marked, retold, tr, trc
 from core.language.durations import span
-from core.why import impairments
+from core.why import impairments, saturation
 from core.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.why.kubelets import look_of, then, waits_of
 from core.why.spoken import quoted, some
@@ -80,6 +80,7 @@ def probed(view: View, pod: Thing, look: Look, symptom: Symptom) -> Answer | Non
                 fails(text, pod.address, tr("the Event {reason}", reason="Unhealthy")),
                 *unanswered(pod, look, slot, kind),
                 *impairments.of_pod(view, str(pod.key)),
+                *(saturation.probe_clauses(view, pod.obj) if any(end in found for end in SHORT) else ()),
             )
             return answer(symptom, *clauses, then=(step,))
     return None

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Protocol, TypeVar
 
 from core.journal.happening import Happening
+from core.journal.traffic import RecentTraffic
 from core.kube.objects import Obj
 from core.kube.registry import Registry
 from core.runtime import Disk
@@ -111,6 +112,10 @@ class View(Protocol):
     @property
     def cuts(self) -> Mapping[frozenset[str], float]:
         """The ends of each cut wire, and for how many seconds it has been cut."""
+
+    @property
+    def recent_traffic(self) -> RecentTraffic:
+        """The requests of the last seconds."""
 
     def age(self, stamp: str | None) -> float | None:
         """Seconds since a moment in the wire format."""

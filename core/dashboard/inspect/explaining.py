@@ -55,6 +55,8 @@ def label(proof: Proof, before: str = "") -> str:
         return proof.what
     kind, _, rest = proof.subject.partition("/")
     name = rest if kind == "component" else rest.rpartition("/")[2]
+    if kind == "waterfall":
+        name = rest.split("/")[1]
     if kind == "controller":
         name = tr("{loop} controller", loop=rest)
     return " · ".join(filter(None, (name or kind, proof.what)))

@@ -13,6 +13,8 @@ from core.engine.nodes.pod_groups import workload_of
 from core.etcd import Section
 from core.journal.events import PodUsage, UsageSampled
 from core.journal.usage import Totals, totals_of, usage_between
+from core.kernel.capacity import load_of
+from core.kernel.clock import microseconds
 from core.kube.pods import containers_of
 from core.kubelet.stats import MIB, NEVER, NodeStats, node_stats
 from core.network.objects import Objects
@@ -25,6 +27,7 @@ PERIOD = 5.0  # virtual seconds between two samples, and at least a second of wa
 QUIET_AFTER = QUIET_PERIOD = 60.0  # virtual seconds: while nothing changes, samples are further apart
 CONTAINERS_MAX = 300  # after which a sample leaves the remaining nodes to the next one
 NODE_COST = 5  # in containers
+CAPACITY_MAX = 1e9  # requests a second, for a server whose requests cost nothing
 TOLERANCE = 0.05  # a figure that differs by less than this share, or by 1, counts as unchanged
 
 Counters = dict[str, dict[str, int]]
@@ -84,7 +87,7 @@ class UsageSamples:
         by_pod: dict[str, list[Container]] = {}
         for container in running:
             by_pod.setdefault(container.pod, []).append(container)
-        pods = (self._pod_usage(key, by_pod[key], stats, throttled) for key in sorted(by_pod))
+        pods = (self._pod_usage(key, by_pod[key], stats, throttled, now) for key in sorted(by_pod))
         return UsageSampled(node, ceil(stats.cpu_millis), stats.memory.used // MIB, tuple(pods))
 
     def _throttled(self, node: str, containers: list[Container], now: float) -> dict[str, int]:
@@ -100,7 +103,7 @@ class UsageSamples:
         return found
 
     def _pod_usage(
-        self, key: str, containers: list[Container], stats: NodeStats, throttled: dict[str, int]
+        self, key: str, containers: list[Container], stats: NodeStats, throttled: dict[str, int], now: float
     ) -> PodUsage:
         pod = self._objects.get("pods", *key.split("/"))
         specs = {each["name"]: each for each in containers_of(pod["spec"])} if pod else {}
@@ -116,7 +119,19 @@ class UsageSamples:
             )
             for each in containers
         ]
-        return PodUsage(key, workload_of(pod) if pod else f"Pod/{key}", *totals_of(rows))
+        return PodUsage(key, workload_of(pod) if pod else f"Pod/{key}", *totals_of(rows), *_load(containers, now))
+
+
+def _load(containers: list[Container], now: float) -> tuple[int, ...]:
+    """Return the fields of `PodUsage` from `arrivals` on."""
+    time = microseconds(now)
+    loads = (load_of(each.task, time) for each in containers if each.task is not None)
+    load = max(loads, key=lambda each: (each.wait_at(time), each.arrivals), default=None)
+    if load is None or not (load.arrivals or load.waiting):
+        return ()
+    wait, capacity = 1000 * (load.wait_at(time) + load.random_wait), min(load.capacity, CAPACITY_MAX)
+    figures = load.arrivals, capacity, wait, ceil(100 * load.refused), load.workers
+    return tuple(map(round, (*figures, load.demand_millis, load.available_millis)))
 
 
 def has_changed(before: UsageSampled, after: UsageSampled) -> bool:
@@ -132,4 +147,4 @@ def _settings(sample: UsageSampled) -> Sequence[object]:
 
 
 def _figures(sample: UsageSampled) -> list[int]:
-    return [sample.memory, *(figure for row in sample.pods for figure in (row.cpu, row.throttled, row.memory))]
+    return [sample.memory, *(figure for row in sample.pods for figure in row[2:])]

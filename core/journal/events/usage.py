@@ -11,6 +11,12 @@ class PodUsage(NamedTuple):
 
     workload    as `Kind/namespace/name`
     throttled   the percentage of CFS periods in which a container reached its CPU limit; the highest of its containers
+
+    The fields from `arrivals` on describe its busiest server, and are 0 without load:
+
+    arrivals, capacity          the requests a second that it gets, and that it can serve
+    wait, refused               the milliseconds in its queue, and the percentage of requests that find the queue full
+    cpu_demand, cpu_available   what all arrivals would need, and what its limit and its neighbors leave it
     """
 
     pod: str
@@ -22,17 +28,26 @@ class PodUsage(NamedTuple):
     cpu_limit: int
     memory_request: int
     memory_limit: int
+    arrivals: int = 0
+    capacity: int = 0
+    wait: int = 0
+    refused: int = 0
+    workers: int = 0
+    cpu_demand: int = 0
+    cpu_available: int = 0
 
 
 @dataclass(frozen=True, slots=True)
 class UsageSampled(Happening):
     """The resource usage on a node has changed, and holds until the node's next entry. `cpu` (millicores) and `memory`
     (MiB) are those of the whole node. Each row of `pods` has a running Pod, its workload, its CPU, the percentage of
-    throttled periods, its memory, and the request and the limit for CPU and for memory. Only panels read these entries."""
+    throttled periods, its memory, and the request and the limit for CPU and for memory. For a server, it continues with
+    the requests a second that it gets and can serve, the wait in its queue in milliseconds, the percentage refused, its
+    workers, and the CPU that it needs and can get. Only panels and *Why?* read these entries."""
 
     kind = "usage"
     untold = True
     node: str
     cpu: int = 0
     memory: int = 0
-    pods: tuple[PodUsage, ...] = each(PodUsage._make)
+    pods: tuple[PodUsage, ...] = each(lambda row: PodUsage(*row))

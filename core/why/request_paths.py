@@ -1,0 +1,66 @@
+"""Where the recent requests of a Service went, and what stopped them before they reached a server."""
+
+from collections.abc import Iterator
+
+from core.controllers.network.endpointfacts import selector_of
+from core.impairments import Links
+from core.impairments.links import PARTITION
+from core.journal.events import EdgeCount, Outcome
+from core.kube.objects import Obj, key_of, labels_of
+from core.kube.pods import is_finished, is_ready, node_of
+from core.language import tr, trc
+from core.why import impairments, packet
+from core.why.answer import Clause, fails
+from core.why.view import View
+
+
+def pods_of(view: View, service: Obj) -> list[Obj]:
+    """Return the Pods that a Service selects, ready or not."""
+    pods = view.objects.all("pods", key_of(service).namespace)
+    return [pod for pod in pods if _selects(service, pod) and not is_finished(pod)]
+
+
+def calls_of(view: View, pods: list[Obj]) -> list[EdgeCount]:
+    """Return the calls of these Pods to Services. They can be counted under any Service that selects the Pods."""
+    services = view.objects.all("services", key_of(pods[0]).namespace) if pods else []
+    sources = {f"Service/{key_of(service)}" for service in services if _selects(service, pods[0])}
+    return [edge for edge in view.recent_traffic.edges if edge.source in sources and edge.target.startswith("Service/")]
+
+
+def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> Iterator[Clause]:
+    """Yield the injected faults and the NetworkPolicies on the way to the Service `namespace/name`."""
+    if links := Links.of_status(view.status["faults"]):
+        clients = sorted({path.client for path in view.recent_traffic.paths if path.service == service})
+        callers = [pod for key in clients if (pod := view.objects.get("pods", *key.partition("/")[::2]))]
+        targets = [f"service/{service}", *(f"pod/{key_of(pod)}" for pod in (*pods, *callers))]
+        faults = [fault for target in targets for fault in links.faults_at(target)]
+        entries = _nodes(callers) if "" not in clients else [name for name in view.parts if name.startswith("node/")]
+        for ends in ((one, other) for one in entries for other in _nodes(pods)):
+            faults += links.faults_between(*ends) + links.faults_between(*reversed(ends))
+        yield from impairments.clauses(faults)
+        cuts = [frozenset((fault.target, fault.peer)) for fault in faults if fault.kind == PARTITION]
+        yield from packet.partitioned(view, cuts if total.failed else ())
+    yield from packet.blocking(filter(None, total.policy.split(",")))
+
+
+def dead_endpoints(view: View, service: str, pods: list[Obj]) -> Iterator[Clause]:
+    """Yield a clause for each Pod that gets requests although its node is down."""
+    failed = {
+        path.pod for path in view.recent_traffic.paths if path.service == service and path.outcome != Outcome.SUCCESS
+    }
+    for pod in pods:
+        node = view.parts.get(f"node/{node_of(pod)}")
+        if node is not None and node.state == "stopped" and (is_ready(pod) or str(key_of(pod)) in failed):
+            text = tr(
+                "Requests still went to {pod}, although its node {node} is down", pod=key_of(pod).name, node=node.node
+            )
+            yield fails(text, node.target, trc("a proof", "its machine"))
+
+
+def _selects(service: Obj, pod: Obj) -> bool:
+    selector = selector_of(service)
+    return selector.items() <= labels_of(pod).items() if selector else False
+
+
+def _nodes(pods: list[Obj]) -> list[str]:
+    return sorted({f"node/{node_of(pod)}" for pod in pods if node_of(pod)})
