@@ -20,14 +20,15 @@ export function drawMap(pen, { cards, links }, layout) {
       ? tr('NetworkPolicy {policy} blocks requests from {source} to {target}', ends)
       : tr('Requests from {source} to {target}', ends);
     drawLine(pen, link, layout.routes[i], layout.direction);
-    drawLabel(pen, link, layout.routes[i].label, labelLines(link, layout.direction), description);
+    const lines = labelLines(link, layout.direction);
+    if (lines.length) drawLabel(pen, link, layout.routes[i].label, lines, description);
   });
 }
 
 /** @type {(pen: any, card: import('./graph.js').Card, box: import('./layout.js').Box) => void} */
-function drawCard(pen, { id, kind, name, detail, subject, tone }, { x, y, width, height }) {
+function drawCard(pen, { id, kind, name, detail, figures, subject, tone }, { x, y, width, height }) {
   const [left, top, room] = [x - width / 2, y - height / 2, width - 2 * PADDING];
-  const description = kind === 'client' ? tr('Clients outside the cluster') : `${kind} ${name}`;
+  const description = kind === 'client' ? tr('Clients outside the cluster') : id.replace('/', ' ');
   pen.button(id, subject, description, `traffic-card is-${tone}`, (/** @type {any} */ inner) => {
     inner.rect('card', left, top, width, height, 8, 'card');
     inner.el('icon', 'use', {
@@ -38,7 +39,7 @@ function drawCard(pen, { id, kind, name, detail, subject, tone }, { x, y, width,
       height: 14,
     });
     inner.text('name', left + PADDING + ICON, top + 17, fit(name, room - ICON, 'strong'), 'strong');
-    inner.text('detail', left + PADDING, top + 34, fit(detail, room, 'small'), 'small mute');
+    inner.text('detail', left + PADDING, top + 34, fit(figures ?? detail, room, 'small'), 'small mute');
   });
 }
 

@@ -2,14 +2,14 @@
 // Chooses the edges that the traffic map shows, and the text of its cards and labels. Pure.
 import { tr } from '../language.js';
 import { endpointCounts } from '../model/objects.js';
-import { SLOW_MILLIS, USERS, latencyText, percentText, rateText } from '../model/service-traffic.js';
+import { SLOW_MILLIS, USERS, latencyText, percentText, rateText, serviceRates } from '../model/service-traffic.js';
 import { KINDS, objectSubject } from '../model/subjects.js';
 
 /** @typedef {import('../model/service-traffic.js').Edge} Edge */
 /** @typedef {'bad' | 'wait' | 'plain' | 'idle'} Tone */
-/** @typedef {{ id: string, kind: string, name: string, detail: string, subject: string, tone: Tone }} Card */
+/** @typedef {{ id: string, kind: string, name: string, detail: string, subject: string, tone: Tone, figures?: string }} Card */
 /** @typedef {{ source: string, target: string, rate: number, tone: Tone, figures: string[], notes: string[], policy: string, subject: string }} Link */
-/** @typedef {{ cards: Card[], links: Link[], omitted: number }} Graph */
+/** @typedef {{ cards: Card[], links: Link[], omitted: number, isCondensed?: boolean }} Graph */
 
 export const CARDS_MAX = 30;
 const LINKS_MAX = 50;
@@ -53,6 +53,35 @@ export function buildGraph(state, edges, focus = null) {
     links,
     omitted: distances.size - links.length,
   };
+}
+
+/**
+ * The same graph for a small pane: only an edge with a problem has a label, and a healthy Service has its figures on its card.
+ *
+ * @type {(graph: Graph, edges: Edge[]) => Graph}
+ */
+export function condensed({ cards, links, omitted }, edges) {
+  const rates = serviceRates(edges);
+  const withFigures = (/** @type {Card} */ card) => {
+    const own = card.tone !== 'bad' && rates.get(card.id.replace(/^Service\//, ''));
+    return own ? { ...card, figures: `${rateText(own.rate)} · ${latencyText(own.millis)}` } : card;
+  };
+  return {
+    cards: cards.map(withFigures),
+    links: links.map((link) => ({ ...link, figures: [] })),
+    omitted,
+    isCondensed: true,
+  };
+}
+
+/**
+ * The id of a failing card whose own calls succeed, which is where a failure starts. In a cycle, any failing card.
+ *
+ * @param {Graph} graph
+ */
+export function originOfFailure({ links }) {
+  const failing = links.filter(({ tone }) => tone === 'bad');
+  return (failing.find(({ target }) => !failing.some(({ source }) => source === target)) ?? failing[0])?.target ?? '';
 }
 
 /**

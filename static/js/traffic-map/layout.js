@@ -13,13 +13,14 @@ import { tr } from '../language.js';
 /** @typedef {{ direction: Direction, width: number, height: number, cards: Box[], routes: Route[] }} Layout */
 
 export const [LINE_HEIGHT, PADDING, ICON] = [15, 8, 19];
-const [CARD_HEIGHT, TEXT_MAX] = [42, 170];
+const [CARD_HEIGHT, TEXT_MAX] = [42, 176];
+const WIDEST_FIGURES = ['0000/s', '000 ms'];
 const SPACING = { nodesep: 12, edgesep: 8, ranksep: 36, marginx: 10, marginy: 8 };
 
 /** @type {(link: Link, direction: Direction) => string[]} */
 export function labelLines({ figures, notes, policy }, direction) {
   if (policy) return [...notes.slice(0, 1), 'NetworkPolicy', policy];
-  return direction === 'LR' ? [...figures, ...notes] : [figures.join(' · '), ...notes];
+  return direction === 'LR' || !figures.length ? [...figures, ...notes] : [figures.join(' · '), ...notes];
 }
 
 /**
@@ -29,9 +30,10 @@ export function labelLines({ figures, notes, policy }, direction) {
  * @param {Direction} direction
  */
 function labelSize(link, direction) {
+  if (!labelLines(link, direction).length) return { width: 0.1, height: 0.1 }; // dagre places no label without a size
   const notes = [tr('{percent} fail', { percent: '100 %' })];
   if (link.notes.length > (link.tone === 'plain' ? 0 : 1)) notes.push(tr('{percent} retries', { percent: '100 %' }));
-  const lines = labelLines({ ...link, figures: ['0000/s', '000 ms'], notes }, direction);
+  const lines = labelLines({ ...link, figures: link.figures.length ? WIDEST_FIGURES : [], notes }, direction);
   return {
     width: Math.ceil(Math.min(TEXT_MAX, widest(lines, 'small strong'))) + 4,
     height: lines.length * LINE_HEIGHT + 2,
@@ -39,8 +41,9 @@ function labelSize(link, direction) {
 }
 
 /** @param {import('./graph.js').Card} card */
-function cardSize({ name, detail }) {
-  const text = Math.max(ICON + width(name, 'strong'), width(detail.replace(/\d/g, '4'), 'small')); // 4 is the widest digit
+function cardSize({ name, detail, figures }) {
+  const second = figures ? WIDEST_FIGURES.join(' · ') : detail.replace(/\d/g, '4'); // 4 is the widest digit
+  const text = Math.max(ICON + width(name, 'strong'), width(second, 'small'));
   return { width: Math.ceil(Math.min(TEXT_MAX, text)) + 2 * PADDING, height: CARD_HEIGHT };
 }
 

@@ -9,7 +9,7 @@ import { edgeRates } from '../model/service-traffic.js';
 import { Scene } from '../scene.js';
 import { follow } from '../spotlight.js';
 import { drawMap } from './draw.js';
-import { buildGraph } from './graph.js';
+import { buildGraph, condensed, originOfFailure } from './graph.js';
 import { bestFit, layOut, signatureOf } from './layout.js';
 
 /** @typedef {import('./graph.js').Graph} Graph */
@@ -23,12 +23,13 @@ export class TrafficMap {
   scroller = document.createElement('div');
   select = document.createElement('select');
   note = document.createElement('span');
-  /** @type {import('./layout.js').Layout[]} */
+  /** @type {import('./layout.js').Layout[][]} */
   layouts = [];
   /** @type {Set<string> | null} The subjects that match the page's filter. */
   filter = null;
   signature = '';
   services = '';
+  failure = '';
   isScheduled = false;
 
   /**
@@ -86,10 +87,11 @@ export class TrafficMap {
     if (!state || !this.scroller.offsetWidth) return;
     this.listServices([...(state.tables.services?.keys() ?? [])].sort());
     const focus = this.select.value ? new Set([this.select.value]) : this.filter;
-    const graph = buildGraph(state, edgeRates(traffic.entries, this.play.now(performance.now()).time), focus);
-    this.note.textContent = noteOf(graph);
-    if (graph.cards.length) this.drawGraph(graph);
+    const edges = edgeRates(traffic.entries, this.play.now(performance.now()).time);
+    let graph = buildGraph(state, edges, focus);
+    if (graph.cards.length) graph = this.drawGraph(this.select.value ? [graph] : [graph, condensed(graph, edges)]);
     else this.scene.clear();
+    this.note.textContent = noteOf(graph);
     rove(this.svg);
     follow(state);
   }
@@ -102,14 +104,19 @@ export class TrafficMap {
     this.select.replaceChildren(new Option(tr('All Services'), ''), ...options);
   }
 
-  /** @param {Graph} graph */
-  drawGraph(graph) {
-    const signature = signatureOf(graph);
-    if (signature !== this.signature) this.layouts = [layOut(graph, 'LR'), layOut(graph, 'TB')];
+  /**
+   * Draw the form of the graph that fits best, and return it.
+   *
+   * @param {Graph[]} forms The most detailed first.
+   */
+  drawGraph(forms) {
+    const signature = forms.map(signatureOf).join();
+    if (signature !== this.signature) this.layouts = forms.map((form) => [layOut(form, 'LR'), layOut(form, 'TB')]);
     this.signature = signature;
     const least = typeFor(innerHeight, document.body.dataset.big === 'true') / SMALLEST;
     const [width, height] = [this.scroller.offsetWidth - 1, this.scroller.offsetHeight - 1];
-    const layout = bestFit(this.layouts, width / least, height / least);
+    const layout = bestFit(this.layouts.flat(), width / least, height / least);
+    const graph = forms[this.layouts.findIndex((each) => each.includes(layout))];
     const scale = Math.max(least, Math.min(least * SCALE_MAX, width / layout.width, height / layout.height));
     const size = {
       viewBox: `0 0 ${layout.width} ${layout.height}`,
@@ -118,12 +125,18 @@ export class TrafficMap {
     };
     for (const [name, value] of Object.entries(size)) this.svg.setAttribute(name, String(value));
     this.scene.region('traffic', (/** @type {any} */ pen) => drawMap(pen, graph, layout));
+    const failure = originOfFailure(graph);
+    const box = layout.cards[graph.cards.findIndex(({ id }) => id === failure)];
+    if (box && failure !== this.failure) this.scroller.scrollTo(box.x * scale - width / 2, box.y * scale - height / 2);
+    this.failure = failure;
+    return graph;
   }
 }
 
 /** @param {Graph} graph */
-function noteOf({ cards, omitted }) {
+function noteOf({ cards, omitted, isCondensed }) {
   if (!cards.length) return tr('No recent requests. Send load from the panel of a Service, or call it from a Pod.');
+  if (!omitted && isCondensed) return tr('Choose a Service to see the figures of each connection.');
   if (!omitted) return tr('Requests per second and mean latency, as each caller sees them.');
   return trn(
     '{count} more connection is not drawn. Choose a Service to see its own.',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { edgeRates, percentText, serviceRates } from '../../../static/js/model/service-traffic.js';
-import { CARDS_MAX, buildGraph } from '../../../static/js/traffic-map/graph.js';
+import { CARDS_MAX, buildGraph, condensed, originOfFailure } from '../../../static/js/traffic-map/graph.js';
 import { layOut, signatureOf } from '../../../static/js/traffic-map/layout.js';
 
 const service = (name) => name && `Service/default/${name}`;
@@ -78,6 +78,17 @@ test('of 200 Services, the failing one is drawn, and any other can be chosen', (
   assert.equal(cards.find(({ tone }) => tone === 'bad').name, 's99');
   const names = graphOf(rows, new Set(['service/default/s70'])).cards.map(({ name }) => name);
   assert.ok(['s69', 's70', 's71'].every((name) => names.includes(name)));
+});
+
+test('the condensed map is smaller, and still labels a failure and finds where it starts', () => {
+  const rows = [row('', 'a'), row('a', 'b', { failed: 5 }), row('b', 'c', { failed: 5 })];
+  const small = condensed(graphOf(rows), edgeRates(entries(rows), 12));
+  assert.ok(layOut(small, 'TB').height < layOut(graphOf(rows), 'TB').height);
+  assert.deepEqual(
+    small.links.flatMap(({ figures, notes }) => [...figures, ...notes]),
+    ['50 % fail', '50 % fail'],
+  );
+  assert.deepEqual([small.cards[0].figures, originOfFailure(small)], ['10/s · 5.0 ms', service('c')]);
 });
 
 for (const direction of ['LR', 'TB']) {
