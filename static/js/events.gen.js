@@ -32,6 +32,7 @@ export const BEFORE = 'before';
 export const DROPPED = 'dropped';
 export const TRAFFIC = 'traffic';
 export const USAGE = 'usage';
+export const TRAFFIC_EXAMPLE = 'traffic.example';
 export const BOUND = 'bound';
 export const WRITE = 'write';
 export const EVENT = 'event';
