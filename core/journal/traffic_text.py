@@ -22,4 +22,6 @@ def latency_text(millis: float) -> str:
 
 def result_text(call: Span) -> str:
     """Return how a failed call ended."""
+    if call.outcome == "unresolved":
+        return tr("DNS lookup failed")
     return f"HTTP {call.status}" if call.status else tr(OUTCOMES.get(call.outcome, call.outcome))

@@ -88,7 +88,8 @@ class Span(NamedTuple):
 
     depth     the number of calls that contain it
     target    the name of the Service or Pod, if there was one;  request  the method and path, or the address
-    outcome   `answered`, or the `Outcome` of a call without a response;  attempt  0, or the number of the retry
+    outcome   `answered`, `unresolved` after a failed DNS lookup, or the `Outcome` of a call without a response
+    attempt   0, or the number of the retry
     """
 
     depth: int

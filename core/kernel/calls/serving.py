@@ -47,6 +47,12 @@ class ServingCalls(DescriptorCalls):
         """Add a call to the profile of this request, instead of making it."""
         self.once(lambda: traces.add_call(self._trace, call), "declare call")
 
+    def trace_unresolved(self, url: str, took: int) -> None:
+        """Add a span for a call that made no connection, because its host has no address."""
+        detail = {"target": url[:100], "service": "", "pod": "", "outcome": "unresolved", "status": 0, "spans": []}
+        detail["attempt"] = self._trace.attempt
+        self.once(lambda: traces.add_span(self._trace, traces.CALL, self._elapsed() - took, took, detail), "unresolved")
+
     @property
     def _trace(self) -> Trace:
         if self.process.trace is None:  # a thread that an earlier release has started

@@ -113,9 +113,14 @@ def _attempt(system: System, target: Target) -> Failure | None:
     if not system.may_call():
         system.warn(TOO_MANY_CALLS)
         return Failure(f"cluster-viz: {TOO_MANY_CALLS}", LOOP_DETECTED)
-    deadline = system.monotonic() + round(target.call.timeout * SECOND)
+    began = system.monotonic()
+    deadline = began + round(target.call.timeout * SECOND)
     try:
         call = resolved(system, target)
+    except web.FetchError as error:
+        system.trace_unresolved(target.url, system.monotonic() - began)
+        return Failure(str(error))
+    try:
         fd = web.connect(system, call.address, call.port, _left(system, deadline), TCP, call.tls)
     except web.FetchError as error:
         return Failure(str(error))
