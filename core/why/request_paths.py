@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.controllers.network.endpointfacts import selector_of
 from core.impairments import Links
-from core.impairments.links import PARTITION
+from core.impairments.links import PARTITION, combined
 from core.journal.events import EdgeCount, Outcome
 from core.kube.objects import Obj, key_of, labels_of
 from core.kube.pods import is_finished, is_ready, node_of
@@ -41,6 +41,14 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
         cuts = [frozenset((fault.target, fault.peer)) for fault in faults if fault.kind == PARTITION]
         yield from packet.partitioned(view, cuts if total.failed else ())
     yield from packet.blocking(filter(None, total.policy.split(",")))
+
+
+def dns_faults(view: View, pods: list[Obj]) -> Iterator[Clause]:
+    """Yield the injected faults that fail lookups of the Services that these Pods call."""
+    links = Links.of_status(view.status["faults"])
+    for edge in calls_of(view, pods) if links else ():
+        faults = links.faults_at(f"service/{edge.target.partition('/')[2]}")
+        yield from impairments.clauses(fault for fault in faults if combined([fault]).dns_errors)
 
 
 def dead_endpoints(view: View, service: str, pods: list[Obj]) -> Iterator[Clause]:

@@ -1,6 +1,7 @@
 """What limits a Pod's server: its queue, its workers or its CPU. The figures are those of the usage charts."""
 
 from collections.abc import Iterable, Iterator
+from math import inf
 from typing import NamedTuple
 
 from core.journal.events import PodUsage, UsageSampled
@@ -15,7 +16,7 @@ from core.why.view import View
 
 LONG_WAIT = 100  # milliseconds in the queue
 THROTTLED = 25  # percent of the periods
-BUSY, FULL = 0.7, 0.95  # shares of the CPU that is available
+BUSY, FULL = 0.85, 0.95  # shares of the CPU that is available
 ONE_CORE = 1000
 NODES_MAX = 8  # that are examined
 SAMPLES_BACK = 60  # of a node, in which the time before a restart is looked for
@@ -45,13 +46,21 @@ class Server(NamedTuple):
 
     @property
     def lacks_cpu(self) -> bool:
-        """Whether its requests need about all the CPU that it can get."""
-        return self.usage.cpu_demand > BUSY * self.usage.cpu_available > 0
+        """Whether requests queue for the CPU, or each takes long with the CPU that the Pod gets."""
+        is_slow = self.cpu_capacity < 1000 / LONG_WAIT and self.usage.cpu_available < ONE_CORE
+        return is_slow or (self.is_overloaded and not self.lacks_workers)
+
+    @property
+    def cpu_capacity(self) -> float:
+        """The requests a second for which it has CPU. Infinite if that is not known."""
+        usage = self.usage
+        return usage.arrivals * usage.cpu_available / usage.cpu_demand if usage.arrivals and usage.cpu_demand else inf
 
     @property
     def lacks_workers(self) -> bool:
         """Whether requests wait for a worker although CPU is free."""
-        return self.is_overloaded and self.usage.workers > 0 and not self.lacks_cpu
+        has_spare_cpu = self.usage.capacity < BUSY * self.cpu_capacity
+        return self.is_overloaded and self.usage.workers > 0 and self.usage.arrivals > 0 and has_spare_cpu
 
 
 def busiest(view: View, pods: Iterable[Obj]) -> Server | None:
@@ -78,7 +87,7 @@ def queue_clauses(server: Server) -> Iterator[Clause]:
     elif server.is_overloaded:
         text = tr("Requests wait {time} in the queue of {pod}", pod=name, time=latency_text(usage.wait))
         yield fails(text, *server.proof)
-    if server.is_overloaded and usage.arrivals:
+    if server.is_overloaded and usage.arrivals > BUSY * usage.capacity:
         text = tr(
             "That Pod gets {rate} requests a second, and can serve {most}", rate=usage.arrivals, most=usage.capacity
         )
@@ -96,11 +105,13 @@ def queue_clauses(server: Server) -> Iterator[Clause]:
 def cpu_clauses(server: Server) -> Iterator[Clause]:
     """Name what keeps CPU from a server: the other Pods of its node, or its limit."""
     usage, node = server
+    if usage.arrivals and not server.lacks_cpu:
+        return
     is_node_full = node.cpu >= FULL * counts(capacity(node.node))["cpu"]
     ceiling = usage.cpu_limit or max(usage.cpu_demand, ONE_CORE)
     if is_node_full and (usage.cpu_available or usage.cpu) < FULL * ceiling:
         yield from _contention(server)
-    elif usage.throttled >= THROTTLED or (usage.cpu_limit and server.lacks_cpu):
+    elif usage.throttled >= THROTTLED or (usage.cpu_limit and usage.arrivals):
         text = tr("{pod} is throttled at its CPU limit", pod=server.name)
         yield fails(f"{text} ({usage.cpu_limit}m)" if usage.cpu_limit else text, *server.proof)
 

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from math import ceil
 
 from core.controllers.workloads.autoscaler.speed import TOO_MANY
-from core.journal.events import EdgeCount, Example, RequestSampled
+from core.journal.events import EdgeCount
 from core.journal.traffic import sum_of_edges
-from core.journal.traffic_text import latency_text, result_text
+from core.journal.traffic_text import latency_text
 from core.kube.objects import Obj, condition, is_deleting, key_of
 from core.kube.pods import is_ready
 from core.language import marked, tr, trc
-from core.why import request_paths, saturation
+from core.why import request_examples, request_paths, saturation
 from core.why.answer import Answer, Clause, answer, fails, holds
 from core.why.saturation import Server
 from core.why.subjects import Thing, address_of
@@ -21,7 +21,6 @@ FAILING = Symptom(marked("Why are requests failing?"), marked("Requests to {subj
 SLOW = Symptom(marked("Why is it slow?"), marked("{subject} is slow"))
 SLOW_MILLIS = 250
 FAILING_SHARE, RETRY_SHARE = 0.01, 0.2
-EXAMPLE_AGE_MAX = 300.0  # seconds
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 
 
@@ -34,9 +33,15 @@ def why(view: View, service: Thing) -> Answer | None:
     symptom = FAILING if any(map(_is_failing, incoming)) else SLOW
     server = saturation.busiest(view, pods)
     causes = [*request_paths.obstacles(view, str(service.key), pods, total), *_overload(service, server, total)]
-    further = [] if total.policy else _further_cause(view, service, pods, server, is_explained=bool(causes))
+    lookups = (
+        [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)] if total.failed else []
+    )
+    causes += lookups
+    further = [] if total.policy or lookups else _further_cause(view, service, pods, server, total)
     if not causes and not further:
-        causes += _from_example(view, service, symptom)
+        causes += request_examples.own_behavior(view, service, is_failing=symptom is FAILING)
+    if not causes and not further:
+        further += _unready(pods)
     because = further[0].proof.subject if further else ""
     return answer(symptom, _figures(service, total), *causes, *further, because=because)
 
@@ -83,24 +88,34 @@ def _overload(service: Thing, server: Server | None, total: EdgeCount) -> Iterat
 
 
 def _further_cause(
-    view: View, service: Thing, pods: list[Obj], server: Server | None, *, is_explained: bool
+    view: View, service: Thing, pods: list[Obj], server: Server | None, total: EdgeCount
 ) -> list[Clause]:
     """Return clauses of which the first is about the object to examine next."""
     if found := list(request_paths.dead_endpoints(view, str(service.key), pods)):
         return found[:1]
-    if found := _dependency(view, service, pods, holds_workers=server is not None and server.lacks_workers):
-        return found
-    if server is not None and server.is_overloaded:
-        return [*_unready(pods), *_autoscaler_at_maximum(view, server)]
-    return [] if is_explained else list(_unready(pods))
-
-
-def _dependency(view: View, service: Thing, pods: list[Obj], *, holds_workers: bool) -> list[Clause]:
     calls = [edge for edge in request_paths.calls_of(view, pods) if edge.target != f"Service/{service.key}"]
-    suspects = [edge for edge in calls if _is_troubled(edge) or (holds_workers and edge.millis >= SLOW_MILLIS / 10)]
+    suspects = list(filter(_is_troubled, calls))
+    if server is None or not server.is_overloaded:
+        return _dependency(view, service, suspects, total)
+    if server.lacks_workers:
+        suspects = suspects or [edge for edge in calls if edge.millis >= SLOW_MILLIS / 10]
+    else:  # its own CPU explains it, unless more CPU would only move the queue to a dependency
+        suspects = [edge for edge in suspects if _is_overloaded(view, edge.target)]
+    return _dependency(view, service, suspects, total) or [*_autoscaler_at_maximum(view, server)] or [*_unready(pods)]
+
+
+def _is_overloaded(view: View, target: str) -> bool:
+    namespace, _, name = target.removeprefix("Service/").partition("/")
+    service = view.objects.get("services", namespace, name)
+    server = saturation.busiest(view, request_paths.pods_of(view, service)) if service else None
+    return server is not None and server.is_overloaded
+
+
+def _dependency(view: View, service: Thing, suspects: list[EdgeCount], total: EdgeCount) -> list[Clause]:
+    """A call can be optional, so choose the one that fails about as often as the Service, and then the slowest."""
     if not suspects:
         return []
-    edge = max(suspects, key=lambda each: (each.failed * _is_failing(each), each.requests * each.millis))
+    edge = min(suspects, key=lambda each: (_mismatch(each, total), -each.requests * each.millis))
     key = edge.target.partition("/")[2]
     names = {"name": service.key.name, "other": key.partition("/")[2]}
     proof = f"service/{key}", trc("a proof", "its requests")
@@ -108,7 +123,12 @@ def _dependency(view: View, service: Thing, pods: list[Obj], *, holds_workers: b
         return [fails(tr("{name} depends on {other}, and its calls are failing", **names), *proof)]
     text = tr("{name} waits {time} for each call to {other}", time=latency_text(edge.millis), **names)
     faults = () if _is_troubled(edge) else request_paths.obstacles(view, key, [], edge)
-    return [(fails if holds_workers else holds)(text, *proof), *faults]
+    return [(fails if total.failed else holds)(text, *proof), *faults]
+
+
+def _mismatch(call: EdgeCount, total: EdgeCount) -> float:
+    affected = (call.failed or call.requests) * (1 - call.retries / max(call.requests, 1))
+    return abs(affected - total.failed) if total.failed else 0.0
 
 
 def _unready(pods: list[Obj]) -> Iterator[Clause]:
@@ -127,28 +147,3 @@ def _autoscaler_at_maximum(view: View, server: Server) -> Iterator[Clause]:
         ):
             text = tr("The autoscaler {name} cannot add any more Pods", name=key_of(scaler).name)
             yield fails(text, address_of(AUTOSCALERS, key_of(scaler)), "status.conditions[ScalingLimited]")
-
-
-def _from_example(view: View, service: Thing, symptom: Symptom) -> Iterator[Clause]:
-    """Nothing in the cluster explains it, so show what the application did with one request."""
-    example, name = Example.FAILED if symptom is FAILING else Example.TYPICAL, service.key.name
-    found = view.journal(RequestSampled, most=1, service=str(service.key), example=example.value)
-    if not found or found[0].age > EXAMPLE_AGE_MAX or not (spans := found[0].event.spans):
-        return
-    proof = f"waterfall/{service.key}/{found[0].event.ended}/{example}", trc("a proof", "an example request")
-    own_millis = sum(span.duration for span in spans if span.depth == 1 and span.kind in ("cpu", "delay")) / 1000
-    if call := next((span for span in reversed(spans) if span.depth == 1 and span.has_failed), None):
-        target = call.target or call.request
-        yield fails(
-            tr("A call from {name} to {target} failed: {result}", name=name, target=target, result=result_text(call)),
-            *proof,
-        )
-    elif spans[0].status and symptom is FAILING:
-        yield fails(
-            tr("{name} itself responds with HTTP {status}; check its logs", name=name, status=spans[0].status), *proof
-        )
-    elif 2 * own_millis > spans[0].duration / 1000:
-        text = tr(
-            "{name} itself needs {time} for a request, even without a queue", name=name, time=latency_text(own_millis)
-        )
-        yield (fails if symptom is FAILING else holds)(text, *proof)

@@ -16,7 +16,9 @@ LONG_NAME = ".".join(["a-very-long-name"] * 15)[:253]
 
 
 def kubectl(world: World, line: str) -> str:
-    return run_kubectl(world, shlex.split(line)).output
+    output = run_kubectl(world, shlex.split(line)).output
+    assert "error" not in output.lower(), output
+    return output
 
 
 def view_of(world: World) -> ClusterView:

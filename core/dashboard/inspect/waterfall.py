@@ -1,5 +1,6 @@
 """The panel that shows one request to a Service as a waterfall of queueing, CPU time, calls and retries."""
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -7,14 +8,13 @@ from typing import NamedTuple
 from core.dashboard.inspect.panel import Panel, Why, well
 from core.journal.events import Example, RequestSampled, Span
 from core.journal.traffic_text import latency_text, result_text
-from core.kube.numbers import is_number
 from core.language import marked, tr
 from core.readmodel.cluster_view import ClusterView
 from core.why.spoken import ago
 
 RECENT = 12  # entries among which the newest example of each kind is found
 WIDTH, NARROWEST = 1000, 6
-DIGITS_MAX = 15
+MILLISECONDS = re.compile(r"[0-9]{1,15}")
 EXAMPLES: dict[str, str] = {
     Example.TYPICAL: marked("Typical request"),
     Example.SLOWEST: marked("Slowest request"),
@@ -71,7 +71,7 @@ def waterfall(view: ClusterView, subject: str) -> Panel:
     """`subject`: NAMESPACE/SERVICE/ENDED/EXAMPLE, or only the Service for its newest example."""
     namespace, name, ended, example, *_ = *subject.split("/"), "", "", ""
     service = f"{namespace}/{name}"
-    chosen = {"ended": int(ended[:DIGITS_MAX]) if is_number(ended) else 0, "example": example} if ended else {}
+    chosen = {"ended": int(ended) if MILLISECONDS.fullmatch(ended) else 0, "example": example} if ended else {}
     found = view.journal(RequestSampled, most=1, service=service, **chosen)
     rows = {"service": service, "examples": example_links(view, service)}
     if not found or not (request := found[0].event).spans:

@@ -39,7 +39,11 @@ def test_each_link_opens_its_own_request():
         ("Slowest request", "500 ms"),
         ("Failed request", "40 ms"),
     ]
-    assert [waterfall(view, link.subject).rows["bars"][0].duration for link in links] == ["20 ms", "500 ms", "40 ms"]
+    assert [waterfall(view, link.subject.removeprefix("waterfall/")).rows["bars"][0].duration for link in links] == [
+        "20 ms",
+        "500 ms",
+        "40 ms",
+    ]
     assert view.journal(RequestsCounted, most=1)[0].event.edges[0].requests == 3
 
 
