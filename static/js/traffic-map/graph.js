@@ -144,7 +144,7 @@ function linkOf(edge) {
   if (tone === 'wait') notes.push(tr('slow'));
   if (rate && edge.retried >= RETRIES_SHOWN)
     notes.push(tr('{percent} retries', { percent: percentText(edge.retried) }));
-  const figures = tone === 'idle' ? [tr('idle')] : [...(rate ? [rateText(rate)] : []), latencyText(edge.millis)];
+  const figures = tone === 'idle' ? [tr('idle')] : [rate ? rateText(rate) : '0/s', latencyText(edge.millis)];
   const subject = policies.length ? objectSubject('networkpolicies.networking.k8s.io', policies[0]) : subjectOf(target);
   return {
     source,
