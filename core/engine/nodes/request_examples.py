@@ -15,7 +15,6 @@ AT_ONCE = 20  # examples in one transaction
 KEPT_MAX = 1000
 SPANS_MAX = 100
 SLOWER = 1.5  # times the mean latency, from which a request can be the slowest
-SMOOTHING = 0.2  # the weight of a request in the moving mean
 
 
 class RequestExamples:
@@ -24,11 +23,14 @@ class RequestExamples:
     def __init__(self) -> None:
         self._candidates: dict[tuple[str, Example], Exchange] = {}
         self._due: dict[tuple[str, Example], float] = {}
-        self._means: dict[str, float] = {}
+        self._sums: dict[str, tuple[float, float]] = {}  # of successful requests and their seconds
 
     def offer(self, exchange: Exchange, outcome: str) -> None:
         """Consider a finished request to a Service. One without spans is an example only if it reached no server."""
         service, seconds, candidates = exchange.service, exchange.seconds, self._candidates
+        requests, total = self._sums.get(service, (0.0, 0.0))
+        if outcome == Outcome.SUCCESS:
+            self._sums[service] = requests + exchange.weight, total + exchange.weight * seconds
         if not exchange.spans:
             if exchange.policy or outcome in (Outcome.REFUSED, Outcome.UNREACHABLE):
                 candidates.setdefault((service, Example.FAILED), exchange)
@@ -36,8 +38,7 @@ class RequestExamples:
         if outcome != Outcome.SUCCESS:
             candidates[service, Example.FAILED] = exchange
             return
-        mean = self._means.get(service, seconds)
-        mean = self._means[service] = mean + SMOOTHING * (seconds - mean)
+        mean = total / requests if requests else seconds
         if abs(seconds - mean) <= abs(candidates.get((service, Example.TYPICAL), exchange).seconds - mean):
             candidates[service, Example.TYPICAL] = exchange
         if seconds > SLOWER * mean and seconds >= candidates.get((service, Example.SLOWEST), exchange).seconds:
@@ -48,9 +49,11 @@ class RequestExamples:
         for key in [key for key in self._candidates if now >= self._due.get(key, -inf)][:AT_ONCE]:
             section.record(_event(self._candidates.pop(key), key[1]))
             self._due[key] = now + max(PERIOD, WALL_PERIOD * speed)
+            requests, total = self._sums.get(key[0], (0.0, 0.0))
+            self._sums[key[0]] = requests / 2, total / 2  # so that the mean follows a change
         if len(self._due) > KEPT_MAX:
             self._due = {key: due for key, due in self._due.items() if due > now}
-            self._means.clear()
+            self._sums.clear()
 
 
 def _event(exchange: Exchange, example: Example) -> RequestSampled:
