@@ -7,7 +7,7 @@ A worker that is killed loses the counts that it was still holding.
 """
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from math import inf
 
 from core.client import Agenda, Reconciler
@@ -36,7 +36,7 @@ class RequestCounts:
         self._requests: Counter[tuple[int, str, str, int]] = Counter()  # by second, Service, outcome and latency class
         self._millis: dict[tuple[int, str, str, int], float] = {}
         self._paths: Counter[tuple[str, str, str, str]] = Counter()
-        self._edges: list[EdgeCount] = []
+        self._edges: dict[tuple[str, ...], list[int]] = {}  # see `_grouped_edges`
         self._start, self._end = inf, -inf
         self._next_write = -inf
 
@@ -51,27 +51,24 @@ class RequestCounts:
             self._agenda.at(self._next_write, lambda: None)  # the driver then finds the counts due
         self._start, self._end = min(self._start, exchange.time), max(self._end, exchange.time)
         self._paths[exchange.client, exchange.service, exchange.pod, outcome] += weight
-        self._edges.append(self._edge_of(exchange, outcome))
-        if len(self._edges) > 10 * EDGES_MAX:
-            self._edges = merged_edges(self._edges)[: 5 * EDGES_MAX]
+        route = exchange.client, exchange.via, exchange.service, "" if exchange.service else exchange.pod
+        sums = self._edges.setdefault((*route, exchange.policy), [0, 0, 0, 0])
+        sums[0] += weight
+        sums[1] += weight * (outcome != Outcome.SUCCESS)
+        sums[2] += weight * round(millis * 1000)
+        sums[3] += weight * (exchange.attempt > 0)
         if exchange.service:
-            self._groups.note_call(exchange.service)
             key = int(exchange.time), exchange.service, outcome, int(millis).bit_length()
             self._requests[key] += weight
             self._millis[key] = self._millis.get(key, 0.0) + millis * weight
 
-    def _edge_of(self, exchange: Exchange, outcome: str) -> EdgeCount:
-        group_of, weight = self._groups.group_of, exchange.weight
-        return EdgeCount(
-            source=exchange.client and group_of(exchange.client, exchange.time),
-            via=exchange.via,
-            target=f"Service/{exchange.service}" if exchange.service else group_of(exchange.pod, exchange.time),
-            requests=weight,
-            failed=weight * (outcome != Outcome.SUCCESS),
-            millis=exchange.seconds * 1000,
-            retries=weight * (exchange.attempt > 0),
-            policy=exchange.policy,
-        )
+    def _grouped_edges(self, now: float) -> Iterator[EdgeCount]:
+        for service in {key[2] for key in self._edges}:
+            self._groups.note_call(service)
+        for (client, via, service, pod, policy), (requests, failed, microseconds, retries) in self._edges.items():
+            source = client and self._groups.group_of(client, now)
+            target = f"Service/{service}" if service else self._groups.group_of(pod, now)
+            yield EdgeCount(source, via, target, requests, failed, microseconds / requests / 1000, retries, policy)
 
     def is_due(self, now: float) -> bool:
         """Return whether there are counts to write at the virtual time `now`."""
@@ -85,7 +82,7 @@ class RequestCounts:
             RequestCount(*key[:3], round(self._millis[key] / n, 2), n) for key, n in sorted(self._requests.items())
         )
         paths = sorted((PathCount(*key, n) for key, n in self._paths.items()), key=_failures_first)
-        edges = tuple(merged_edges(self._edges)[:EDGES_MAX])
+        edges = tuple(merged_edges(self._grouped_edges(now))[:EDGES_MAX])
         section.record(RequestsCounted(self._start, self._end, tuple(counts), tuple(paths[:PATHS_MAX]), edges))
         for pending in (self._requests, self._millis, self._paths, self._edges):
             pending.clear()
