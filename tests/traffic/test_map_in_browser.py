@@ -3,8 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.axe import violations
 from tests.chromium import chromium
-from tests.dashboard.geometry import VIEWPORTS, overlapping_panes
+from tests.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.dashboard.recorded_site import Feed, recorded_site, responses_of
 from tests.traffic.clusters import blocked_database
 
@@ -22,6 +23,7 @@ def test_the_keyboard_leads_from_a_blocked_edge_to_its_policy() -> None:
         cards = page.locator(".traffic-card")
         expect(cards).to_have_count(5)
         assert overlapping_panes(page) == []
+        assert violations(page, "#traffic-map") == []
         choice = page.locator("#traffic-map select")
         choice.select_option("service/default/db")
         expect(cards).to_contain_text(["api", "db"])
@@ -30,3 +32,6 @@ def test_the_keyboard_leads_from_a_blocked_edge_to_its_policy() -> None:
         for key in ("Tab", "ArrowRight", "Enter"):
             page.keyboard.press(key)
         expect(page.locator("#inspector h2")).to_have_text("deny-all")
+        page.locator("#inspector [data-close]").click()
+        page.set_viewport_size(VIEWPORTS["phone"])
+        assert cut_off_labels(page, "#levels") == []
