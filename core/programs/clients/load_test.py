@@ -17,6 +17,7 @@ from core.kernel.traces import status_of
 
 EXACT_MAX = 50  # up to this many requests are all sent
 CLIENTS_MAX = 20_000
+CLIENT_RATE_MAX = 20_000  # requests a second, about what a real client manages without keep-alive
 CHECK_EVERY = 5.0  # seconds
 
 
@@ -55,6 +56,7 @@ def run(
         took = system.monotonic() - before
     else:
         until = start + round(seconds * SECOND) if seconds else 0
+        rate = min(rate or CLIENT_RATE_MAX, CLIENT_RATE_MAX)
         results = _send_flow(system, Flow([call], start, [], clients, 0.0, rate, total, until), stop_on)
         took = round(system.time() * SECOND) - start
     return Summary(max(took, 100) / SECOND, sorted(results))
