@@ -57,7 +57,13 @@ GRADEBOOK = {"gradebook_s"}
 WAKE = {"wake_s"}
 CUSTOM = {"custom_create_ratio"}
 SHOP_CLASS = {name for name in BUDGETS if name.startswith("shop_class_")}
-SHOP = {"shop_cpu_percent", "shop_60x_cpu_percent", "shop_10x_rate_ratio", "shop_speed_gap_points"}
+SHOP = {
+    "shop_cpu_percent",
+    "shop_60x_cpu_percent",
+    "shop_200_to_20_ratio",
+    "shop_2000_to_200_ratio",
+    "shop_speed_gap_points",
+}
 REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
 PLAIN = (set(BUDGETS) - SHOP - SHOP_CLASS - REAL_SERVER).difference(
     SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, WAKE, CUSTOM

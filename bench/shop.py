@@ -20,7 +20,7 @@ SPIKE, SPIKE_SECONDS = "0/10s,0-200/30s,200/30s,0", 150
 
 
 def figures(machine: Machine) -> Iterator[tuple[str, float]]:
-    """CPU figures are those of the whole instance, with the cluster's own upkeep. Ten times the rate overloads the shop."""
+    """CPU figures are those of the whole instance, with the cluster's own upkeep. A rate of 2,000 overloads the shop."""
     machine.manage("cluster", "create", "shop", "--app", "shop")
     eventually(partial(_has_users, machine, "shop"), 90, 1)
     usual = _cpu_at(machine, 1)
@@ -28,10 +28,15 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     yield "shop_60x_cpu_percent", _cpu_at(machine, FAST)
     fast, slow = _failed_percent(machine, FAST), _failed_percent(machine, 1)
     yield "shop_speed_gap_points", abs(fast - slow)
-    users = {"metadata": {"annotations": {"cluster-viz.dev/users": "1800 /; 200 /checkout"}}}
-    cluster = machine.cluster("shop")
-    cluster.session.patch(f"{cluster.url}{INGRESSES}/shop", json=users, headers=MERGE).raise_for_status()
-    yield "shop_10x_rate_ratio", _cpu_at(machine, 1) / usual
+    _set_users(machine, "18 /; 2 /checkout")
+    yield "shop_200_to_20_ratio", usual / _cpu_at(machine, 1)
+    _set_users(machine, "1800 /; 200 /checkout")
+    yield "shop_2000_to_200_ratio", _cpu_at(machine, 1) / usual
+
+
+def _set_users(machine: Machine, users: str) -> None:
+    cluster, patch = machine.cluster("shop"), {"metadata": {"annotations": {"cluster-viz.dev/users": users}}}
+    cluster.session.patch(f"{cluster.url}{INGRESSES}/shop", json=patch, headers=MERGE).raise_for_status()
 
 
 def class_figures(machine: Machine) -> Iterator[tuple[str, float]]:

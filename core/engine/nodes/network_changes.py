@@ -7,7 +7,7 @@ from core.client.transport import WatchEvent
 from core.controllers.network.endpointfacts import HEADLESS
 from core.kube import gateways
 from core.kube.ingresses import INGRESS_CLASSES, INGRESSES
-from core.kube.objects import labels_of
+from core.kube.objects import Obj, labels_of
 from core.network.objects import POLICIES, SLICES
 from core.runtime import Disk
 from core.runtime.records import Portals, Rules
@@ -41,9 +41,17 @@ class NetworkChanges:
         return self._routes, self._names
 
     def _count(self, event: WatchEvent) -> None:
+        if event.resource == "pods" and event.type == "MODIFIED" and _routed_by(event.object) == _routed_by(event.old):
+            return
         self._routes += 1
         self._names += event.resource in OF_NAMES or HEADLESS in labels_of(event.object)
 
     def _rules_of(self, node: str) -> tuple[object, ...]:
         disk = self.disks.get(node)
         return () if disk is None else (disk.notes.get(Rules.key), disk.notes.get(Portals.key))
+
+
+def _routed_by(pod: Obj | None) -> object:
+    """Return what routes and policies read of a Pod. Its readiness acts through the EndpointSlices."""
+    status = (pod or {}).get("status") or {}
+    return pod and (labels_of(pod), status.get("podIP"), status.get("phase"))

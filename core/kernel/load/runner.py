@@ -1,7 +1,7 @@
 """Decides when steady load is solved and counted.
 
 The graph is solved right after a change, and then once a virtual second until no queue changes. In between, its rates
-hold, and only the counts are reported. None of these times depends on the clock's speed.
+hold, and only the counts are reported. A fast clock makes only the reports and the examples rarer.
 """
 
 from collections.abc import Hashable, Iterator
@@ -97,8 +97,9 @@ class SteadyLoad:
         self.examples.close_finished()
         if self._solve_at is not None and self._solve_at <= now:
             self._solve()
-        self._report_at = (now // REPORT_EVERY + 1) * REPORT_EVERY
         period = REPORT_EVERY * self.kernel.sample_period // SAMPLE_PERIOD
+        every = max(period // 2, REPORT_EVERY)
+        self._report_at = (now // every + 1) * every
         if now % period == 0 and now > self._examples_sent and not self._is_building:
             self._examples_sent = now
             self.examples.send(self.graph, period / SECOND, now // period)
