@@ -14,7 +14,7 @@ from core.dashboard.lanes import Document, Period, as_document, translate
 from core.engine.history.past import earliest
 from core.journal.effects import with_effects
 from core.journal.reading import newest
-from core.models import Cluster, Revision
+from core.models import Cluster
 from core.readmodel.hidden_components import hidden_in, is_told
 
 
@@ -33,8 +33,7 @@ def history_of(cluster: Cluster, now: float, start: float | None = None, end: fl
         start, end = incidents[-1].start, incidents[-1].end
     period = _clamped(stored, start, end)
     lanes, omitted = object_lanes(period)
-    if stored.start <= period.end:
-        lanes = component_lanes(period._replace(start=max(period.start, stored.start)), entries, hidden) + lanes
+    lanes = component_lanes(period, entries, hidden) + lanes
     start, end = period.seconds(period.start), period.seconds(period.end)
     return as_document(
         name=cluster.name,
@@ -50,11 +49,8 @@ def history_of(cluster: Cluster, now: float, start: float | None = None, end: fl
 
 
 def _clamped(stored: Period, start: float | None, end: float | None) -> Period:
-    """A copy of a cluster, such as a drill's, can have revisions from before its journal begins."""
     cluster = stored.cluster
-    kept = Revision.objects.filter(cluster=cluster, revision__gt=cluster.forgotten).order_by("revision")
-    oldest = min([stored.start, *kept.values_list("time", flat=True)[:1]])
-    first = min(stored.end, max(oldest, cluster.started + (start or 0)))
+    first = min(stored.end, max(stored.start, cluster.started + (start or 0)))
     last = stored.end if end is None else min(stored.end, max(first, cluster.started + end))
     return Period(cluster, first, last)
 

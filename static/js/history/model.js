@@ -83,8 +83,8 @@ export function zoomed([start, end], center, factor) {
 }
 
 /**
- * The lanes that changed or failed in the range, or else those that match `filter`. Failed nodes and components come first,
- * and then the groups in the order of their first change.
+ * The lanes that changed, failed or waited in the range, or those that match `filter`. A quiet range shows all.
+ * Failed nodes and components come first, and then the groups in the order of their first change.
  * @param {History[]} histories
  * @param {Range} range
  * @param {{byNode?: boolean, filter?: string, isUnfolded?: (title: string) => boolean, pinned?: Set<Lane>}} options `pinned` lanes always show
@@ -100,13 +100,20 @@ export function groupsOf(
   const brokenNodes = new Set(
     rows.filter(({ lane }) => failing.has(lane.id) && !lane.owner && lane.node).map(({ lane }) => lane.node),
   );
+  const isQuiet = !failing.size && !rows.some(({ lane }) => changesIn(lane, range).length);
   /** @type {(lane: Lane) => boolean} */
   const isWanted = (lane) => {
     const hasChanged = changesIn(lane, range).length > 0;
     if (!hasChanged && !barsOf(lane, range).length) return false;
     if (filter)
       return `${lane.kind} ${lane.name} ${lane.owner} ${lane.node}`.toLowerCase().includes(filter.toLowerCase());
-    return (hasChanged && !isRoutine(lane)) || failing.has(lane.id) || brokenNodes.has(lane.node);
+    return (
+      isQuiet ||
+      (hasChanged && !isRoutine(lane)) ||
+      failing.has(lane.id) ||
+      brokenNodes.has(lane.node) ||
+      waited(lane, range) > 0
+    );
   };
   const wanted = new Set(rows.filter(({ lane }) => pinned.has(lane) || isWanted(lane)).map(({ lane }) => lane.id));
   /** @type {Map<string, Row[]>} */

@@ -22,7 +22,7 @@ test('equal states share a bar, and a deletion ends it', () => {
   assert.deepEqual(bars, ['5-10', '10-40']);
 });
 
-test('only the filter or a failed node shows a lane that did not change', () => {
+test('the filter or a failed node shows a healthy lane that did not change', () => {
   const histories = [history(quiet, replaced)];
   assert.deepEqual(names(groupsOf(histories, RANGE, {})), [['default/web', 'replaced0']]);
   assert.deepEqual(names(groupsOf(histories, RANGE, { filter: 'QUI', byNode: true })), [['worker-1', 'quiet0']]);
@@ -30,6 +30,12 @@ test('only the filter or a failed node shows a lane that did not change', () => 
   assert.deepEqual(names(groupsOf([history(quiet, machine)], RANGE, { byNode: true })), [
     ['worker-1', 'machine0', 'quiet0'],
   ]);
+});
+
+test('a Pod that waits throughout shows, and so does everything in a quiet period', () => {
+  const stuck = pod('stuck', '', [0, 'wait']);
+  assert.deepEqual(names(groupsOf([history(replaced, stuck)], RANGE, {})), [['default/web', 'replaced0', 'stuck0']]);
+  assert.deepEqual(names(groupsOf([history(quiet)], RANGE, {})), [['default/web', 'quiet0']]);
 });
 
 test('a lane that changed in one fork shows beside that of the other', () => {
