@@ -36,12 +36,14 @@ def charts_of(period: Period, lanes: Sequence[Lane]) -> list[Chart]:
 def _traffic(period: Period) -> Iterator[Chart]:
     step = max(SECONDS_MIN, ceil((period.end - period.start) / POINTS_MAX))
     first = int(period.start)
-    for service, rows in series(period.cluster, period.start, period.end).items():
+    services = series(period.cluster, period.start, period.end)
+    counted_until = 1 + max((rows[-1][0] for rows in services.values()), default=0)  # counts arrive seconds late
+    for service, rows in services.items():
         rates: list[Point] = []
         latencies: list[Point] = []
         for start, group in groupby(rows, key=lambda row: row[0] - (row[0] - first) % step):
             _, requests, failed, millis = map(sum, zip(*group, strict=True))
-            length = min(step, int(period.end) + 1 - start)
+            length = min(step, counted_until - start)
             span = period.seconds(start), period.seconds(start + length)
             rates.append((*span, round(requests / length, 3), round(failed / length, 3)))
             latencies.append((*span, round(millis / max(requests, 1), 1), 0))

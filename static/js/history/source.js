@@ -36,7 +36,8 @@ export async function loadHistories(host, range) {
   const loaded = await Promise.all(urlsOf(host).map((url) => get(url, range ? { from: range[0], to: range[1] } : {})));
   if (!loaded.length) return inline;
   return loaded.map((history, side) => {
-    const { start = history.start, lanes = [], markers = [] } = inline[side] ?? {};
+    const { start = history.start, end, lanes = [], markers = [] } = inline[side] ?? {};
+    for (const { changes } of lanes) changes.push({ ...changes[0], at: end, state: '', tone: '', is_initial: true });
     return {
       ...history,
       start: Math.min(start, history.start),
