@@ -8,7 +8,7 @@ const toggle = document.getElementById('compare-history');
 toggle?.addEventListener('click', () => {
   element.hidden = !element.hidden;
   toggle.setAttribute('aria-pressed', String(!element.hidden));
-  element.mount();
+  element.mount().then(() => element.scrollIntoView({ block: 'nearest' }));
 });
 
 document.addEventListener('history:seek', (event) => {
