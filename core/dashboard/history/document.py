@@ -7,9 +7,9 @@ import orjson
 from core.dashboard.feed.timeline import MARKED, MARKS_MAX
 from core.dashboard.history.charts import charts_of
 from core.dashboard.history.components import component_lanes
-from core.dashboard.history.diffs import diffs_of
+from core.dashboard.history.diffs import Diff, diffs_of
 from core.dashboard.history.markers import incidents_of, markers_of
-from core.dashboard.history.objects import object_lanes
+from core.dashboard.history.objects import PAGE, object_lanes
 from core.dashboard.lanes import Document, Period, as_document, translate
 from core.engine.history.past import earliest
 from core.journal.effects import with_effects
@@ -60,7 +60,10 @@ def standalone(period: Period) -> Document:
     document = history_of(period.cluster, period.end, period.start - period.cluster.started)
     revisions = [change["revision"] for lane in document["lanes"] for change in lane["changes"] if change["revision"]]
     incidents = [each for each in document["incidents"] if document["start"] <= each["at"] <= document["end"]]
-    return document | {"incidents": incidents, "diffs": diffs_of(period.cluster, revisions, is_shared=True)}
+    diffs: dict[str, Diff] = {}
+    for first in range(0, len(revisions), PAGE):
+        diffs |= diffs_of(period.cluster, revisions[first : first + PAGE], is_shared=True)
+    return document | {"incidents": incidents, "diffs": diffs}
 
 
 def translated(document: Document) -> Document:

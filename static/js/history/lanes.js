@@ -82,10 +82,11 @@ export function arrows(selection, { causes, effects }, rows, range) {
   const isDrawn = ({ lane, change }) => rows.has(lane) && isWithin(change.at, range);
   /** @type {(one: Selection) => number[]} */
   const pointOf = ({ lane, change }) => {
-    const track = /** @type {HTMLElement} */ (rows.get(lane)?.lastElementChild);
+    const row = /** @type {HTMLElement} */ (rows.get(lane));
+    const track = /** @type {HTMLElement} */ (row.lastElementChild);
     return [
       track.offsetLeft + (track.offsetWidth * percentOf(change.at, range)) / 100,
-      track.offsetTop + track.offsetHeight / 2,
+      row.offsetTop + track.offsetTop + track.offsetHeight / 2,
     ];
   };
   /** @type {(from: number[], to: number[], kind: string) => SVGElement} */
