@@ -93,7 +93,7 @@ bench: setup ## run the benchmarks (all, or FIGURES="…"), compare them with th
 bench-ui: setup ## benchmark the dashboard in a browser: frame rate, CPU per frame, key echo, first paint and page size
 	@$(PY) -m bench event_to_pixel_p99_ms fps cpu_ms_per_frame fps_20_nodes cpu_ms_per_frame_20_nodes first_paint_1000_nodes_s page_kib \
 	  fps_20_nodes_overview cpu_ms_per_frame_20_nodes_overview key_echo_p95_frames \
-	  prediction_s pictures_100_cpu_percent scrub_max_ms fork_demo_s reset_demo_s
+	  prediction_s pictures_100_cpu_percent scrub_max_ms fork_demo_s reset_demo_s history_open_s recording_shop_mb
 
 bench-class: setup ## benchmark a class of STUDENTS (40) that start a rollout at once, their drills, a gradebook, and the time to wake a cluster
 	@STUDENTS=$(or $(STUDENTS),40) $(PY) -m bench wake_s class_join_s class_api_p95_ms class_event_to_browser_p95_ms class_verdict_p95_ms class_console_s class_rollout_s class_rss_mib gradebook_s drill_open_s drill_verdict_s drill_verdicts_together_s

@@ -16,6 +16,7 @@ from bench import (
     custom_resources,
     drills,
     gradebook,
+    history,
     layouts,
     looking,
     pods,
@@ -65,7 +66,8 @@ SHOP = {
     "shop_speed_gap_points",
 }
 REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
-PLAIN = (set(BUDGETS) - SHOP - SHOP_CLASS - REAL_SERVER).difference(
+HISTORY, RECORDING = {"history_open_s"}, {"recording_shop_mb"}
+PLAIN = (set(BUDGETS) - HISTORY - RECORDING - SHOP - SHOP_CLASS - REAL_SERVER).difference(
     SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, WAKE, CUSTOM
 )
 MANY_CLUSTERS, MANY_NODES = 40, 5
@@ -79,6 +81,8 @@ def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]
         (PLAIN, (), _figures),
         (SEEN, (), lambda machine: browser.figures(machine, wanted)),
         (LOOKING, (), looking.figures),
+        (HISTORY, ("--no-demo",), history.open_figures),
+        (RECORDING, ("--no-demo",), history.recording_figures),
         (BIG, ("--no-demo",), _big_figures),
         (RESTART, (), lambda machine: [("restart_ready_s", restarting.ready_seconds(machine))]),
         (COPYING, (), copying.figures),
