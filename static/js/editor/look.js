@@ -28,7 +28,7 @@ const text = HighlightStyle.define([
   { tag: tags.definition(tags.propertyName), color: 'var(--api)' },
   { tag: tags.keyword, color: 'var(--api)' },
   { tag: [tags.string, tags.content], color: 'var(--ok)' },
-  { tag: [tags.number, tags.bool, tags.null], color: 'var(--etcd)' },
+  { tag: [tags.number, tags.bool, tags.null], color: 'var(--brand)' },
   { tag: tags.comment, color: 'var(--mute)' },
   { tag: [tags.separator, tags.punctuation, tags.meta], color: 'var(--mute)' },
 ]);

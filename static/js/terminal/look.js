@@ -2,8 +2,8 @@
 
 const NAMES = {
   background: '--panel', foreground: '--ink', cursor: '--ink', cursorAccent: '--panel', selectionBackground: '--line',
-  blue: '--api', green: '--ok', red: '--bad', yellow: '--etcd', magenta: '--ctl', cyan: '--make', black: '--ink', white: '--mute',
-  brightBlue: '--api', brightGreen: '--ok', brightRed: '--bad', brightYellow: '--etcd', brightMagenta: '--ctl', brightCyan: '--make',
+  blue: '--api', green: '--ok', red: '--bad', yellow: '--brand', magenta: '--ctl', cyan: '--make', black: '--ink', white: '--mute',
+  brightBlue: '--api', brightGreen: '--ok', brightRed: '--bad', brightYellow: '--brand', brightMagenta: '--ctl', brightCyan: '--make',
   brightBlack: '--mute', brightWhite: '--ink',
 };
 
