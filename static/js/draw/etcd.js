@@ -88,7 +88,7 @@ function drawWires(pen, state, plan) {
       const follows = [a, b].includes(state.leader) && members[i].state === STATES.RUNNING && members[k].state === STATES.RUNNING;
       const kind = isCut ? 'cut' : wireClass(state, a, b, follows ? 'raft' : '');
       if (!kind) continue;
-      const from = b === state.leader ? b : a;
+      const from = b === state.leader && kind === 'raft' ? b : a; // a faulty link keeps its curve when the leader changes
       const curve = route(plan, from, from === a ? b : a);
       pen.path(`wire-${a}-${b}`, pathData(curve), `wire ${kind}`);
       if (isCut) pen.text(`cut-${a}-${b}`, (curve[2] + curve[4]) / 2, (curve[3] + curve[5]) / 2 + 4, '✕', 'sign middle tone-bad');
