@@ -1,4 +1,4 @@
-// The spotlight dims the diagram around a few subjects, for as long as the pointer or a playback points at them.
+// The spotlight outlines a few subjects, for as long as the pointer or a playback points at them. A playback also dims the rest.
 //
 //   light(['pod/default/web-0', 'service/default/web']);   …   dim();
 //
@@ -37,6 +37,7 @@ function moveSpotlight() {
   const found = spotsOf([...requests.values()].at(-1) ?? [], veil);
   veil.dataset.on = String(found.length > 0);
   if (!found.length) return; // it fades with the spots it had
+  veil.dataset.by = [...requests.keys()].at(-1);
   veil.querySelector('mask').replaceChildren(shape({ x: 0, y: 0, width: '100%', height: '100%' }, 'dark'), ...found.map((spot) => shape(spot, 'lit')));
   veil.querySelector('g').replaceChildren(...found.map((spot) => shape(spot, 'rim')));
 }
