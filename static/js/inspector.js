@@ -127,6 +127,7 @@ export class Inspector {
 
   /** The clicked thing stays outlined while it is open. */
   mark() {
+    document.dispatchEvent(new CustomEvent('diagram:select', { detail: this.subject }));
     for (const element of document.querySelectorAll('.hit.open')) element.classList.remove('open');
     if (!this.subject) return;
     for (const element of document.querySelectorAll(`[data-inspect="${CSS.escape(this.subject)}"]`)) element.classList.add('open');

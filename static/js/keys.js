@@ -33,9 +33,13 @@ export function rove(svg) {
 }
 
 export function listenInPicture(svg, open) {
+  const activate = (hit) => {
+    if (hit.dataset.folds) document.dispatchEvent(new CustomEvent('diagram:fold', { detail: hit.dataset.folds }));
+    else open(hit.dataset.inspect ?? hit.dataset.opens, hit);
+  };
   svg.addEventListener('click', (event) => {
     const hit = event.target.closest('.hit, [data-opens]'); // some things have a second place, for the pointer only
-    if (hit) open(hit.dataset.inspect ?? hit.dataset.opens, hit);
+    if (hit && !(hit.dataset.folds && event.detail > 1)) activate(hit);
   });
   svg.addEventListener('focusin', (event) => {
     const hit = event.target.closest('.hit');
@@ -50,7 +54,7 @@ export function listenInPicture(svg, open) {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
       event.stopPropagation();
-      open(hit.dataset.inspect, hit);
+      activate(hit);
     } else if (DIRECTIONS[event.key]) {
       event.preventDefault();
       const others = [...svg.querySelectorAll('.hit')].filter((one) => one !== hit).map(centre);

@@ -36,7 +36,7 @@ export function layout(state, width, height, view = WHOLE) {
   const { boxes, ...nodes } = layoutNodes(state, rooms.area, { zoom: view.zoom, seen, layers: view.layers });
   const tour = [['etcd'], ['apiserver'], ['controllers', 'scheduler'], ['area'], ['workloads', 'services', 'volumes']];
   return {
-    ...rooms, ...nodes, level: 'internals', width, height: high, nodes: boxes, seen, isWired: !nodes.isFar && nodeNames(state).length <= WIRED,
+    ...rooms, ...nodes, level: 'internals', selected: view.selected, width, height: high, nodes: boxes, seen, isWired: !nodes.isFar && nodeNames(state).length <= WIRED,
     ring: rooms.etcd && layoutRing(state.members, rooms.etcd), stages: rooms.apiserver && layoutStages(rooms.apiserver),
     tour: tour.map((names) => names.map((name) => rooms[name]).filter(Boolean)),
   };

@@ -23,5 +23,5 @@ export function setLevel(name) {
 export function initialLevel(query, remembered, isScripted) {
   if (LEVELS.includes(query.get('level'))) return query.get('level');
   if (isScripted || query.has('zoom') || query.has('hide')) return 'internals';
-  return LEVELS.includes(remembered) ? remembered : 'overview';
+  return LEVELS.includes(remembered) ? remembered : 'components';
 }

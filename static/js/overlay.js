@@ -2,7 +2,7 @@
 import { paintRequests } from './draw/requests.js';
 import { onOneWire } from './flows.js';
 import { beside, boxOf, touch } from './labels.js';
-import { along, pathData, route } from './ways.js';
+import { along, pathData, route, tailOf } from './ways.js';
 
 const TONES = { ask: 'api', store: 'etcd', raft: 'etcd', watch: 'watch', packet: 'net' }; // kind of hop → colour
 const SIZES = { watch: 3.6, packet: 6 };
@@ -71,7 +71,7 @@ export class Overlay {
     const { spots = [], clear, taken } = this.plan.ring ?? {};
     const room = spots.some((spot) => spot.name === to) ? clear : null;
     for (const word of words) {
-      const spot = beside(curve, widthOf(word), spots, room, room ? taken : []);
+      const spot = beside(curve, widthOf(word), spots, room, room ? taken : cardsOf(this.plan));
       if (spot) return { curve, word, spot };
     }
     return { curve };
@@ -85,7 +85,7 @@ export class Overlay {
     const t = ease(Math.min(1, dot.progress)) * (dot.lost ? LOST : 1);
     context.globalAlpha = Math.min(1, dot.progress * 8, (1.3 - dot.progress) * 4);
     const head = along(curve, t);
-    const tail = along(curve, Math.max(0, t - TAIL));
+    const tail = along(curve, Math.max(0, t - tailOf(curve, TAIL)));
     this.paintTrail(tail, head, colour);
     if (dot.refused) this.paintCross(head, colour);
     else this.paintHead(head, Math.atan2(head[1] - tail[1], head[0] - tail[0]), SIZES[dot.kind] ?? SIZE, colour);
@@ -150,6 +150,12 @@ export class Overlay {
     context.strokeText(label, x, y);
     context.fillText(label, x, y);
   }
+}
+
+/** What a label must not cover at Overview and Components. */
+function cardsOf({ control, title, fold, machines, client, etcd, apiserver, scheduler, controllers, area, strips }) {
+  const boxes = control ? [title, machines?.names.length && fold, client, etcd, apiserver, scheduler, controllers, area, ...strips] : [];
+  return boxes.filter(Boolean).map(({ x, y, w, h }) => ({ left: x, right: x + w, top: y, bottom: y + h }));
 }
 
 const widthOf = (word) => word.length * LETTER; // measuring would make the browser recalculate the page's styles

@@ -1,4 +1,5 @@
 // Everything that is drawn, in one place. Given a state and the time, it draws what looks different; it keeps nothing of the cluster.
+import { DiagramFocus } from './diagram-focus.js';
 import { isCrowd } from './draw/crowd.js';
 import { Stage } from './draw/stage.js';
 import { rove } from './keys.js';
@@ -9,6 +10,7 @@ import { WHOLE } from './layout.js';
 import { changed } from './model/regions.js';
 import { Overlay } from './overlay.js';
 import { leavesControlPlane } from './places.js';
+import { bindQuickAction } from './quick-action.js';
 import { Bar } from './bar.js';
 import { offerFirstCommand } from './first-command.js';
 import { veil } from './fog.js';
@@ -37,6 +39,11 @@ export class Picture {
     this.postponed = []; // regions outside the diagram that wait for the next frame
     this.size = null; // [width, height, pixels of the screen for each of the picture's]
     this.view = WHOLE; // how one looks at it (see view.js)
+    this.traffic = undefined; // the recent requests (see model/traffic-summary.js)
+    this.requestRedraw = () => {}; // play.js, which owns the frames, replaces it
+    this.focus = new DiagramFocus(this.room, () => this.requestRedraw());
+    const action = document.getElementById('quick-action'); // absent for a read-only visitor
+    if (action) bindQuickAction(action, this.viewport);
   }
 
   get scale() {
@@ -66,7 +73,8 @@ export class Picture {
     this.postponed = ['health', 'top', 'story'].filter((name) => !regions || regions.has(name));
     if (!regions || !isCrowd(state)) this.drawSurroundings(); // first: it measures, and would wait for all that was changed before
     if (this.isShown) {
-      this.stage.draw(state, this.size, now, regions, { ...this.view, level: level() });
+      this.stage.draw(state, this.size, now, regions, { ...this.view, ...this.focus.view, traffic: this.traffic, level: level() });
+      this.focus.keepStep(this.stage.plan.bestStep);
       this.cover();
       rove(this.stage.svg);
       veil(state);
@@ -119,6 +127,7 @@ export class Picture {
     const best = this.isShown ? scale(state, width, height, typeFor(innerHeight, isBig), level()) : 1;
     if (pane === this.pane && best >= this.scale) return;
     this.pane = pane;
+    this.focus.forgetStep();
     this.size = [Math.round(width / best), Math.round(height / best), best];
     this.isBarFitted = false;
     this.forget();
@@ -151,7 +160,7 @@ export class Picture {
   }
 
   get layers() {
-    return this.room.querySelectorAll(':scope > svg, #drawing > *');
+    return this.room.querySelectorAll(':scope > svg, #drawing > :is(svg, canvas)');
   }
 
   /** Shift and stretch what is drawn as if one looked at it so, until it is drawn anew. */

@@ -4,6 +4,7 @@ import { isCrowd } from './draw/crowd.js';
 import { virtualNow } from './model/clock.js';
 import { isTicking } from './model/etcd.js';
 import { fromSnapshot, reduceAll } from './model/state.js';
+import { summarizeTraffic } from './model/traffic-summary.js';
 import { Pace } from './pace.js';
 import { Traffic } from './traffic.js';
 
@@ -13,6 +14,7 @@ export class Play {
   /** `link`: {isLive(), known(wall)}, whether the server speaks and up to when it was heard; `told()` is called after changes. */
   constructor(picture, link, told) {
     this.picture = picture;
+    picture.requestRedraw = () => this.redraw('nodes');
     this.link = link;
     this.told = told;
     this.director = new Director(performance.now());
@@ -50,6 +52,7 @@ export class Play {
   /** Draw these regions anew, or everything. */
   redraw(...regions) {
     if (!regions.length) this.pace.hurry();
+    if (this.state && (!regions.length || regions.includes('nodes'))) this.picture.traffic = summarizeTraffic(this.traffic.entries, this.now(performance.now()).time);
     this.picture.forget(...regions);
     this.go();
   }

@@ -19,6 +19,7 @@ let isRevealed = true;
 export function present({ level = '', highlight = [] }) {
   patterns = highlight;
   isRevealed = !highlight.length;
+  document.dispatchEvent(new CustomEvent('diagram:highlight', { detail: highlight }));
   setLevel(level);
   draw();
 }

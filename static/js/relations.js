@@ -52,7 +52,7 @@ export class Relations {
   /** What the picture has no room to write. */
   name(at) {
     const says = at.dataset.says ?? '';
-    if (!says || (at.classList.contains('head') && !at.textContent.includes('…'))) return;
+    if (!says || (at.matches('.head, [data-fault-verb]') && !at.textContent.includes('…'))) return;
     this.tip.textContent = says;
     this.tip.hidden = false;
     const [thing, own] = [at, this.tip].map((one) => one.getBoundingClientRect());

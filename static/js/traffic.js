@@ -57,11 +57,11 @@ const isVisible = (dot, wall) => wall < dot.at + dot.flight * (dot.outcome === '
 
 /** One dot for each request. The paths take turns, because an entry does not record the order of its requests. */
 function dotsOf(paths, wall, flight) {
-  const all = paths.flatMap(([client, , pod, outcome, requests]) => Array.from({ length: requests }, (_, i) => ({ client, pod, outcome, flight, turn: (i + 0.5) / requests })));
+  const all = paths.flatMap(([client, service, pod, outcome, requests]) => Array.from({ length: requests }, (_, i) => ({ client, service, pod, outcome, flight, turn: (i + 0.5) / requests })));
   return all.sort((a, b) => a.turn - b.turn).map(({ turn, ...dot }, i) => ({ ...dot, at: wall + (i * SPREAD) / all.length }));
 }
 
-/** Requests per virtual second in the `window` before the newest entry: [{client, pod, outcome, rate}]. None if that entry is old. */
+/** Requests per virtual second in the `window` before the newest entry: [{client, service, pod, outcome, rate}]. None if that entry is old. */
 export function rates(entries, time, window) {
   const recent = entries.filter(({ end }) => end > entries.at(-1).end - window);
   if (!recent.length || time - recent.at(-1).end > window) return [];
@@ -69,9 +69,9 @@ export function rates(entries, time, window) {
   const counted = elapsed >= 1 ? recent.slice(1) : recent;
   const seconds = elapsed >= 1 ? elapsed : Math.max(1, Math.ceil(recent.at(-1).end - recent[0].start));
   const sums = new Map();
-  for (const [client, , pod, outcome, requests] of counted.flatMap((entry) => entry.paths)) {
-    const key = [client, pod, outcome].join(' ');
-    sums.set(key, { client, pod, outcome, rate: (sums.get(key)?.rate ?? 0) + requests / seconds });
+  for (const [client, service, pod, outcome, requests] of counted.flatMap((entry) => entry.paths)) {
+    const key = [client, service, pod, outcome].join(' ');
+    sums.set(key, { client, service, pod, outcome, rate: (sums.get(key)?.rate ?? 0) + requests / seconds });
   }
   return [...sums.keys()].sort().map((key) => sums.get(key));
 }

@@ -65,7 +65,7 @@ const INSIDE = {
   rules: ({ x, y, w, h }) => ({ x: x + w * 0.83, y: y + h - 9 }),
   proxy: ({ x, y, w, h }) => ({ x: x + w * 0.83, y: y + Math.min(h / 2, NODE_DOOR) }),
   pod: ({ x, y, w, h, pods }, key) => {
-    const pod = pods.find((one) => one.key === key);
+    const pod = pods.find((one) => one.key === key || one.keys?.includes(key));
     return pod ? { x: pod.x + pod.w / 2, y: pod.y + pod.h / 2 } : { x: x + w / 2, y: y + h / 2 };
   },
 };
@@ -125,6 +125,9 @@ export function along(curve, t) {
   for (; i < segments.length - 1 && left > lengths[i]; i += 1) left -= lengths[i];
   return onSegment(segments[i], left / lengths[i]);
 }
+
+/** The part of a curve that a dot's straight trail covers. It is short on a curve with corners, which it would cut. */
+export const tailOf = (curve, usual) => (curve.length > 8 ? usual / 4 : usual);
 
 function onSegment([x0, y0, x1, y1, x2, y2, x3, y3], t) {
   const u = 1 - t;

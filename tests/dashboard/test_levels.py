@@ -36,23 +36,24 @@ def choose(page: Page, level: str) -> None:
     expect(page.locator(DRAWN[level]).first).to_be_visible()
 
 
-def test_a_new_visitor_starts_at_overview_and_every_level_fits(machine: Machine, browser: Browser) -> None:
+def test_a_new_visitor_starts_at_components_and_every_level_fits(machine: Machine, browser: Browser) -> None:
     demo, address = machine.cluster("demo"), f"http://127.0.0.1:{machine.port}/clusters/demo/"
     eventually(lambda: len(demo.ready_pods()) == 4)
     page = browser.new_page(viewport=VIEWPORTS["laptop"])
     page.add_init_script(NEW_VISITOR)
     page.goto(address)
-    expect(page.locator(DRAWN["Overview"])).to_be_visible()
+    expect(page.locator(DRAWN["Components"])).to_be_visible()
     for pod in demo.pods():
         expect(page.locator("#picture .pod", has_text=pod["metadata"]["name"])).to_contain_text("Running")
-    expect(page.locator("#picture .part")).to_have_count(0)
+    expect(page.locator("#picture .part", has_text="kubelet")).to_have_count(3)
     expect(page.locator("#first-command")).to_be_hidden()
     assert violations(page, "#stage") == []
 
-    page.keyboard.press("v")
-    expect(page).to_have_url(re.compile("level=components"))
+    page.keyboard.press("V")
+    expect(page).to_have_url(re.compile("level=overview"))
     page.goto(address)
-    expect(page.locator("#picture .part", has_text="kubelet")).to_have_count(3)
+    expect(page.locator(DRAWN["Overview"])).to_be_visible()
+    expect(page.locator("#picture .part")).to_have_count(0)
     assert violations(page, "#stage") == []
 
     for level in ("Internals", "Components", "Overview"):

@@ -110,7 +110,7 @@ def node_failure() -> Recording:
     take.run(3.4)
     take.break_("kill", "node/worker-2")
     take.run(0.1)
-    take.say("**worker-2 loses power.** Requests to its Pods time out.", "node/worker-2", shows="stopped")
+    take.say("**worker-2 loses power.** Requests to its Pods time out.", "node/worker-2", shows="powered off")
     take.run(3.6)
     take.say("Its heartbeats are missing. The control plane waits **50 seconds**.", "node/worker-2")
     take.set_speed(10)

@@ -26,7 +26,7 @@ from core.kube.quantities import milli, whole
 from core.kube.storage import phase_of as volume_phase
 from core.kube.times import parse_timestamp
 from core.kube.unknown_images import UNKNOWN_IMAGE
-from core.kube.wellknown import NODE_LEASES, SERVICE_NAME
+from core.kube.wellknown import NODE_LEASES, SERVICE_NAME, ZONE
 
 Compact = dict[str, Any]
 
@@ -60,6 +60,7 @@ def node(obj: Obj) -> Compact:
     status = obj.get("status", {})
     ready = condition(obj, "Ready") or {}
     room = status.get("allocatable") or status.get("capacity") or {}
+    zone = (obj["metadata"].get("labels") or {}).get(ZONE)
     return {
         "word": word_of(obj),
         "since": seconds(ready.get("lastTransitionTime")),
@@ -69,6 +70,7 @@ def node(obj: Obj) -> Compact:
         "mem": whole(room.get("memory", "0")),
         "pods": whole(room.get("pods", "0")),
         "warn_at": node_deadline(obj),
+        **({"zone": zone} if zone else {}),
     }
 
 

@@ -1,21 +1,21 @@
 // The control plane at Overview and Components.
 import { ROLES, STATES } from '../events.gen.js';
-import { tr } from '../language.js';
-import { ETCD_LABEL } from '../layout/control-plane.js';
+import { tr, trn } from '../language.js';
+import { ETCD_CAPTION, ETCD_LABEL } from '../layout/control-plane.js';
 import { CORNER } from '../layout/rhythm.js';
 import { actingState, cutFrom, failureOf, processes } from '../model/components.js';
 import { quorum } from '../model/etcd.js';
 import { impairmentOf } from '../model/links.js';
 import { worded } from '../words.js';
-import { drawCaption, drawIcon } from './cards.js';
+import { drawCaption, drawIcon, faultAttributes } from './cards.js';
 import { fit, width } from './letters.js';
 import { roleOf } from './member.js';
 
 const TITLE = tr('Control plane');
 const PROCESSES = [
-  { kind: 'apiserver', place: 'apiserver', name: tr('API server'), purpose: tr('handles every request'), colour: 'api' },
-  { kind: 'scheduler', place: 'scheduler', name: tr('Scheduler'), purpose: tr('assigns Pods to nodes'), colour: 'sch' },
-  { kind: 'controller-manager', place: 'controllers', name: tr('Controller manager'), purpose: tr('runs the controllers'), colour: 'ctl' },
+  { kind: 'apiserver', place: 'apiserver', name: tr('API server'), purpose: tr('handles every request') },
+  { kind: 'scheduler', place: 'scheduler', name: tr('Scheduler'), purpose: tr('assigns Pods to nodes') },
+  { kind: 'controller-manager', place: 'controllers', name: tr('Controller manager'), purpose: tr('runs the controllers') },
 ];
 
 function stateOf(state, kind) {
@@ -42,68 +42,94 @@ export function summary(state) {
 }
 
 /** Overview: one box, which opens the panel of the API server, and the clients beside it. */
-export function drawControlPlane(pen, state, { control, title, client }) {
+export function drawControlPlane(pen, state, plan) {
+  const { control, title, client } = plan;
   const { notes, tone } = summary(state);
-  pen.rect('room', control.x, control.y, control.w, control.h, CORNER.room, tone === 'bad' ? 'room broken' : 'room control-plane');
+  pen.rect('room', control.x, control.y, control.w, control.h, CORNER.card, tone === 'bad' ? 'room broken failing' : 'room control-plane');
   pen.button('open', 'apiserver/', tr('opens the API server'), 'head', (inside) => {
     const y = title.y + title.h / 2;
     inside.rect('area', title.x + 6, title.y + 6, title.w - 12, title.h - 12, CORNER.card, 'area');
     drawIcon(inside, 'control-plane', title.x + 14, y, 26, 'api');
     drawCaption(inside, { x: title.x + 50, y, room: title.w - 58 }, TITLE, notes, tone, 'big strong');
   }, { 'data-contains': 'scheduler/ controllers/' });
+  drawFoldedNodes(pen, state, plan);
   if (!client) return;
   pen.group('client', {}, (inside) => {
-    inside.rect('room', client.x, client.y, client.w, client.h, CORNER.room, 'room');
+    inside.rect('room', client.x, client.y, client.w, client.h, CORNER.card, 'room');
     drawIcon(inside, 'client', client.x + 12, client.y + client.h / 2, 20, 'plain');
     drawCaption(inside, { x: client.x + 40, y: client.y + client.h / 2, room: client.w - 44 }, 'kubectl', [tr('and other clients'), tr('and others')]);
   });
 }
 
-/** Components: the box with its title and the clients on its edge, and a card for each process but etcd. */
-export function drawProcesses(pen, state, plan) {
-  const { control, title, client } = plan;
-  pen.rect('room', control.x, control.y, control.w, control.h, CORNER.room, 'room control-plane');
-  pen.group('title', {}, (inside) => {
-    inside.rect('room', title.x, title.y, width(TITLE, 'strong') + 44, title.h, title.h / 2, 'room control-plane');
-    drawIcon(inside, 'control-plane', title.x + 9, title.y + title.h / 2, 16, 'api');
-    inside.text('name', title.x + 31, title.y + 16, TITLE, 'strong');
-  });
-  pen.rect('client', client.x, client.y, client.w, client.h, client.h / 2, 'room');
-  pen.text('client-word', client.x + client.w / 2, client.y + 14, tr('clients'), 'small middle');
-  for (const process of PROCESSES) drawProcess(pen, state, process, plan[process.place]);
+/** The button that stands for the healthy control plane nodes, if the pane has no room for them. */
+function drawFoldedNodes(pen, state, { machines, fold: { x, y, w, h } }) {
+  if (!machines?.names.length) return;
+  const { names, isExpanded } = machines;
+  const nodes = trn('{count} node', '{count} nodes', names.length);
+  const pods = trn('{count} system Pod', '{count} system Pods', names.flatMap((name) => state.placed.get(name) ?? []).length);
+  const label = fit([`${nodes} Ready, ${pods}`, `${nodes} Ready`, nodes], w - 24, 'small');
+  const attributes = { 'data-folds': 'control-plane', 'aria-expanded': String(isExpanded), 'data-contains': isExpanded ? null : names.map((name) => `node/${name}`).join(' ') };
+  pen.group('folded', {}, (group) => group.button('nodes', null, names.join(', '), 'folded-nodes', (inside) => {
+    inside.rect('area', x, y, width(label, 'small') + 24, h, CORNER.chip, 'area');
+    inside.path('arrow', isExpanded ? `M${x + 5} ${y + h / 2 + 2}l4 -4l4 4` : `M${x + 7} ${y + h / 2 - 4}l4 4l-4 4`, 'glyph');
+    inside.text('label', x + 18, y + h / 2 + 4.5, label, 'small mute');
+  }, attributes));
 }
 
-function drawProcess(pen, state, { kind, place, name, purpose, colour }, { x, y, w, h }) {
+/** Components: the box with its title and the clients, and a card for each process but etcd. */
+export function drawProcesses(pen, state, plan) {
+  const { control, title, client } = plan;
+  pen.rect('room', control.x, control.y, control.w, control.h, CORNER.card, 'room control-plane');
+  pen.text('title', title.x, title.y + title.h / 2 + 4.5, TITLE, 'strong');
+  pen.rect('client', client.x, client.y, client.w, client.h, client.h / 2, 'card');
+  pen.text('client-word', client.x + client.w / 2, client.y + 12.5, tr('clients'), 'small mute middle');
+  for (const process of PROCESSES) drawProcess(pen, state, process, plan[process.place]);
+  drawFoldedNodes(pen, state, plan);
+}
+
+/** What a process does, or what is wrong with it: {notes, tone}. */
+function processStatus(state, { kind, purpose }) {
   const up = stateOf(state, kind);
+  if (up !== STATES.RUNNING) return { notes: [worded(up)], tone: 'bad' };
+  const blocked = writeProblem(state);
+  if (blocked && kind === 'apiserver') return { notes: blocked, tone: 'bad' };
+  if (!state.quorum || stateOf(state, 'apiserver') !== STATES.RUNNING) return { notes: [tr('cannot write'), tr('waiting')], tone: 'wait' };
+  const { length: total } = processes(state, kind);
+  const { length: running } = processes(state, kind).filter((row) => row.state === STATES.RUNNING);
+  if (total === 1) return { notes: [purpose, worded(up)], tone: 'mute' };
+  return { notes: [tr('{running} of {total} running', { running, total }), `${running} / ${total}`], tone: running < total ? 'wait' : 'mute' };
+}
+
+const TWO_LINES = 36; // the least height of a card with its status below its name
+
+function drawProcess(pen, state, process, { x, y, w, h }) {
+  const { kind, place, name } = process;
+  const up = stateOf(state, kind);
+  const { notes, tone } = processStatus(state, process);
   const all = processes(state, kind);
-  const running = all.filter((row) => row.state === STATES.RUNNING).length;
-  const blocked = kind === 'apiserver' && writeProblem(state);
-  const [notes, tone] = up !== STATES.RUNNING ? [worded(up), 'bad']
-    : blocked ? [blocked, 'bad']
-      : all.length > 1 ? [tr('{running} of {total} running', { running, total: all.length }), running < all.length ? 'wait' : 'mute']
-        : [[purpose, worded(up)], 'mute'];
-  const left = width(name, 'strong') + 44 <= w ? 37 : 10;
-  pen.button(place, `${place}/`, worded(up), `process ${colour} ${up}`, (inside) => {
-    inside.rect('card', x, y, w, h, CORNER.card, 'card');
-    if (left > 10) drawIcon(inside, kind, x + 10, y + h / 2, 19, colour);
-    drawCaption(inside, { x: x + left, y: y + h / 2, room: w - left - 5 }, name, notes, tone);
-  });
+  const font = w < 230 && kind !== 'apiserver' ? 'small strong' : 'strong';
+  const style = tone === 'mute' ? 'small mute' : `small strong tone-${tone}`;
+  pen.button(place, `${place}/`, worded(up), `process ${up}${tone === 'bad' ? ' failing' : ''}`, (inside) => {
+    inside.rect('card', x, y, w, h, CORNER.chip, 'card');
+    if (h >= TWO_LINES) return drawCaption(inside, { x: x + 9, y: y + h / 2, room: w - 13 }, name, notes, tone, font);
+    inside.text('name', x + 9, y + h / 2 + 4.5, name, font);
+    return inside.text('note', x + w - 8, y + h / 2 + 4.5, fit(notes, w - 21 - width(name, font), style), `${style} end`);
+  }, faultAttributes(state, all.length === 1 && all[0]));
 }
 
 /** etcd inside the control plane: its quorum, and its members. */
 export function drawEtcdCard(pen, state, plan) {
   const { x, y, w, h } = plan.etcd;
   const gauge = quorum(state);
-  const tone = gauge.tone === 'ok' ? 'mute' : gauge.tone;
-  const counts = gauge.fog ? [gauge.say, tr('hidden')] : [gauge.say, gauge.say.split(':')[0], `${gauge.together} / ${gauge.total}`];
+  const tone = gauge.tone === 'ok' || (gauge.total === 1 && state.quorum) ? 'mute' : gauge.tone;
+  const counts = gauge.fog ? [tr('hidden')] : [gauge.say.split(':')[0], `${gauge.together} / ${gauge.total}`];
   const isSmall = plan.level === 'overview';
-  pen.rect('room', x, y, w, h, CORNER.card, `room etcd-card${gauge.tone === 'bad' ? ' broken' : ''}`);
-  pen.button('open', 'etcd/', tr('quorum and failure tolerance'), 'head', (inside) => {
-    inside.rect('area', x + 2, y + 2, isSmall ? ETCD_LABEL - 4 : w - 4, isSmall ? 38 : 24, CORNER.chip, 'area');
-    drawIcon(inside, 'etcd', x + 8, y + (isSmall ? 21 : 14), 16, 'etcd');
-    if (isSmall) return drawCaption(inside, { x: x + 30, y: y + 21, room: ETCD_LABEL - 32 }, 'etcd', counts.slice(1), tone);
-    inside.text('name', x + 30, y + 18, 'etcd', 'strong');
-    return inside.text('note', x + w - 10, y + 18, fit(counts, w - 80, 'small'), `small end tone-${tone}`);
+  pen.rect('room', x, y, w, h, CORNER.card, `room etcd-card${gauge.tone === 'bad' ? ' broken failing' : ''}`);
+  pen.button('open', 'etcd/', `${tr('quorum and failure tolerance')}: ${gauge.say}`, 'head', (inside) => {
+    const [left, right, middle] = isSmall ? [30, ETCD_LABEL, y + 21] : [10, ETCD_CAPTION, y + h / 2];
+    inside.rect('area', x + 2, middle - 19, right - 4, 38, CORNER.chip, 'area');
+    if (isSmall) drawIcon(inside, 'etcd', x + 8, middle, 16, 'etcd');
+    drawCaption(inside, { x: x + left, y: middle, room: right - left - 2 }, 'etcd', counts, tone);
   });
   for (const spot of gauge.fog ? [] : plan.members) drawMember(pen, state, state.members.find(({ name }) => name === spot.name), spot, isSmall);
 }
@@ -129,9 +155,10 @@ function drawMember(pen, state, member, { x, y, r, cell }, isSmall) {
   const style = tone === 'mute' ? 'small mute' : `small strong tone-${tone}`;
   pen.button(member.name, `member/${member.name}`, tr('etcd member, {role}', { role: worded(role) }), `member ${isUp ? role : 'down'} ${member.state}`, (inside) => {
     inside.rect('area', cell.x, cell.y, cell.w, cell.h - 1, CORNER.chip, 'area');
-    inside.circle('disc', x, y, r, 'disc');
+    if (isSmall) inside.circle('disc', x, y, r, 'disc');
+    else inside.rect('disc', x - 28, y - r, 56, 2 * r, r, 'disc');
     const [left, align] = isSmall ? [x + r + 5, ''] : [x, ' middle'];
     inside.text('name', left, y + (isSmall && words[0] ? -2 : 4.5), member.name, `small strong${isSmall ? '' : ' sign'}${align}`);
     inside.text('role', left, isSmall ? y + 11.5 : y + r + 13.5, fit(words, isSmall ? cell.x + cell.w + 3 - left : cell.w - 2, style), style + align);
-  });
+  }, faultAttributes(state, member));
 }

@@ -54,17 +54,5 @@ export function fit(texts, room, classes = '') {
   return `${cut.trimEnd()}…`;
 }
 
-/** `text` as lines that fit into `room` pixels. A line ends after a hyphen or a dot where it can. Nothing is left out. */
-export function wrap(text, room, classes = '') {
-  if (width(text, classes) <= room) return [text];
-  const pieces = text.split(/(?<=[-.])/).flatMap((piece) => (width(piece, classes) <= room ? [piece] : [...piece]));
-  const lines = [];
-  for (const piece of pieces) {
-    if (lines.length && width(lines.at(-1) + piece, classes) <= room) lines.push(lines.pop() + piece);
-    else lines.push(piece);
-  }
-  return lines;
-}
-
 /** The width of the widest of these texts. */
 export const widest = (texts, classes = '') => texts.reduce((most, text) => Math.max(most, width(text, classes)), 0);

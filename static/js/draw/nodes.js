@@ -191,7 +191,7 @@ function drawPartMarks(pen, state, spot, facts) {
 }
 
 /** A part's dot, or the sign of what is wrong with it. */
-export function drawState(pen, x, y, up) {
+function drawState(pen, x, y, up) {
   if (up === STATES.RUNNING) pen.circle('mark', x, y, 3.2, 'mark');
   else pen.text('sign', x, y + 4, up === STATES.PAUSED ? 'Ⅱ' : '✕', 'small middle tone-bad');
 }
@@ -353,7 +353,7 @@ function drawSpeck(pen, { x, y, w, h }, { tone }) {
 }
 
 /** The sign of a phase where there is no room for its word, drawn: letters that small could not be read. */
-const GLYPHS = {
+export const GLYPHS = {
   make: (x, y, r) => `M${x} ${y - r}v${2 * r}M${x - r} ${y}h${2 * r}`,
   wait: (x, y, r) => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`,
   bad: (x, y, r) => `M${x - r} ${y - r}l${2 * r} ${2 * r}M${x + r} ${y - r}l${-2 * r} ${2 * r}`,

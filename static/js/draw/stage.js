@@ -13,14 +13,14 @@ import { drawNode, drawTile } from './nodes.js';
 import { drawServices, drawWorkloads } from './shelf.js';
 import { drawStrips } from './strips.js';
 import { drawVolumes } from './volumes.js';
-import { drawWires } from './wires.js';
+import { drawEndpointLinks, drawWires } from './wires.js';
 
 const CONTROL_PLANE = ['etcd', 'apiserver', 'controllers', 'scheduler'];
 const STRIPS = ['services', 'volumes', 'nodes'];
 const whenPlaced = (name, draw) => [name, (pen, state, plan, now) => plan[name] && draw(pen, state, plan, now), [name]];
 const simple = (drawControl) => [
   ['control-plane', drawControl, CONTROL_PLANE], ['wires', drawWires, ['nodes']], ['etcd', drawEtcdCard, ['etcd']],
-  ['nodes', drawNodes, ['nodes']], ['services', drawStrips, STRIPS],
+  ['nodes', drawNodes, ['nodes']], ['services', drawStrips, STRIPS], ['endpoints', drawEndpointLinks, STRIPS],
 ];
 
 /** Level → its regions from back to front: [name, draw(pen, state, plan, now), the changes that it shows (see model/regions.js)]. */
@@ -88,7 +88,7 @@ export class Stage {
 }
 
 const signature = (plan) => JSON.stringify([
-  plan.level, plan.seen, plan.mode, plan.detail, plan.workloads, plan.volumes, plan.etcd, plan.apiserver, plan.area, plan.nodes.length, (plan.members ?? plan.ring?.spots)?.length,
+  plan.level, plan.podStyle, plan.folding, plan.machines, plan.seen, plan.mode, plan.detail, plan.workloads, plan.volumes, plan.etcd, plan.apiserver, plan.area, plan.nodes.length, (plan.members ?? plan.ring?.spots)?.length,
 ]);
 
 function drawNodes(pen, state, plan, now) {

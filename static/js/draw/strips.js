@@ -1,29 +1,89 @@
+// @ts-check
 // The strips below the nodes at Overview and Components: Services, volumes, and the Pods that have no node yet.
 import { tr } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
-import { CARD_MARGINS } from '../layout/strips.js';
-import { drawCaption, drawIcon } from './cards.js';
+import { CARD_MARGIN } from '../layout/strips.js';
+import { CLIENTS } from '../model/traffic-summary.js';
+import { fit, width } from './letters.js';
 
-const COLOURS = { Service: 'net', PersistentVolumeClaim: 'run', Pod: '' };
+/** @typedef {import('../layout/types.js').Pen} Pen */
+/** @typedef {import('../layout/strips.js').StripBox} Strip */
+/** @typedef {Strip['cards'][number]} Card */
 
+/**
+ * @param {Pen} pen
+ * @param {import('../layout/types.js').State} state
+ * @param {import('../layout/types.js').Plan} plan
+ */
 export function drawStrips(pen, state, plan) {
-  for (const strip of plan.strips) pen.group(strip.kind, {}, (inside) => drawStrip(inside, strip));
+  for (const strip of plan.strips) pen.group(strip.kind, {}, (/** @type {Pen} */ inside) => drawStrip(inside, strip));
 }
 
+/**
+ * @param {Pen} pen
+ * @param {Strip} strip
+ */
 function drawStrip(pen, { kind, subject, label, total, head, cards, more, x, y, w, h }) {
   const isPod = kind === 'Pod';
-  pen.rect('room', x, y, w, h, CORNER.room - 2, isPod ? 'room unscheduled' : 'room');
-  pen.button('open', subject, tr('all {total}', { total }), isPod ? 'caption' : 'head', (inside) => { // the scheduler itself is not here
-    inside.rect('area', head.x, head.y, head.w, head.h, CORNER.card, 'area');
-    inside.text('label', head.x + 10, head.y + head.h / 2 + 4.5, label, 'strong');
-  }, isPod ? { 'data-contains': subject } : {});
+  const drawLabel = (/** @type {Pen} */ inside) => {
+    inside.rect('area', head.x, head.y, head.w, head.h, CORNER.chip, 'area');
+    inside.text('label', head.x + 7, head.y + head.h / 2 + 4.5, label, 'strong');
+  };
+  const contains = { 'data-contains': isPod && subject }; // the scheduler itself is not here
+  pen.rect('room', x, y, w, h, CORNER.card, isPod ? 'room unscheduled' : 'room');
+  pen.button('open', subject, tr('all {total}', { total }), isPod ? 'caption' : 'head', drawLabel, contains);
   for (const card of cards) {
-    pen.button(card.subject, card.subject, card.says, isPod ? `pod ${card.tone}` : `process ${COLOURS[kind]}`, (inside) => {
-      const middle = card.y + card.h / 2;
-      inside.rect('card', card.x, card.y, card.w, card.h, CORNER.card, 'card');
-      drawIcon(inside, kind, card.x + 8, middle, 18, COLOURS[kind]);
-      drawCaption(inside, { x: card.x + CARD_MARGINS.left, y: middle, room: card.w - CARD_MARGINS.left - 4 }, card.name, card.note, card.tone, 'small strong');
-    });
+    const className = isPod ? `pod ${card.tone}` : `strip-card ${card.errors ? 'failing' : ''}`;
+    pen.button(card.subject, card.subject, card.says, className, (/** @type {Pen} */ inside) => drawCard(inside, card));
+    drawCalls(pen, card, cards);
   }
-  if (more) pen.text('more', more.x + more.w / 2, more.y + more.h / 2 + 4, `+${more.count}`, 'small strong mute middle');
+  if (!more) return;
+  const style = `small strong middle ${more.unhealthy ? 'tone-wait' : 'mute'}`;
+  pen.rect('more-area', more.x, more.y, more.w, more.h, CORNER.chip, 'area', { 'data-opens': subject });
+  pen.text('more', more.x + more.w / 2, more.y + more.h / 2 + 4, `+${more.count}${more.unhealthy ? '!' : ''}`, style);
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Card} card
+ */
+function drawCard(pen, { name, note, tone, load = '', errors = '', isSlow, x, y, w, h }) {
+  const left = x + CARD_MARGIN;
+  const room = w - 2 * CARD_MARGIN;
+  const style = tone === 'mute' ? 'small mute' : `small strong tone-${tone}`;
+  pen.rect('card', x, y, w, h, CORNER.chip, 'card');
+  pen.text(
+    'name',
+    left,
+    y + h / 2 - 3,
+    fit(name, room - (load ? width(load, 'small') + 5 : 0), 'small strong'),
+    'small strong',
+  );
+  pen.text('note', left, y + h / 2 + 11.5, fit(note, room, style), style);
+  if (load) pen.text('load', left + room, y + h / 2 - 3, load, `small end ${isSlow ? 'tone-wait' : 'mute'}`);
+  if (errors) pen.text('errors', left + room, y + h / 2 + 11.5, errors, 'small strong tone-bad end');
+}
+
+/**
+ * Draws an arrow from each caller to its left. An arrow passes below the cards between them.
+ *
+ * @param {Pen} pen
+ * @param {Card} card
+ * @param {Card[]} cards
+ */
+function drawCalls(pen, card, cards) {
+  const before = cards.filter(({ x, y }) => y === card.y && x < card.x);
+  const y = card.y + card.h / 2;
+  for (const { subject, isFailing } of card.callers ?? []) {
+    const caller = before.find((other) => other.subject === subject);
+    const isNeighbor = caller ? caller === before.at(-1) : subject === CLIENTS && !before.length;
+    const below = caller && `M${caller.x + caller.w - 14} ${card.y + card.h}v3.5H${card.x - 13}V${y}`;
+    const start = isNeighbor ? `M${card.x - 19} ${y}` : below;
+    if (start)
+      pen.path(
+        `${subject} ${card.subject}`,
+        `${start}H${card.x - 2}m-5 -4l5 4l-5 4`,
+        `wire call ${isFailing ? 'failing' : ''}`,
+      );
+  }
 }

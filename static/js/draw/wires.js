@@ -1,15 +1,20 @@
 // The wires between the API server and everything that talks to it, at every level.
 import { STATES } from '../events.gen.js';
-import { GAP } from '../layout/rhythm.js';
+import { endpointLink } from '../layout/links.js';
+import { CORNER, GAP } from '../layout/rhythm.js';
 import { componentState, cutFrom } from '../model/components.js';
 import { wireClass } from '../model/links.js';
+import { related } from '../model/relations.js';
 import { pathData, route } from '../ways.js';
 
 export function drawWires(pen, state, plan) {
   if (!plan.apiserver) return; // the components are hidden
   const wire = (place, tone) => {
     const curve = route(plan, 'apiserver', place);
-    if (curve) pen.path(place, pathData(curve), `wire trunk ${tone}`);
+    if (!curve) return;
+    const isOnBus = plan.control && place.startsWith('node/') && tone !== 'api'; // only the last segment is the node's own
+    if (isOnBus) pen.path(`${place} bus`, pathData(curve.slice(0, -6)), 'wire trunk api');
+    pen.path(place, pathData(isOnBus ? curve.slice(-8) : curve), `wire trunk ${tone}`);
   };
   wire('etcd', 'etcd');
   if (plan.isColumn) return; // the others would lie below other boxes
@@ -22,6 +27,19 @@ export function drawWires(pen, state, plan) {
     const machine = componentState(state, `node/${name}`);
     const isCut = machine === STATES.STOPPED || cutFrom(state, `node/${name}`).includes('apiserver');
     if (machine !== 'absent') wire(`node/${name}`, isCut ? 'cut' : wireClass(state, `node/${name}`, 'apiserver', 'api'));
+  }
+}
+
+/** The lines between the selected Service and its Pods, or between the selected Pod and its Services. */
+export function drawEndpointLinks(pen, state, plan) {
+  if (plan.mode !== 'named' || !/^(service|pod)\//.test(plan.selected)) return;
+  const subjects = [plan.selected, ...related(state, plan.selected)];
+  const keysOf = (kind) => subjects.filter((subject) => subject.startsWith(kind)).map((subject) => subject.slice(kind.length));
+  const curves = keysOf('service/').flatMap((service) => keysOf('pod/').map((pod) => endpointLink(plan, service, pod)));
+  for (const path of new Set(curves.filter(Boolean).map(pathData))) pen.path(path, path, 'wire endpoint');
+  const pods = new Set(curves.some(Boolean) ? keysOf('pod/') : []);
+  for (const { keys, x, y, w, h } of plan.nodes.flatMap((node) => node.pods)) {
+    if (keys.some((key) => pods.has(key))) pen.rect(keys[0], x, y, w, h, CORNER.chip, 'endpoint-ring');
   }
 }
 

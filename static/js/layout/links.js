@@ -1,9 +1,13 @@
-// The links of Overview and Components, as curves (see ways.js). Each begins at the API server. Pure.
+// The links of Overview and Components, as curves (see ways.js). They run in the gaps between cards. Pure.
+import { NODE_GAP } from './node-grid.js';
 import { GAP } from './rhythm.js';
 
 const centreOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2 });
-const downwards = (a, b) => [a.x, a.y, a.x, (a.y + b.y) / 2, b.x, (a.y + b.y) / 2, b.x, b.y];
-const sideways = (a, b) => [a.x, a.y, (a.x + b.x) / 2, a.y, (a.x + b.x) / 2, b.y, b.x, b.y];
+
+/** Straight lines through these [x, y], as a curve. */
+const polyline = (first, ...rest) => [...first, ...rest.flatMap((point, i) => [...(rest[i - 1] ?? first), ...point, ...point])];
+const downwards = (a, b) => polyline([a.x, a.y], [a.x, (a.y + b.y) / 2], [b.x, (a.y + b.y) / 2], [b.x, b.y]);
+const sideways = (a, b) => polyline([a.x, a.y], [(a.x + b.x) / 2, a.y], [(a.x + b.x) / 2, b.y], [b.x, b.y]);
 
 /** The same curve from its end to its start. */
 export const reversed = (curve) => curve.map((_, i) => curve[curve.length - 2 - i + 2 * (i % 2)]);
@@ -20,7 +24,7 @@ export function messagePath(plan, from, to) {
 const memberOf = (plan, place) => (plan.level === 'components' ? plan.members.find(({ name }) => name === place) : undefined);
 
 /** From one member over the others to another. */
-const arc = (a, b) => [a.x, a.y - a.r, a.x, a.y - a.r - 22, b.x, b.y - b.r - 22, b.x, b.y - b.r];
+const arc = (a, b) => [a.x, a.y - a.r, a.x, a.y - a.r - 12, b.x, b.y - b.r - 12, b.x, b.y - b.r];
 
 /** The link from the API server to a place, or null. At Overview, the control plane stands for the API server. */
 export function linkTo(plan, place) {
@@ -32,7 +36,9 @@ export function linkTo(plan, place) {
   const member = memberOf(plan, place);
   if (!member) return null;
   const link = between(plan.apiserver, plan.etcd);
-  return [...link, ...sideways({ x: link[6], y: link[7] }, member).slice(2)];
+  const [x, y] = link.slice(-2);
+  const above = member.cell.y - 2;
+  return [...link, ...polyline([x, y], [x, above], [member.x, above], [member.x, member.y - member.r]).slice(2)];
 }
 
 /** A rejected request ends inside the API server. */
@@ -48,21 +54,41 @@ function between(a, b) {
 function clientLink({ level, client, control, apiserver, etcd, controllers }) {
   if (level === 'overview') return sideways({ x: control.x, y: centreOf(client).y }, { x: client.x + client.w, y: centreOf(client).y });
   if (apiserver.y < etcd.y + etcd.h) return between(apiserver, client);
-  const [x, y] = [control.x + control.w - 5, controllers.y - 6]; // around etcd, inside the edge of the control plane
+  const [x, y] = [control.x + control.w - 4, controllers.y - 5]; // around etcd, inside the edge of the control plane
   const start = { x: centreOf(apiserver).x, y: apiserver.y };
   const end = { x: client.x + client.w, y: centreOf(client).y };
-  return [start.x, start.y, start.x, y, start.x, y, start.x + 24, y, x, y, x, y, x, y - 10, x, end.y, x, end.y, end.x, end.y];
+  return polyline([start.x, start.y], [start.x, y], [x, y], [x, end.y], [end.x, end.y]);
 }
 
-/** To the top of a node in the first row. The link to a lower row runs down the gap on the node's left. */
+/** Along a bus to the top of a node in the first row. The link to a lower row runs down the gap on the node's left. */
 function nodeLink({ apiserver, control, area, nodes, isWired }, place) {
-  const exit = { x: centreOf(apiserver).x, y: control.y + control.h };
-  const inside = apiserver.y + apiserver.h < exit.y ? downwards({ x: exit.x, y: apiserver.y + apiserver.h }, exit) : [exit.x, exit.y];
-  const onward = (x, y = area.y) => [...inside, ...downwards(exit, { x, y }).slice(2)];
-  if (place === 'nodes') return onward(exit.x, area.y - (isWired ? 0 : GAP / 2));
+  const { x } = centreOf(apiserver);
+  const bus = isWired ? (2 * (control.y + control.h) + area.y) / 3 : area.y - GAP / 2;
+  const trunk = [[x, apiserver.y + apiserver.h], [x, bus]];
+  if (place === 'nodes') return polyline(...trunk);
   const node = nodes.find(({ name }) => name === place.slice('node/'.length));
   if (!node) return null;
-  if (!isWired || node.y < area.y + 1) return onward(centreOf(node).x, node.y);
-  const [x, y] = [node.x - GAP / 2, node.y + 20];
-  return [...onward(x), x, y, x, y, node.x, y];
+  const middle = centreOf(node).x;
+  if (!isWired || node.y < area.y + 1) return polyline(...trunk, [middle, bus], [middle, node.y]);
+  const gap = node.x - NODE_GAP / 2;
+  return polyline(...trunk, [gap, bus], [gap, node.y + 14], [node.x, node.y + 14]);
+}
+
+/** From a Service's card to the card of the Pod `key`, or only out of the strip without one. Returns null if a card is not drawn. */
+export function endpointLink({ services, nodes, mode }, service, key) {
+  const card = services.cards.find(({ subject }) => subject === `service/${service}`);
+  if (!card || mode !== 'named') return null;
+  const { x } = centreOf(card);
+  const lane = services.y - NODE_GAP / 2;
+  const start = [[x, card.y < services.y + GAP ? card.y : services.y], [x, lane]];
+  if (!key) return polyline(...start);
+  const hasPod = ({ keys }) => keys.includes(key);
+  const node = nodes.find(({ pods }) => pods.some(hasPod));
+  if (!node) return null;
+  const pod = node.pods.find(hasPod);
+  const beside = pod.x - (node.pods[0].x - node.x) / 2;
+  const below = node.y + node.h + NODE_GAP / 2;
+  const gap = node.x + node.w + NODE_GAP / 2;
+  const detour = below < lane - 1 ? [[gap, lane], [gap, below]] : [];
+  return polyline(...start, ...detour, [beside, below], [beside, centreOf(pod).y], [pod.x, centreOf(pod).y]);
 }

@@ -3,11 +3,12 @@ import { SMALLEST } from '../draw/letters.js';
 import { WHOLE, isColumn, layout } from '../layout.js';
 import { nodeNames } from '../model/objects.js';
 import { clamp } from '../words.js';
+import { FOLD } from './pod-groups.js';
 
 const DRAWN_FOR = { width: 1072, height: 740, nodes: 12, many: { width: 1600, height: 940 } };
 const HALVES = 836; // the least width of Internals in two halves
 const COLUMN = 450; // and in one column
-const SIMPLE = { width: 832, height: 440, narrowest: 360 }; // Overview and Components
+const SIMPLE = { width: 920, height: 440, narrowest: 360 }; // Overview and Components
 
 /**
  * A few nodes fill a projector, and many get its room instead. `type` is how many pixels the smallest letters have, unless the pane
@@ -21,14 +22,14 @@ export function scale(state, width, height, type = SMALLEST, level = 'internals'
   return Math.min(width / HALVES, Math.max(least, clamp(Math.min(width / drawn.width, height / drawn.height), 1, 3)));
 }
 
-/** The largest of three scales at which every Pod has a card of two lines, and the pane does not scroll. */
+/** The largest of three scales at which every Pod of the user has a roomy card, and the pane does not scroll. */
 function simpleScale(state, width, height, least, level) {
   const largest = Math.min(width / SIMPLE.width, height / SIMPLE.height);
   const smallest = Math.max(least, Math.min(width / DRAWN_FOR.many.width, height / DRAWN_FOR.many.height));
   if (largest <= smallest || nodeNames(state).length > DRAWN_FOR.nodes) return smallest;
   const fits = (zoom) => {
     const plan = layout(state, Math.round(width / zoom), Math.round(height / zoom), { ...WHOLE, level });
-    return plan.mode === 'named' && plan.podStyle !== 'line' && plan.height <= Math.round(height / zoom);
+    return ['large', 'medium'].includes(plan.podStyle) && plan.folding <= FOLD.machines && plan.height <= Math.round(height / zoom);
   };
   return [largest, (largest + smallest) / 2].find(fits) ?? smallest;
 }

@@ -1,94 +1,176 @@
+// @ts-check
 // The strips below the nodes at Overview and Components: Services, volumes, and the Pods that have no node yet. Pure.
-import { widest, width } from '../draw/letters.js';
+import { width } from '../draw/letters.js';
 import { called } from '../draw/shelf.js';
 import { whereabouts } from '../draw/volumes.js';
 import { QUEUES, STATES } from '../events.gen.js';
 import { tr } from '../language.js';
 import { actingState } from '../model/components.js';
-import { endpointCounts, storage, unplaced } from '../model/objects.js';
-import { podNameOf } from './node-cards.js';
+import { storage, unplaced } from '../model/objects.js';
+import { shortPodName } from '../words.js';
 import { box, inLines } from './rhythm.js';
-
-const MOST = 9; // cards in a strip; its panel lists the rest
-const CARD = { h: 37, gap: 5 };
-export const CARD_MARGINS = { left: 33, right: 10 };
-const INSET = 5;
-const BETWEEN = 8; // two strips
-const LABEL_ABOVE = 480; // in a narrower diagram, a strip's label is above its cards
-const MORE = 44; // the width of "+12"
+import { serviceCards } from './service-cards.js';
 
 /**
- * The strips from `y` down: {boxes, bottom, steadyHeight}. A strip is a box with {kind, subject, label, cards, more}. `steadyHeight` leaves
- * out the Pods that are about to be scheduled, so that the nodes do not change their size for them.
+ * @typedef {object} Card
+ * @property {string} subject
+ * @property {string} name
+ * @property {string} says
+ * @property {string} note
+ * @property {string} tone
+ * @property {string} [load] A Service's request rate and latency.
+ * @property {string} [errors] The share of its requests that fail.
+ * @property {boolean} [isSlow]
+ * @property {{ subject: string, isFailing: boolean }[]} [callers]
  */
-export function layoutStrips(state, x, y, w) {
-  const [waiting, isStuck] = waitingPods(state);
+/** @typedef {{ kind: string, subject: string, label: string, cards: Card[], isTransient?: boolean }} Strip */
+/** @typedef {import('./types.js').State} State */
+/** @typedef {ReturnType<typeof fillStrip>} StripBox */
+
+export const CARD_MARGIN = 8;
+const CARD = { low: 36, roomy: 46, gap: 5, widest: 260 };
+const ARROW = 16; // before a Service that has callers
+const INSET = 5;
+const LANE = 5; // below the cards, for arrows that pass a card
+const BETWEEN = 6; // two strips
+const LABEL_ABOVE = 480; // in a narrower diagram, a strip's label is above its cards
+const MORE = 44; // the width of "+12"
+const MOST = 24; // cards in a strip; its panel lists the rest
+
+/**
+ * Returns the strips from the top of `area` down. `steadyHeight` leaves out the Pods that are about to be scheduled, so
+ * that the nodes do not change their size for them.
+ *
+ * @param {Strip[]} strips
+ * @param {{ x: number, y: number, w: number, isRoomy: boolean }} area
+ * @param {import('./types.js').View} view
+ */
+export function layoutStrips(strips, { x, y, w, isRoomy }, { isPinned = () => false }) {
+  /** @type {StripBox[]} */
   const boxes = [];
-  const bottom = () => Math.max(...boxes.map((one) => one.y + one.h));
-  const add = (strip, mayShorten = false) => {
-    if (strip.subject !== 'services/' && !strip.cards.length) return;
+  const options = { isPinned, isLabelAbove: w < LABEL_ABOVE, high: isRoomy ? CARD.roomy : CARD.low };
+  let bottom = y - BETWEEN;
+  let steadyHeight = 0;
+  for (const strip of strips) {
     const last = boxes.at(-1);
-    const left = last && last.x + last.natural + BETWEEN;
-    const beside = last?.isOneLine && filled(strip, left, last.y, x + w - left, w < LABEL_ABOVE, true);
-    if (beside && beside.cards.length && (mayShorten || !beside.more)) boxes.splice(-1, 1, { ...last, w: last.natural }, beside);
-    else boxes.push(filled(strip, x, last ? bottom() + BETWEEN : y, w, w < LABEL_ABOVE, mayShorten));
-  };
-  add(services(state));
-  add(volumes(state));
-  const before = bottom();
-  add(waiting, !isStuck);
-  return { boxes, bottom: bottom(), steadyHeight: (isStuck ? bottom() : before) - y };
+    const left = last ? last.x + last.natural + BETWEEN : x;
+    const beside = last?.isOneLine && fillStrip(strip, { x: left, y: last.y, w: x + w - left }, options);
+    const fits = beside && beside.isOneLine && beside.natural <= beside.w && (strip.isTransient || !beside.more);
+    if (fits) boxes.splice(-1, 1, { ...last, w: last.natural }, beside);
+    else boxes.push(fillStrip(strip, { x, y: bottom + BETWEEN, w }, options));
+    bottom = Math.max(...boxes.map((one) => one.y + one.h));
+    if (!strip.isTransient) steadyHeight = bottom - y;
+  }
+  return { boxes, bottom, steadyHeight };
 }
 
-/** A strip with its cards in place. With `isShortened`, it has only the cards that fit into one line. */
-function filled({ cards, total, ...strip }, x, y, w, isLabelAbove, isShortened) {
-  const label = width(strip.label, 'strong') + 28;
+/**
+ * A card with figures has room for the usual ones, so that it keeps its width while they change.
+ *
+ * @param {Card} card
+ */
+function cardWidth({ name, note, load, errors = '' }) {
+  const first = width(name, 'small strong') + (load ? Math.max(84, width(load, 'small')) + 6 : 0);
+  const second = width(note, 'small strong') + (load ? Math.max(56, width(errors, 'small strong')) + 6 : 0);
+  return Math.min(CARD.widest, Math.ceil(Math.max(first, second)) + 2 * CARD_MARGIN);
+}
+
+/** @param {Card} card */
+const indentOf = ({ callers }) => (callers?.length ? ARROW : 0);
+
+/**
+ * Places the cards that fit into one line. Pinned and failing cards are chosen first, and can take a second line.
+ *
+ * @param {Strip} strip
+ * @param {{ x: number, y: number, w: number }} area
+ * @param {{ isPinned: (subject: string) => boolean, isLabelAbove: boolean, high: number }} options
+ */
+function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, high }) {
+  const label = width(strip.label, 'strong') + 20;
   const [left, top] = isLabelAbove ? [INSET, 28] : [label, INSET];
-  const room = w - left - INSET;
-  const natural = cards.map(({ name, note }) => Math.ceil(widest([name, note], 'small strong')) + CARD_MARGINS.left + CARD_MARGINS.right);
-  const widths = isShortened ? natural : natural.map((wide) => Math.min(wide, room));
-  const placesOf = (count) => inLines([...widths.slice(0, count), ...(count < total ? [MORE] : [])], room, CARD.gap);
-  const endOf = (count) => (placesOf(count).at(-1)?.x ?? 0) + (count < total ? MORE : widths[count - 1] ?? 0);
-  let count = cards.length;
-  while (isShortened && count && (placesOf(count).at(-1).line || endOf(count) > room)) count -= 1;
-  const places = placesOf(count);
-  const at = ({ x: offset, line }, wide) => box(x + left + offset, y + top + line * (CARD.h + CARD.gap), wide, CARD.h);
-  const lines = (places.at(-1)?.line ?? 0) + 1;
+  const rank = (/** @type {Card} */ card) =>
+    4 * Number(isPinned(card.subject)) + 2 * Number(Boolean(card.errors || card.isSlow)) + Number(card.tone !== 'mute');
+  const ranked = cards.map((card, index) => ({ card, index, rank: rank(card) })).sort((a, b) => b.rank - a.rank);
+  const arrange = (/** @type {number} */ count) => {
+    const shown = ranked
+      .slice(0, count)
+      .sort((a, b) => a.index - b.index)
+      .map(({ card }) => card);
+    const widths = shown.map((card) => indentOf(card) + cardWidth(card));
+    if (count < cards.length) widths.push(MORE);
+    const places = inLines(widths, w - left - INSET, CARD.gap);
+    const { x: lastX = 0, line = 0 } = places.at(-1) ?? {};
+    return { shown, places, lines: line + 1, end: lastX + (widths.at(-1) ?? 0) };
+  };
+  const urgent = strip.isTransient ? 0 : ranked.filter((one) => one.rank).length;
+  const allowed = isLabelAbove ? 4 : Math.min(2, arrange(Math.min(MOST, urgent)).lines);
+  let count = Math.min(MOST, cards.length);
+  while (count && arrange(count).lines > allowed) count -= 1;
+  const { shown, places, lines, end } = arrange(count);
+  const pitch = high + CARD.gap + (shown.filter(indentOf).length > 2 ? LANE : 0);
+  /** @type {(index: number, indent: number, wide: number) => import('./types.js').Box} */
+  const at = (index, indent, wide) =>
+    box(x + left + places[index].x + indent, y + top + places[index].line * pitch, wide, high);
+  const rest = ranked.slice(count).map(({ card }) => card);
   return {
-    ...strip, ...box(x, y, w, top + lines * (CARD.h + CARD.gap) - CARD.gap + INSET), total, isOneLine: lines === 1,
-    natural: Math.max(label, left + endOf(count) + INSET), head: box(x + 4, y + (isLabelAbove ? 2 : INSET), label - 8, isLabelAbove ? 24 : CARD.h),
-    cards: cards.slice(0, count).map((card, i) => ({ ...card, ...at(places[i], widths[i]) })),
-    more: count < total ? { count: total - count, ...at(places.at(-1), MORE) } : null,
+    ...strip,
+    ...box(x, y, w, top + lines * pitch),
+    total: cards.length,
+    isOneLine: lines === 1,
+    natural: Math.max(label, left + end + INSET),
+    head: box(x + 3, y + (isLabelAbove ? 2 : INSET), label - 6, isLabelAbove ? 24 : high),
+    cards: shown.map((card, i) => ({ ...card, ...at(i, indentOf(card), cardWidth(card)) })),
+    more: rest.length
+      ? {
+          count: rest.length,
+          unhealthy: rest.filter(({ tone, errors }) => errors || tone !== 'mute').length,
+          ...at(count, 0, MORE),
+        }
+      : null,
   };
 }
 
-/** At most MOST of these cards. If some are left out, those with a problem are kept. */
-function strip(kind, subject, label, cards) {
-  const sorted = cards.length > MOST ? cards.toSorted((a, b) => (a.tone === 'mute') - (b.tone === 'mute')) : cards;
-  return { kind, subject, label, total: cards.length, cards: sorted.slice(0, MOST) };
+/**
+ * Returns the strip of Services, and the other strips that have cards.
+ *
+ * @param {State} state
+ * @param {import('./types.js').View} view
+ * @returns {Strip[]}
+ */
+export function stripsOf(state, { traffic }) {
+  const services = {
+    kind: 'Service',
+    subject: 'services/',
+    label: tr('Services'),
+    cards: serviceCards(state, traffic),
+  };
+  return [services, ...[volumes(state), waitingPods(state)].filter(({ cards }) => cards.length)];
 }
 
-function services(state) {
-  const endpoints = endpointCounts(state);
-  return strip('Service', 'services/', tr('Services'), [...(state.tables.services ?? [])].map(([key, { type }]) => {
-    const { ready = 0, total = 0 } = endpoints.get(key) ?? {};
-    const card = { subject: `service/${key}`, name: called(key), says: tr('Service {service}', { service: key }) };
-    if (type === 'ExternalName') return { ...card, note: type, tone: 'mute' };
-    return { ...card, note: total ? tr('{ready} of {total} ready', { ready, total }) : tr('no endpoints'), tone: ready && ready === total ? 'mute' : 'wait' };
-  }));
-}
-
+/** @param {State} state */
 function volumes(state) {
-  return strip('PersistentVolumeClaim', 'volumes/', tr('Volumes'), storage(state).map((row) => {
+  const cards = storage({ tables: state.tables }).map((row) => {
     const { say, tone } = whereabouts(state, row);
     return { subject: row.subject, name: called(row.name), note: say, tone, says: `${row.name}, ${row.size}, ${say}` };
-  }));
+  });
+  return { kind: 'PersistentVolumeClaim', subject: 'volumes/', label: tr('Volumes'), cards };
 }
 
-/** The strip of unscheduled Pods, and whether they are likely to wait for long. */
+/** @param {State} state */
 function waitingPods(state) {
-  const pods = unplaced(state).map((key) => [key, state.tables.pods.get(key)]);
-  const cards = pods.map(([key, { word, tone }]) => ({ subject: `pod/${key}`, name: podNameOf(key), note: word, tone, says: tr('Pod {pod}', { pod: key }) }));
-  const isStuck = actingState(state, 'scheduler') !== STATES.RUNNING || pods.some(([, { queue }]) => queue !== QUEUES.ACTIVE && queue !== QUEUES.IN_FLIGHT);
-  return [strip('Pod', 'scheduler/', tr('No node yet'), cards), isStuck];
+  /** @type {string[]} */
+  const keys = unplaced(state);
+  const cards = keys.map((key) => {
+    const { word, tone, owner } = state.tables.pods.get(key);
+    return {
+      subject: `pod/${key}`,
+      name: shortPodName(key, owner),
+      note: word,
+      tone,
+      says: tr('Pod {pod}', { pod: key }),
+    };
+  });
+  const areQueued = keys.every((key) => [QUEUES.ACTIVE, QUEUES.IN_FLIGHT].includes(state.tables.pods.get(key).queue));
+  const isTransient = areQueued && actingState(state, 'scheduler') === STATES.RUNNING;
+  return { kind: 'Pod', subject: 'scheduler/', label: tr('No node yet'), cards, isTransient };
 }

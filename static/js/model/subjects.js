@@ -69,7 +69,7 @@ const everySubject = (state) => [
 ];
 
 /** Whether `text` matches a pattern in which `*` stands for any text. Unlike a regular expression, this never backtracks. */
-function matches(pattern, text) {
+export function matches(pattern, text) {
   const [first, ...middle] = pattern.split('*');
   const last = middle.pop();
   if (!text.startsWith(first) || !text.endsWith(last)) return false;

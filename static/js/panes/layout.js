@@ -7,6 +7,7 @@
 const DIAGRAM_FULL = 836; // the width at which the diagram is drawn at full size (layout/scale.js)
 const DIAGRAM_USABLE = 690;
 const DIAGRAM_WITH_TIMELINE = 420; // the height below which the timeline gives its space to the diagram
+const DIAGRAM_WITH_PLOTS = 580; // and the plots of the Services, whose cards have the current figures
 const EDITOR_USABLE = 550;
 const EDITOR_FULL = 680; // 80 columns
 
@@ -73,7 +74,7 @@ function divide(names, flexible, dimension, total, sizes) {
 }
 
 /**
- * Returns {boxes, separators, hidesTimeline}. `boxes` maps each visible pane to {left, top, right, bottom}. A separator is {pane, key,
+ * Returns {boxes, separators, hidesTimeline, hidesPlots}. `boxes` maps each visible pane to {left, top, right, bottom}. A separator is {pane, key,
  * edge, size, min, max, box}: it lies on that edge of `box` and changes `sizes[key]`.
  *
  * `space` is {width, height, isTabs, favorsTerminal}. With `isTabs`, the pane that was opened last fills it. With `favorsTerminal`, the
@@ -94,7 +95,7 @@ export function arrange({ open, sizes }, space) {
     });
   });
   const { top, bottom } = boxes.diagram ?? {};
-  return { boxes, separators, hidesTimeline: bottom - top < Math.min(DIAGRAM_WITH_TIMELINE, Math.round(height)) };
+  return { boxes, separators, hidesTimeline: bottom - top < Math.min(DIAGRAM_WITH_TIMELINE, Math.round(height)), hidesPlots: bottom - top < Math.min(DIAGRAM_WITH_PLOTS, Math.round(height)) };
 }
 
 /** A CSS grid with a line at every edge of `boxes`: {template, areaOf(box)}. Its tracks are fractions, so it always fills its element. */

@@ -48,6 +48,7 @@ function render() {
   grid.style.gridTemplate = template;
   grid.dataset.arranged = 'true';
   grid.toggleAttribute('data-hides-timeline', layout.hidesTimeline);
+  grid.toggleAttribute('data-hides-plots', layout.hidesPlots);
   for (const name of available) {
     element(name).hidden = !visible[name];
     if (visible[name]) element(name).style.gridArea = areaOf(visible[name]);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { summary } from '../../../static/js/draw/control-plane.js';
 import { drawSquares, hasSquares, podAt } from '../../../static/js/draw/crowd.js';
-import { SMALLEST, wrap } from '../../../static/js/draw/letters.js';
+import { SMALLEST } from '../../../static/js/draw/letters.js';
 import { REGIONS } from '../../../static/js/draw/stage.js';
 import { isEmpty } from '../../../static/js/first-command.js';
 import { onOneWire } from '../../../static/js/flows.js';
@@ -47,7 +47,8 @@ for (const level of LEVELS) {
   test(`${level} keeps every word of a small cluster in every pane`, () => {
     for (const [options, pane] of SMALL.flatMap((one) => PANES.map((size) => [one, size]))) {
       const state = cluster(options);
-      const { parts } = drawAll(state, pane, at(level));
+      const { plan, parts } = drawAll(state, pane, at(level));
+      const folded = plan.nodes.flatMap(({ pods }) => pods).flatMap(({ isGroup, keys }) => (isGroup ? keys : []));
       const words = parts.flatMap((part) => part.words);
       const where = `${JSON.stringify(options)} in ${pane}`;
       const textOf = (subject) => words.filter((one) => one.subject === subject).map(({ text }) => text).join('');
@@ -62,8 +63,9 @@ for (const level of LEVELS) {
       }
       for (const [key, { node: name, word }] of state.tables.pods) {
         if (level === 'internals' && !name) continue; // a square in the scheduler's queue
+        if (folded.includes(key)) continue; // see folding.test.mjs
         has(`pod/${key}`, key.slice(-5));
-        if (level !== 'internals' && name !== 'worker-2') has(`pod/${key}`, word);
+        if (level !== 'internals' && name !== 'worker-2' && word !== 'Running') has(`pod/${key}`, word);
       }
       if (level !== 'internals' && state.members.length > 1) has('member/etcd-1', worded('stopped'));
     }
@@ -148,11 +150,6 @@ test('nodes that share a wire share its rate', () => {
   assert.deepEqual(onOneWire(flows), [store, { kind: 'ask', from: 'apiserver', to: 'nodes', count: 7 }]);
 });
 
-test('a long name is wrapped after a hyphen, and keeps every letter', () => {
-  assert.deepEqual(wrap('redis-follower-64fb494b58-t81k5', 120, 'small'), ['redis-follower-', '64fb494b58-t81k5']);
-  assert.equal(wrap('x'.repeat(63), 100, 'small').join(''), 'x'.repeat(63));
-});
-
 test('only a cluster without Pods and workloads is empty', () => {
   const empty = cluster({ pods: 0 });
   const scaledToZero = { ...empty, tables: { ...empty.tables, 'deployments.apps': new Map([['default/web', { want: 0 }]]) } };
@@ -161,10 +158,10 @@ test('only a cluster without Pods and workloads is empty', () => {
 
 const OPENINGS = [
   // the query, what the browser remembers, whether the page is a lab or a demo, the level
-  ['', null, false, 'overview'],
-  ['', 'components', false, 'components'],
+  ['', null, false, 'components'],
+  ['', 'overview', false, 'overview'],
   ['level=objects', 'components', true, 'objects'],
-  ['level=nonsense', 'nonsense', false, 'overview'],
+  ['level=nonsense', 'nonsense', false, 'components'],
   ['hide=messages', 'overview', false, 'internals'],
   ['zoom=2,400,400', null, false, 'internals'],
   ['zoom=2,400,400&level=overview', null, false, 'overview'],

@@ -26,7 +26,8 @@ function kubeadm({ members = 3, stopped = [], faults = [] } = {}) {
   return fromSnapshot(first, 0);
 }
 
-const wordsOf = (state, level) => drawAll(state, WINDOWS['1920×1080'], { ...WHOLE, level }).parts.flatMap(({ words }) => words);
+const expanded = new Set(['control-plane', 'node/control-plane-1', 'node/control-plane-2', 'node/control-plane-3']);
+const wordsOf = (state, level) => drawAll(state, WINDOWS['1920×1080'], { ...WHOLE, level, expanded }).parts.flatMap(({ words }) => words);
 const textOn = (words, subject) => words.filter((word) => word.subject === subject).map(({ text }) => text).join(' ');
 
 for (const level of LEVELS) {

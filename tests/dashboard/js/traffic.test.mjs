@@ -1,7 +1,7 @@
 // Requests in the diagram and the timeline come from counted entries, and from nothing else.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pathOf, perSecond } from '../../../static/js/draw/requests.js';
+import { pathOf } from '../../../static/js/draw/requests.js';
 import { successRate } from '../../../static/js/plots.js';
 import { added, outages, plotted, steps } from '../../../static/js/series.js';
 import { Traffic } from '../../../static/js/traffic.js';
@@ -21,7 +21,7 @@ test('each of a few requests is one dot, also if its entry is heard twice', () =
 test('many requests are a rate per virtual second, which goes when they stop', () => {
   const traffic = new Traffic();
   for (const s of [1, 2, 3]) traffic.hear({ traffic: [entry(s, 100)] }, s * 1000, 1);
-  assert.deepEqual(traffic.shown(3000, 3, 1, false), { dots: [], rates: [{ client: 'default/client', pod: 'default/web-1', outcome: 'success', rate: 100 }] });
+  assert.deepEqual(traffic.shown(3000, 3, 1, false), { dots: [], rates: [{ client: 'default/client', service: 'default/web', pod: 'default/web-1', outcome: 'success', rate: 100 }] });
   assert.deepEqual(traffic.shown(3000, 19, 1, false).rates, []);
 });
 
@@ -29,7 +29,7 @@ test('with reduced motion, and in the past, few requests are a rate too', () => 
   const traffic = new Traffic();
   traffic.begin({ at: [0, 9], traffic: [entry(1, 1), entry(5, 1), entry(9, 1, 'timeout')] });
   const { dots, rates } = traffic.shown(0, 10, 0, true);
-  assert.deepEqual([dots, rates.map(({ outcome, rate }) => `${outcome} ${perSecond(rate)}`)], [[], ['success 0.13/s', 'timeout 0.13/s']]);
+  assert.deepEqual([dots, rates.map(({ outcome, rate }) => `${outcome} ${rate}`)], [[], ['success 0.125', 'timeout 0.125']]);
 });
 
 test('a request goes from Pod to Pod, and is not drawn without objects', () => {

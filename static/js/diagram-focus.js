@@ -1,0 +1,94 @@
+// @ts-check
+// What the diagram keeps unfolded: the selection, the matches of a filter, a lab's highlights, and the groups that the
+// user opened. It also marks the matches, so that the style sheet can dim everything else.
+import { matches } from './model/subjects.js';
+import { elementsFor } from './spotlight.js';
+
+const SETTLING = 5000; // milliseconds for which there must be room before the diagram unfolds again
+
+export class DiagramFocus {
+  /** @type {Set<string>} */
+  expanded = new Set();
+  /** @type {Set<string> | null} */
+  found = null;
+  /** @type {string[]} */
+  highlights = [];
+  selected = '';
+  step = { index: 0, neededAt: 0 };
+
+  /**
+   * @param {HTMLElement} stage
+   * @param {() => void} redraw
+   */
+  constructor(stage, redraw) {
+    this.stage = stage;
+    /** @type {(type: string, handler: (detail: any) => unknown) => void} */
+    const on = (type, handler) =>
+      document.addEventListener(type, (event) => {
+        handler(/** @type {CustomEvent} */ (event).detail);
+        redraw();
+      });
+    on('cv:filter', ({ subjects }) => (this.found = subjects && new Set(subjects)));
+    on('diagram:highlight', (patterns) => (this.highlights = patterns));
+    on('diagram:select', (subject) => (this.selected = subject));
+    on('diagram:fold', (group) => this.toggle(group));
+    document.addEventListener('diagram:drawn', () => {
+      this.markSelection();
+      this.markMatches();
+    });
+  }
+
+  /** The part of a view (layout/types.js) that this class decides. */
+  get view() {
+    const { expanded, selected, found, highlights } = this;
+    const isPinned = (/** @type {string} */ subject) =>
+      subject === selected ||
+      Boolean(found?.has(subject)) ||
+      highlights.some((pattern) => (pattern.includes('*') ? matches(pattern, subject) : pattern === subject));
+    return { expanded, selected, isPinned, firstStep: this.step.index };
+  }
+
+  /**
+   * Keeps a folding step for a while after it was last needed, so that a rollout does not fold and unfold in turn.
+   *
+   * @param {number} index
+   */
+  keepStep(index = 0) {
+    const now = performance.now();
+    if (index >= this.step.index || now - this.step.neededAt > SETTLING)
+      this.step = { index: Math.max(0, index), neededAt: now };
+  }
+
+  forgetStep() {
+    this.step.index = 0;
+  }
+
+  /**
+   * The group's button is replaced by another, which gets the keyboard focus.
+   *
+   * @param {string} group
+   */
+  toggle(group) {
+    if (!this.expanded.delete(group)) this.expanded.add(group);
+    const refocus = () => {
+      const button = this.stage.querySelector(`[data-folds="${CSS.escape(group)}"]`);
+      if (button instanceof SVGElement) button.focus({ preventScroll: true });
+    };
+    document.addEventListener('diagram:drawn', refocus, { once: true });
+  }
+
+  /** The selected Pod's card can be new, because it was folded when its panel opened. */
+  markSelection() {
+    if (this.selected)
+      this.stage.querySelector(`.hit[data-inspect="${CSS.escape(this.selected)}"]:not(.open)`)?.classList.add('open');
+  }
+
+  markMatches() {
+    if (!this.found && !this.stage.hasAttribute('data-filtered')) return;
+    this.stage.toggleAttribute('data-filtered', Boolean(this.found));
+    const matching = new Set(elementsFor([...(this.found ?? [])]));
+    for (const element of [...this.stage.querySelectorAll('[data-match]'), ...matching]) {
+      element.toggleAttribute('data-match', matching.has(element));
+    }
+  }
+}

@@ -1,0 +1,101 @@
+// @ts-check
+// What the card of a Service shows: its endpoints as the API lists them, and what its clients experience. Pure.
+import { called } from '../draw/shelf.js';
+import { STATES } from '../events.gen.js';
+import { tr } from '../language.js';
+import { componentState } from '../model/components.js';
+import { endpointCounts } from '../model/objects.js';
+import { SLOW_MILLIS, latencyText, percentText, rateText } from '../model/service-traffic.js';
+import { namespaceOf } from '../model/subjects.js';
+import { CLIENTS } from '../model/traffic-summary.js';
+import { isSystemObject } from './pod-groups.js';
+
+/** @typedef {import('./types.js').State} State */
+/** @typedef {import('../model/traffic-summary.js').TrafficSummary} TrafficSummary */
+
+/**
+ * Returns, for each Service, how many endpoints are listed as ready although their machine is off.
+ *
+ * @param {State} state
+ */
+function deadEndpoints(state) {
+  const counts = new Map();
+  for (const [key, { service, pods = [], unready = [] }] of state.tables['endpointslices.discovery.k8s.io'] ?? []) {
+    const namespace = namespaceOf(key);
+    const owner = `${namespace}/${service}`;
+    for (const name of pods) {
+      const node = state.tables.pods.get(`${namespace}/${name}`)?.node;
+      const isDead = componentState(state, `node/${node}`) === STATES.STOPPED && !unready.includes(name);
+      if (isDead) counts.set(owner, (counts.get(owner) ?? 0) + 1);
+    }
+  }
+  return counts;
+}
+
+/**
+ * @param {string} type
+ * @param {{ ready?: number, total?: number, dead?: number }} counts
+ */
+function endpointsNote(type, { ready = 0, total = 0, dead = 0 }) {
+  if (type === 'ExternalName') return { note: type, tone: 'mute' };
+  if (!total) return { note: tr('no endpoints'), tone: 'wait' };
+  if (dead) return { note: tr('{dead} of {ready} down', { dead, ready }), tone: 'bad' };
+  return { note: tr('{ready} of {total} ready', { ready, total }), tone: ready === total ? 'mute' : 'wait' };
+}
+
+/**
+ * Returns the Services that have callers or call others, each caller before those that it calls.
+ *
+ * @param {TrafficSummary['calls']} calls
+ */
+function inCallOrder(calls) {
+  const ordered = new Set();
+  const visit = (/** @type {string} */ key) => {
+    if (ordered.has(key)) return;
+    ordered.add(key);
+    for (const { from, to } of calls) if (from === key) visit(to);
+  };
+  const callers = calls.map(({ from }) => from);
+  const roots = callers.filter((key) => !calls.some(({ to }) => to === key));
+  [...roots, ...callers].forEach(visit);
+  return [...ordered];
+}
+
+/** @param {{ rate: number, failed: number, millis: number }} figures */
+const figuresText = ({ rate, failed, millis }) => ({
+  load: `${rateText(rate)} · ${latencyText(millis)}`,
+  errors: failed ? tr('{percent} fail', { percent: percentText(failed) }) : '',
+  isSlow: millis >= SLOW_MILLIS,
+});
+
+/** @param {string} key */
+const isSystemService = (key) => key === 'default/kubernetes' || isSystemObject(key);
+
+/**
+ * @param {State} state
+ * @param {TrafficSummary} [traffic]
+ * @returns {import('./strips.js').Card[]}
+ */
+export function serviceCards(state, traffic) {
+  const { services = new Map() } = state.tables;
+  const endpoints = endpointCounts({ tables: state.tables });
+  const dead = deadEndpoints(state);
+  const calls = traffic?.calls ?? [];
+  const others = [...services.keys()].sort((a, b) => Number(isSystemService(a)) - Number(isSystemService(b)));
+  const keys = [...new Set([...inCallOrder(calls), ...others])].filter((key) => services.has(key));
+  return keys.map((key) => {
+    const figures = traffic?.services.get(key);
+    const incoming = calls.filter(({ to }) => to === key);
+    return {
+      subject: `service/${key}`,
+      name: called(key),
+      says: tr('Service {service}', { service: key }),
+      ...endpointsNote(services.get(key).type, { ...endpoints.get(key), dead: dead.get(key) }),
+      ...(figures && figuresText(figures)),
+      callers: incoming.map(({ from, isFailing }) => ({
+        subject: from === CLIENTS ? CLIENTS : `service/${from}`,
+        isFailing,
+      })),
+    };
+  });
+}

@@ -1,0 +1,20 @@
+// @ts-check
+// The types that the layout and the drawing of Overview and Components share.
+
+/** @typedef {{ x: number, y: number, w: number, h: number }} Box */
+/** @typedef {Record<string, any>} State The cluster, as model/state.js keeps it. */
+/** @typedef {Record<string, any>} Plan The result of layout.js. */
+/** @typedef {Record<string, Function>} Pen The drawing interface of scene.js. */
+
+/**
+ * What decides the layout, besides the cluster and the size of the pane.
+ *
+ * @typedef {object} View
+ * @property {string} level
+ * @property {(subject: string) => boolean} [isPinned] Whether a subject is selected, highlighted or found by a filter.
+ * @property {Set<string>} [expanded] The groups that the user has unfolded: `node/NAME` and `control-plane`.
+ * @property {number} [firstStep] The folding step to keep, although an earlier one fits.
+ * @property {import('../model/traffic-summary.js').TrafficSummary} [traffic]
+ */
+
+export {};
