@@ -96,3 +96,28 @@ function shapeAround(text, box) {
   }
   return null;
 }
+
+function crossedLabels(within) {
+  const root = document.querySelector(within);
+  const points = [...root.querySelectorAll('path.wire')].flatMap((path) => {
+    const matrix = path.getScreenCTM();
+    return Array.from({ length: path.getTotalLength() / 4 }, (_, i) => path.getPointAtLength(4 * i).matrixTransform(matrix));
+  });
+  const isCrossed = (box) => points.some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom);
+  return [...root.querySelectorAll('svg text')]
+    .filter((text) => text.textContent.trim() && [isCrossed, isPaintedOver].some((test) => test(inked(text.getBoundingClientRect()))))
+    .map((text) => `a line crosses ${quoted(text)}`);
+}
+
+function isPaintedOver({ left, top, right, bottom }) {
+  const canvas = document.getElementById('overlay');
+  const frame = canvas.getBoundingClientRect();
+  const area = [left - frame.left, top - frame.top, right - left, bottom - top].map((length) => Math.ceil((length * canvas.width) / frame.width));
+  return canvas.getContext('2d').getImageData(...area).data.some(Boolean);
+}
+
+function outOfSight(subjects) {
+  const pane = document.getElementById('drawing');
+  const isInSight = (element) => !leaves(element.getBoundingClientRect(), pane.getBoundingClientRect());
+  return subjects.filter((subject) => ![...pane.querySelectorAll(`[data-inspect="${subject}"], .pod:not(.ok:not(.unready))[data-contains~="${subject}"]`)].some(isInSight));
+}

@@ -27,6 +27,16 @@ def cut_off_labels(page: Page, within: str = "body") -> list[str]:
     return _run(page, "cutOffLabels(within)", within)
 
 
+def crossed_labels(page: Page, within: str) -> list[str]:
+    """Return a message for each SVG text in `within` that a link, or something that a canvas paints, runs through."""
+    return _run(page, "crossedLabels(within)", within)
+
+
+def out_of_sight(page: Page, subjects: list[str]) -> list[str]:
+    """Return the subjects that have no card in the visible part of the diagram, alone or in an unhealthy group."""
+    return _run(page, "outOfSight(within.split(' ').filter(Boolean))", " ".join(subjects))
+
+
 def _run(page: Page, call: str, within: str = "") -> list[str]:
     problems: list[str] = page.evaluate(
         f"async (within) => {{ {_SCRIPT}\nawait document.fonts.ready; return {call}; }}", within

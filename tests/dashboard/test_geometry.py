@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.dashboard.geometry import cut_off_labels, overlapping_panes
+from tests.dashboard.geometry import crossed_labels, cut_off_labels, out_of_sight, overlapping_panes
 
 pytestmark = pytest.mark.slow
 
@@ -77,3 +77,20 @@ def test_overlapping_pane_is_found(blank: Page, left: int, problems: list[str]) 
         f'<div id="side" style="{box}; left: {left}px"></div>'
     )
     assert overlapping_panes(blank) == problems
+
+
+def test_line_through_a_label_is_found(blank: Page) -> None:
+    texts = "".join(f'<text x="10" y="{y}">{text}</text>' for y, text in ((20, "wire"), (50, "paint"), (80, "free")))
+    drawing = svg(texts + '<path class="wire" d="M0 15H90" />')
+    blank.set_content(f'<!DOCTYPE html><canvas id="overlay" style="position: absolute"></canvas>{drawing}')
+    blank.evaluate("overlay.getContext('2d').fillRect(0, 44, 90, 2)")
+    assert crossed_labels(blank, "body") == ['a line crosses "wire" in body', 'a line crosses "paint" in body']
+
+
+def test_subject_out_of_sight_is_found(blank: Page) -> None:
+    blank.set_content(
+        '<!DOCTYPE html><div id="drawing" style="height: 200px; overflow: auto"><p data-inspect="seen">a</p>'
+        '<p class="pod bad" data-contains="grouped">b</p><p class="pod ok" data-contains="folded">c</p>'
+        '<p data-inspect="below" style="margin-top: 300px">d</p></div>'
+    )
+    assert out_of_sight(blank, ["seen", "grouped", "folded", "below", "absent"]) == ["folded", "below", "absent"]

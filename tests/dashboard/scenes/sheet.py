@@ -1,0 +1,90 @@
+"""The list of scenes, and how a browser shows one."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from playwright.sync_api import Browser, Page
+
+from tests.dashboard.geometry import VIEWPORTS
+from tests.dashboard.recorded_site import Feed, Responses, recorded_site, responses_of
+from tests.dashboard.scenes import clusters
+from tests.world import World
+
+SIZES = ("laptop", "desktop")
+REDRAWN = """async () => {
+  await document.fonts.ready;
+  for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
+}"""
+
+
+@dataclass(frozen=True, slots=True)
+class Scene:
+    """`shows` maps the start of a subject to text that the diagram must have on it: what is broken, and who suffers."""
+
+    cluster: Callable[[], World]
+    shows: dict[str, str]
+    path: str = ""
+    selected: str = ""
+    has_terminal: bool = False
+    is_dark: bool = False
+
+
+POWERED_OFF = {"node/worker-2": "powered off", "service/default/web": "% fail"}
+SCENES = {
+    "lost-quorum": Scene(clusters.lost_quorum, {"member/etcd-0": "stopped", "apiserver/": "no quorum"}),
+    "lost-node": Scene(clusters.lost_node, POWERED_OFF | {"node/": "API: Ready"}),
+    "lost-zone": Scene(
+        clusters.lost_zone, {"node/worker-4": "powered off", "service/default/front": "% fail"}, has_terminal=True
+    ),
+    "bad-rollout": Scene(clusters.bad_rollout, {"pod/default/api": "CrashLoopBackOff"}),
+    "partition": Scene(clusters.partition, {"node/worker-3": "cut off", "node/": "NotReady"}, is_dark=True),
+    "stopped-components": Scene(clusters.stopped_components, {"scheduler/": "stopped", "pod/default/web": "Pending"}),
+    "kubeadm-worker": Scene(clusters.kubeadm_lost_worker, {"node/worker-1": "NotReady"}, has_terminal=True),
+    "kubeadm-control-plane": Scene(
+        clusters.kubeadm_lost_control_plane_node, {"node/control-plane-2": "powered off", "apiserver/": "2 of 3"}
+    ),
+    "lesson-and-terminal": Scene(clusters.game_day, POWERED_OFF, "lab/"),
+    "presentation": Scene(clusters.lost_node, POWERED_OFF, "?big=yes"),
+    "selected-service": Scene(clusters.lost_node, POWERED_OFF, selected="service/default/api"),
+    "german": Scene(clusters.lost_zone, {"node/worker-3": "ausgeschaltet"}, "?lang=de"),
+    "many-objects": Scene(
+        clusters.many_objects, {"pod/default/a-very": "CrashLoopBackOff", "service/default/warehouse": "no endpoints"}
+    ),
+}
+
+
+def record(names: list[str]) -> dict[str, Responses]:
+    """Return the responses for each scene. Scenes that have the same cluster share one run of it."""
+    recorded = {}
+    for create in dict.fromkeys(SCENES[name].cluster for name in names):
+        world = create()
+        for name in names:
+            scene = SCENES[name]
+            if scene.cluster is create:
+                panels = [f"inspect/{scene.selected}"] if scene.selected else []
+                recorded[name] = responses_of(world, scene.path, *panels)
+        world.cluster.delete()
+    return recorded
+
+
+@contextmanager
+def opened(browser: Browser, scene: Scene, responses: Responses) -> Iterator[Page]:
+    with (
+        recorded_site(responses) as origin,
+        browser.new_page(viewport=VIEWPORTS["laptop"], reduced_motion="reduce") as page,
+    ):
+        page.emulate_media(color_scheme="dark" if scene.is_dark else "light")
+        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
+        feed = Feed(page)
+        page.goto(f"{origin}/clusters/test/{scene.path}#{scene.selected}")
+        feed.wait_for_connection()
+        if scene.has_terminal:
+            page.keyboard.press("`")
+        page.evaluate(REDRAWN)
+        yield page
+
+
+def resize(page: Page, size: str) -> None:
+    page.set_viewport_size(VIEWPORTS[size])
+    page.evaluate(REDRAWN)

@@ -1,0 +1,109 @@
+"""In each scene, the diagram shows what is broken and who suffers, and all of it can be read without scrolling."""
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from django.core.management import call_command
+from playwright.sync_api import Browser, Page, expect
+
+from tests.axe import violations
+from tests.chromium import chromium
+from tests.dashboard.geometry import crossed_labels, cut_off_labels, out_of_sight
+from tests.dashboard.recorded_site import Responses
+from tests.dashboard.scenes.clusters import LONGEST_NAME
+from tests.dashboard.scenes.sheet import SCENES, SIZES, opened, record, resize
+
+pytestmark = pytest.mark.slow
+
+Recorded = dict[str, Responses]
+
+
+@pytest.fixture(scope="module")
+def recorded(django_db_setup: None, django_db_blocker: Any) -> Recorded:
+    with django_db_blocker.unblock():
+        call_command("migrate", verbosity=0)
+        return record(list(SCENES))
+
+
+@pytest.fixture(scope="module")
+def browser(recorded: Recorded) -> Iterator[Browser]:
+    """It starts after the clusters were recorded, as that of a new visitor."""
+    with chromium(full_frame_rate=True, level="") as started:
+        yield started
+
+
+def failing_subjects(responses: Responses) -> list[str]:
+    """Return the members, nodes, Pods and Services that fail according to the snapshot."""
+    snapshot = json.loads(responses["/clusters/test/snapshot.json"])
+    status, pods, nodes = snapshot["status"], snapshot["objects"]["pods"], snapshot["objects"]["nodes"]
+    stopped = {row["name"] for row in status["components"] if row["state"] != "running"}
+    found = [f"member/{row['name']}" for row in status["etcd"]["members"] if row["state"] != "running"]
+    for name, word in zip(nodes["key"], nodes["word"], strict=True):
+        if word != "Ready" or f"node/{name}" in stopped:
+            found.append(f"node/{name}")
+    for key, node, warn_at in zip(pods["key"], pods["node"], pods["warn_at"], strict=True):
+        if warn_at is not None or f"node/{node}" in stopped:
+            found.append(f"pod/{key}")
+    for entry in snapshot["traffic"][-3:]:
+        found += [f"service/{service}" for _, service, _, outcome, _ in entry["paths"] if outcome != "success"]
+    return found
+
+
+def set_filter(page: Page, subjects: list[str] | None) -> None:
+    page.evaluate("(detail) => document.dispatchEvent(new CustomEvent('cv:filter', {detail}))", {"subjects": subjects})
+
+
+@pytest.mark.parametrize("name", SCENES)
+def test_scene_shows_its_failure_and_can_be_read(recorded: Recorded, browser: Browser, name: str) -> None:
+    failing = failing_subjects(recorded[name])
+    assert failing
+    with opened(browser, SCENES[name], recorded[name]) as page:
+        for size in SIZES:
+            resize(page, size)
+            for subject, text in SCENES[name].shows.items():
+                expect(page.locator(f'#picture [data-inspect^="{subject}"]', has_text=text).first).to_be_visible()
+            expect(page.locator("#drawing:not([data-overflows])")).to_be_visible()
+            problems = cut_off_labels(page, "#drawing") + crossed_labels(page, "#drawing") + out_of_sight(page, failing)
+            assert [text for text in problems if not (LONGEST_NAME[:16] in text and "is truncated" in text)] == [], size
+            if name == "lost-zone":
+                expect(page.locator("#picture .pod[data-inspect]")).to_have_count(30)
+                expect(page.locator("#picture .part")).to_have_count(18)
+
+
+def test_folded_objects_appear_for_the_keyboard_a_filter_and_a_link(recorded: Recorded, browser: Browser) -> None:
+    with opened(browser, SCENES["many-objects"], recorded["many-objects"]) as page:
+        assert violations(page, "#drawing") == []
+        group = page.locator('[data-folds="node/worker-1"]')
+        subject = str(group.get_attribute("data-contains")).split()[0]
+        pod = page.locator(f'#picture [data-inspect="{subject}"]')
+        group.press("Enter")
+        expect(pod).to_be_visible()
+        page.keyboard.press("Enter")
+        expect(pod).to_have_count(0)
+
+        set_filter(page, [subject, "service/default/tenant-9"])
+        expect(page.locator("#picture [data-match]")).to_contain_text([subject[-5:], "tenant-9"])
+        expect(group).not_to_have_css("opacity", "1")
+        set_filter(page, None)
+        expect(pod).to_have_count(0)
+        expect(group).to_have_css("opacity", "1")
+
+        expect(page.locator(".wire.endpoint")).to_have_count(0)
+        page.evaluate("(subject) => { location.hash = subject; }", subject)
+        expect(pod).to_contain_class("open")
+        expect(page.locator(".wire.endpoint").first).to_be_attached()
+
+
+def test_pointing_at_a_node_offers_its_action_and_dims_nothing(recorded: Recorded, browser: Browser) -> None:
+    with opened(browser, SCENES["lost-node"], recorded["lost-node"]) as page:
+        page.locator('#picture [data-inspect="node/worker-2"]').hover()
+        expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
+        expect(page.locator("#spotlight .veiled")).to_be_hidden()
+        with page.expect_request("**/do/fault") as sent:
+            page.get_by_role("button", name="Restart node/worker-2").click()
+        assert "verb=restart&target=node%2Fworker-2" in str(sent.value.post_data)
+        with page.expect_request("**/do/fault") as sent:
+            page.locator('#picture [data-inspect="member/etcd-1"]').press("x")
+        assert "verb=kill&target=etcd-1" in str(sent.value.post_data)
