@@ -9,6 +9,7 @@ from core.labs.loading.loader import read_lab
 from core.labs.runs.lab_run import LabSession
 from core.models import LabRun
 from tests.builders import make_pod
+from tests.load.shop import shop
 from tests.world import World, played_once
 
 GAME_DAY = STATIC.parent / "core/labs/game_days/catalogue/1-losing-a-node"
@@ -101,6 +102,10 @@ def lost_zone() -> World:
         deploy(world, name, 6)
     world.run(10)
     return after(world, 15, "load service/default/front 60", "kill node/worker-3", "kill node/worker-4")
+
+
+def overload() -> World:
+    return after(shop(), 12, "load service/default/storefront 300")
 
 
 def kubeadm_lost_worker() -> World:

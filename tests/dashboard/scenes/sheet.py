@@ -12,6 +12,7 @@ from tests.dashboard.scenes import clusters
 from tests.world import World
 
 SIZES = ("laptop", "desktop")
+FROZEN_TIME = "performance.now = () => 1000"  # on a slow machine, the page would report a silent server
 REDRAWN = """async () => {
   await document.fonts.ready;
   for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
@@ -38,6 +39,7 @@ SCENES = {
         clusters.lost_zone, {"node/worker-4": "powered off", "service/default/front": "% fail"}, has_terminal=True
     ),
     "bad-rollout": Scene(clusters.bad_rollout, {"pod/default/api": "CrashLoopBackOff"}),
+    "overload": Scene(clusters.overload, {"service/default/storefront": "% fail"}),
     "partition": Scene(clusters.partition, {"node/worker-3": "cut off", "node/": "NotReady"}, is_dark=True),
     "stopped-components": Scene(clusters.stopped_components, {"scheduler/": "stopped", "pod/default/web": "Pending"}),
     "kubeadm-worker": Scene(clusters.kubeadm_lost_worker, {"node/worker-1": "NotReady"}, has_terminal=True),
@@ -76,6 +78,7 @@ def opened(browser: Browser, scene: Scene, responses: Responses) -> Iterator[Pag
     ):
         page.emulate_media(color_scheme="dark" if scene.is_dark else "light")
         page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
+        page.add_init_script(FROZEN_TIME)
         feed = Feed(page)
         page.goto(f"{origin}/clusters/test/{scene.path}#{scene.selected}")
         feed.wait_for_connection()
