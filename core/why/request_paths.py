@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.controllers.network.endpointfacts import selector_of
 from core.impairments import Links
-from core.impairments.links import PARTITION, combined
+from core.impairments.links import combined
 from core.journal.events import EdgeCount, Outcome
 from core.kube.objects import Obj, key_of, labels_of
 from core.kube.pods import is_finished, is_ready, node_of
@@ -38,8 +38,8 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
         for ends in ((one, other) for one in entries for other in _nodes(pods)):
             faults += links.faults_between(*ends) + links.faults_between(*reversed(ends))
         yield from impairments.clauses(faults)
-        cuts = [frozenset((fault.target, fault.peer)) for fault in faults if fault.kind == PARTITION]
-        yield from packet.partitioned(view, cuts if total.failed else ())
+        affected = [frozenset((fault.target, fault.peer)) for fault in faults]
+        yield from packet.partitioned(view, affected if total.failed else ())
     yield from packet.blocking(filter(None, total.policy.split(",")))
 
 

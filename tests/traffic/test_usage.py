@@ -9,6 +9,7 @@ from core.engine.nodes import usage_samples
 from core.faults import act
 from core.journal.usage import usage_between, usage_series
 from core.kube.pods import node_of
+from core.kube.quantities import whole, write_size
 from core.models import Cluster, JournalEntry
 from core.readmodel.cluster_view import ClusterView
 from tests.builders import make_pod
@@ -44,7 +45,7 @@ def test_the_charts_agree_with_kubectl_top() -> None:
     world = busy_loops()
     pod, view = world.all("pods", "default")[0], view_of(world)
     name, cpu, memory = kubectl(world, "top pods --no-headers").split()[:3]
-    assert legends(view, pod) == [[cpu, "100m", "200m"], ["100 %"], [memory, "16Mi", "64Mi"]]
+    assert legends(view, pod) == [[cpu, "100m", "200m"], ["100 %"], [write_size(whole(memory)), "16Mi", "64Mi"]]
     _, cpu, _, memory, _ = kubectl(world, "top node worker-1 --no-headers").split()
     assert [row[0] for row in legends(view, world.get("nodes", "", "worker-1"))] == [cpu, "100 %", memory]
     subjects = (f"pod/default/{name}", "object/deployments.apps/default/busy", "node/worker-1")

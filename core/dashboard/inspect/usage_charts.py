@@ -1,12 +1,12 @@
 """Charts of CPU, throttling and memory for the panels of Pods, workloads and nodes."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from core.journal.usage import Series, totals_of, usage_series
 from core.kube.objects import Obj, key_of
 from core.kube.pods import node_of
-from core.kube.quantities import counts
+from core.kube.quantities import counts, write_size
 from core.language import tr, trc
 from core.readmodel.cluster_view import ClusterView
 from core.readmodel.secrecy import EXPLANATIONS
@@ -52,11 +52,11 @@ def usage_charts(view: ClusterView, obj: Obj | None) -> Charts | None:
     )
     limit = trc("in a chart", "allocatable") if obj["kind"] == "Node" else trc("in a chart", "limit")
     names = {"request": trc("in a chart", "request"), "limit": limit}
-    charts = [_chart("CPU", "m", xs, cpu, {"request": cpu_request, "limit": cpu_limit}, names)]
+    charts = [_chart("CPU", "{}m".format, xs, cpu, {"request": cpu_request, "limit": cpu_limit}, names)]
     if any(cpu_limit) or any(throttled):
         title = tr("Throttled periods") if obj["kind"] == "Pod" else tr("Throttled periods, worst Pod")
-        charts.append(_chart(title, " %", xs, throttled, {}, names, top=100))
-    charts.append(_chart(tr("Memory"), "Mi", xs, memory, {"request": memory_request, "limit": memory_limit}, names))
+        charts.append(_chart(title, "{} %".format, xs, throttled, {}, names, top=100))
+    charts.append(_chart(tr("Memory"), _size, xs, memory, {"request": memory_request, "limit": memory_limit}, names))
     return Charts(seconds, charts)
 
 
@@ -78,9 +78,13 @@ def _series_of(view: ClusterView, obj: Obj) -> Series:
     ]
 
 
+def _size(mebibytes: int) -> str:
+    return write_size(mebibytes << 20)
+
+
 def _chart(
     title: str,
-    unit: str,
+    write: Callable[[int], str],
     xs: list[float],
     usage: Sequence[int],
     references: dict[str, Sequence[int]],
@@ -92,8 +96,8 @@ def _chart(
     def line(style: str, name: str, values: Sequence[int]) -> Line:
         ys = [HEIGHT - value * scale for value in values]
         steps = "".join(f"H{x:.0f}V{y:.0f}" for x, y, last in zip(xs[1:], ys[1:], ys, strict=False) if y != last)
-        value = f"{values[-1]}{unit}" if values[-1] or style == "used" else "–"
+        value = write(values[-1]) if values[-1] or style == "used" else "–"
         return Line(style, name, value, f"M0 {ys[0]:.0f}{steps}H{WIDTH}")
 
     lines = [line(style, names[style], values) for style, values in references.items() if any(values)]
-    return Chart(line("used", title, usage), f"{max(usage)}{unit}", lines)
+    return Chart(line("used", title, usage), write(max(usage)), lines)
