@@ -58,7 +58,7 @@ def test_lanes_agree_with_the_diagram(world, client):
 
 
 def test_request_chart_agrees_with_the_timeline(world, client):
-    chart = client.get(URL).json()["charts"][0]
+    chart = client.get(URL, {"from": 0}).json()["charts"][0]
     failed = sum(row[2] for row in client.get("/clusters/demo/timeline.json").json()["traffic"][chart["owner"]])
     assert failed > 0
     assert sum((end - start) * rate for start, end, _, rate in chart["points"]) == pytest.approx(failed, abs=0.1)
