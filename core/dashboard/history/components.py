@@ -128,7 +128,7 @@ class _LaneBuilder:
 def _lease_lane(period: Period, node: str) -> Iterator[Lane]:
     """Yield the lane of a node's Lease, if its kubelet missed heartbeats."""
     rows = Revision.objects.filter(cluster=period.cluster, key=ROOT + path_of(LEASES, NODE_LEASES, node))
-    times = rows.filter(revision__isnull=False, time__lte=period.end).order_by("revision")
+    times = rows.filter(revision__isnull=False, value__isnull=False, time__lte=period.end).order_by("revision")
     changes = [Change(period.seconds(period.start), RENEWED, "ok", is_initial=True)]
     for last, following in pairwise([*times.values_list("time", flat=True), period.end]):
         if following - last > LATE and following > period.start:

@@ -7,6 +7,7 @@ from core.dashboard.history.markers import Marker, incidents_of
 from core.journal.usage import usage_between, usage_series
 from core.models import LabRun
 from tests.dashboard.history.incident import END, KILL, ROLLOUT, TOKEN, incident, inject
+from tests.dashboard.recorded_site import in_virtual_time
 from tests.world import START
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -88,6 +89,13 @@ def test_partition_has_a_lane_until_it_heals(world, client):
     inject(world, "heal", "node/worker-1")
     (lane,) = (lane for lane in client.get(URL).json()["lanes"] if lane["kind"] == "Fault")
     assert (lane["node"], [change["tone"] for change in lane["changes"]]) == ("worker-1", ["bad", ""])
+
+
+def test_deletion_of_a_lease_is_no_heartbeat(world, client):
+    world.api("delete", "leases.coordination.k8s.io", "kube-node-lease", "worker-2")
+    world.run(5)
+    with in_virtual_time(world):
+        assert lane_of(client.get(URL).json(), "Lease", "worker-2")["changes"][-1]["state"] == "no heartbeat"
 
 
 @pytest.mark.parametrize("start", [0, 300])
