@@ -29,8 +29,13 @@ class Chart:
 
 
 def charts_of(period: Period, lanes: Sequence[Lane]) -> list[Chart]:
-    """Return all charts. The Service with the most failed requests comes first."""
-    return [*_traffic(period), *_cpu(period), *_replicas(period, lanes)]
+    """Return all charts. The Service with the most failed requests comes first, or else the least ready workload."""
+    replicas = sorted(_replicas(period, lanes), key=_unready_seconds, reverse=True)
+    return [*_traffic(period), *replicas, *_cpu(period)]
+
+
+def _unready_seconds(chart: Chart) -> float:
+    return sum((end - start) * unready for start, end, _, unready in chart.points)
 
 
 def _traffic(period: Period) -> Iterator[Chart]:
