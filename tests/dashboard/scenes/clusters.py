@@ -33,7 +33,7 @@ def deploy(world: World, name: str, replicas: int, cpu: str = "100m") -> None:
 
 def expose(world: World, name: str, app: str) -> None:
     service = demo.service()
-    service["metadata"]["name"] = name
+    service["metadata"] = {"name": name, "namespace": "default"}
     service["spec"]["selector"] = {"app": app}
     world.create("services", service)
 
