@@ -79,8 +79,8 @@ export class DiagramFocus {
 
   /** The selected Pod's card can be new, because it was folded when its panel opened. */
   markSelection() {
-    if (this.selected)
-      this.stage.querySelector(`.hit[data-inspect="${CSS.escape(this.selected)}"]:not(.open)`)?.classList.add('open');
+    const cards = this.stage.querySelectorAll(`#picture .hit.open, #picture .hit[data-inspect="${CSS.escape(this.selected)}"]`);
+    for (const card of cards) card.classList.toggle('open', card.getAttribute('data-inspect') === this.selected);
   }
 
   markMatches() {

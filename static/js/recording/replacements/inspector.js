@@ -9,6 +9,9 @@ import { explanationAt, recording } from '../content.js';
 const send = (type) =>
   document.dispatchEvent(new CustomEvent(type, { detail: { name: 'inspector', temporary: true } }));
 
+/** @param {string} subject */
+const select = (subject) => document.dispatchEvent(new CustomEvent('diagram:select', { detail: subject }));
+
 /** @param {import('../../history/types.js').Lane} lane */
 function statesOf(lane) {
   const items = barsOf(lane, [0, Infinity]).map(({ change: { at, state } }) => {
@@ -64,6 +67,7 @@ export class Inspector {
     this.panel.replaceChildren(close, title, this.why, ...lanes.flatMap(statesOf));
     this.side.dataset.open = 'true';
     send('pane:open');
+    select(subject);
     this.refresh();
     title.focus();
   }
@@ -73,6 +77,7 @@ export class Inspector {
     delete this.side.dataset.open;
     this.panel.replaceChildren();
     send('pane:close');
+    select('');
     this.opener?.focus();
   }
 
