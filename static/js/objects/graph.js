@@ -32,7 +32,8 @@ const rank = (name) => (name === 'default' ? 0 : name.startsWith('kube-') ? 2 : 
 /** `toggled` has the ids of the groups and namespaces that the user has expanded or collapsed. */
 export function buildGraph(state, now, toggled = new Set()) {
   const failing = new Set(health(state, now).warnings.map(({ subject }) => subject));
-  const namespaces = [...byNamespace(state.tables)].sort(([a], [b]) => rank(a) - rank(b) || compare(a, b));
+  const place = ([name, { pods }]) => (state.isDrill && name === 'default' && !pods.length ? 1.5 : rank(name)); // a drill's objects come first
+  const namespaces = [...byNamespace(state.tables)].sort((a, b) => place(a) - place(b) || compare(a[0], b[0]));
   const sections = namespaces.map(([name, rows], i) => {
     const id = `namespace/${name}`;
     const subjects = NAMESPACED.flatMap((resource) => rows[resource].map(([key]) => objectSubject(resource, key)))

@@ -29,7 +29,9 @@ function nodeChip(state, name) {
 export function chipsOf(state) {
   const members = state.members.map(({ name, state: how, fog }) => chip(`member/${name}`, name, how, Boolean(fog)));
   const components = COMPONENTS.map(([kind, subject, name]) => chip(subject, name, actingState(state, kind), processes(state, kind).some(({ fog }) => fog)));
-  return { controlPlane: [...members, ...components], nodes: nodeNames(state).map((name) => nodeChip(state, name)) };
+  const all = [...members, ...components];
+  const isAllHidden = all.every(({ tone }) => tone === 'gone');
+  return { controlPlane: isAllHidden ? [{ subject: 'apiserver/', name: tr('hidden'), word: '', tone: 'gone' }] : all, nodes: nodeNames(state).map((name) => nodeChip(state, name)) };
 }
 
 const element = (tag, properties) => Object.assign(document.createElement(tag), properties);

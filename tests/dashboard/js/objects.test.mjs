@@ -143,3 +143,11 @@ test('a custom object stands above what it owns, and objects that own each other
   assert.deepEqual(links.map(({ to }) => to), ['object/deployments.apps/default/web', 'object/configmaps/default/unused']);
   assert.deepEqual(cardsOf(layout).filter(({ isCustom }) => isCustom).map(({ name }) => name), ['shop', 'a', 'b', 'idle', 'north']);
 });
+
+test('a drill starts with its own namespace, below one chip for the hidden control plane', () => {
+  const first = snapshot({ pods: { 'shop/web': pod('worker-1', { uses: [] }) } });
+  for (const row of [...first.status.components, ...first.status.etcd.members]) row.fog = 'hidden';
+  const state = { ...fromSnapshot(first, 0), isDrill: true };
+  assert.deepEqual(buildGraph(state, 0).map(({ name }) => name), ['shop', 'default']);
+  assert.deepEqual(chipsOf(state).controlPlane.map(({ name }) => name), ['hidden']);
+});
