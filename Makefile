@@ -10,11 +10,12 @@ JS_CHECKS := tests/lint/node_modules/.package-lock.json
 TEMPLATES = $$(find templates -name '*.html')
 # Only `make pictures` needs Pillow, so it stays out of the environment that the tests install.
 IMAGE_TOOLS := $(VENV)/image-tools
+BROWSER_TOOLS := $(VENV)/browser-tools
 export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels test test-system test-tools test-fast scenarios soak compare lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak compare lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -40,6 +41,11 @@ test: setup ## run the tests that need only Python, including those of a real in
 test-system: test-tools $(JS_CHECKS) ## run the other tests: browsers, kubectl, Helm, Node.js, PostgreSQL, nginx and namespaces
 	@$(PYTEST) -m system
 	@$(PY) -m tests.system.recordings
+
+test-browsers: setup ## run a smoke test of the dashboard in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
+	@$(PY) -m tests.tools.install Firefox geckodriver WebKit Xvfb xauth
+	@test -d $(BROWSER_TOOLS)/selenium || $(PY) -m pip install --quiet --target $(BROWSER_TOOLS) selenium==4.51.0
+	@$(WITH_TOOLS) PYTHONPATH=$(BROWSER_TOOLS) xvfb-run --auto-servernum --server-args="-screen 0 2000x1300x24" $(PY) -m tests.browsers $(BROWSERS)
 
 test-tools: setup ## install the programs of the system tests into .venv/test-tools, and name those that need root
 	@$(PY) -m tests.tools.install

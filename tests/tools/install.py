@@ -11,7 +11,7 @@ import shutil
 import subprocess
 import sys
 
-from tests.tools.table import FOLDER, LINKS, TOOLS, CondaTool, DebianTool, system_path
+from tests.tools.table import FOLDER, LINKS, OPTIONAL_TOOLS, TOOLS, CondaTool, DebianTool, system_path
 
 CACHE = FOLDER / "cache"
 APT_GET = ("apt-get", "-o", "DPkg::Lock::Timeout=300", "-qq")  # another test run may hold the lock
@@ -93,7 +93,8 @@ def install(names: list[str]) -> list[str]:
     LINKS.mkdir(parents=True, exist_ok=True)
     with (FOLDER / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        missing = {name: TOOLS[name] for name in names if not is_installed(TOOLS[name])}
+        tools = TOOLS | OPTIONAL_TOOLS
+        missing = {name: tools[name] for name in names if not is_installed(tools[name])}
         problems = install_from_conda({name: tool for name, tool in missing.items() if isinstance(tool, CondaTool)})
         problems += install_from_debian({name: tool for name, tool in missing.items() if isinstance(tool, DebianTool)})
     if "namespaces" in names:
@@ -105,7 +106,7 @@ def main(arguments: list[str]) -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help=", ".join(TOOLS))
     names = parser.parse_args(arguments).names or list(TOOLS)
-    if unknown := [name for name in names if name not in TOOLS]:
+    if unknown := [name for name in names if name not in TOOLS | OPTIONAL_TOOLS]:
         parser.error(f"unknown tool {unknown[0]!r}; choose from: {', '.join(TOOLS)}")
     if problems := install(names):
         sys.exit("\n  ".join(["These tools could not be installed (`make test` needs none of them):", *problems]))

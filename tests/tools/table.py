@@ -54,6 +54,15 @@ TOOLS: dict[str, CondaTool | DebianTool] = {
     "namespaces": DebianTool("util-linux", ("unshare", "nsenter")),
 }
 
+OPTIONAL_TOOLS: dict[str, CondaTool | DebianTool] = {
+    "Firefox": DebianTool("firefox-esr", ("firefox-esr",)),
+    "geckodriver": CondaTool("geckodriver", "0.37", ("geckodriver",)),
+    "WebKit": DebianTool("webkit2gtk-driver", ("WebKitWebDriver",)),
+    "Xvfb": DebianTool("xvfb", ("xvfb-run",)),
+    "xauth": DebianTool("xauth", ("xauth",)),
+}
+"""For `make test-browsers`. They are installed only by name."""
+
 BASE_PROGRAMS = (
     *("make", "bash", "sh", "env", "awk", "sed", "cat", "cksum", "tail", "dirname", "basename"),
     *("cp", "mkdir", "rm", "sleep", "diff"),
