@@ -45,7 +45,7 @@ class ObjectView {
     this.root.addEventListener('scroll', () => follow(), true);
     for (const name of ['wheel', 'pointerdown']) this.root.addEventListener(name, keepFromZoom, { passive: true });
     for (const name of ['told', 'levelchange']) document.addEventListener(name, () => this.schedule());
-    new ResizeObserver(() => this.draw()).observe(this.scroller);
+    new ResizeObserver(() => requestAnimationFrame(() => this.draw())).observe(this.scroller);
     new MutationObserver(() => this.schedule()).observe(document.body, { attributeFilter: ['data-big'] });
   }
 
