@@ -13,12 +13,14 @@ django.setup()
 # ruff: noqa: E402
 from django.core.management import call_command
 from PIL import Image
-from playwright.sync_api import Browser
+from playwright.sync_api import Browser, expect
 
 from tests.chromium import HEADLESS_SHELL, chromium
+from tests.machine import Machine
 from tests.manual_pictures import stories
 from tests.manual_pictures.camera import catch_up, opened, replay, screenshot
 from tests.manual_pictures.palette import with_one_palette
+from tests.manual_pictures.teaching import PAGES
 
 FOLDER = Path(__file__).resolve().parents[2] / "docs" / "pictures"
 ANIMATION = "node-failure.gif"
@@ -31,6 +33,7 @@ STILLS = {
     "quorum-lost.png": (stories.quorum_lost, "components", ""),
     "failed-node.png": (stories.failed_node, "overview", ""),
 }
+NAMES = [ANIMATION, *STILLS, *PAGES]
 SETTLING = 300  # milliseconds from that moment to the picture, so that messages are on their way
 
 
@@ -64,21 +67,37 @@ def write_animation(browser: Browser, recording: stories.Recording) -> None:
         raise SystemExit(f"{ANIMATION} is larger than {ANIMATION_BYTES_MAX} bytes; shorten the story or raise FRAME")
 
 
+def write_page(browser: Browser, name: str) -> None:
+    expect.set_options(timeout=90_000)
+    options = {"viewport": {"width": 1360, "height": 800}, "color_scheme": "light", "reduced_motion": "reduce"}
+    with (
+        Machine("--no-demo") as machine,
+        browser.new_page(base_url=f"http://127.0.0.1:{machine.port}", **options) as page,
+    ):
+        page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
+        PAGES[name](page)
+        image = image_of(screenshot(page))
+    with_one_palette([image])[0].save(FOLDER / name, optimize=True)
+
+
 def main(names: list[str]) -> None:
-    if unknown := set(names) - {ANIMATION, *STILLS}:
-        raise SystemExit(f"unknown picture {min(unknown)!r}; choose from: {', '.join([ANIMATION, *STILLS])}")
+    if unknown := set(names) - set(NAMES):
+        raise SystemExit(f"unknown picture {min(unknown)!r}; choose from: {', '.join(NAMES)}")
     if not Path(HEADLESS_SHELL).exists():
         raise SystemExit(f"{HEADLESS_SHELL} is missing; on Debian, run: sudo apt install chromium-headless-shell")
     call_command("migrate", verbosity=0)
-    recordings = {name: stories.node_failure() if name == ANIMATION else STILLS[name][0]() for name in names}
+    recorded = [name for name in names if name not in PAGES]
+    recordings = {name: stories.node_failure() if name == ANIMATION else STILLS[name][0]() for name in recorded}
     with chromium(full_frame_rate=True) as browser:
-        for name, recording in recordings.items():
-            if name == ANIMATION:
-                write_animation(browser, recording)
+        for name in names:
+            if name in PAGES:
+                write_page(browser, name)
+            elif name == ANIMATION:
+                write_animation(browser, recordings[name])
             else:
-                write_still(browser, name, recording)
+                write_still(browser, name, recordings[name])
             print(f"wrote docs/pictures/{name} ({(FOLDER / name).stat().st_size // 1000} kB)")
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:] or [ANIMATION, *STILLS])
+    main(sys.argv[1:] or NAMES)
