@@ -13,7 +13,10 @@ export class Relations {
     this.state = state;
     this.tip = document.getElementById('tip');
     this.at = null; // the element a pointer or the focus is on
-    document.addEventListener('pointerover', ({ target, pointerType }) => pointerType !== 'touch' && this.rest(target));
+    // A panel that scrolls below a resting pointer causes `pointerover` too. There, only a pointer that moves selects a link.
+    const isInPanel = (target) => target.closest?.('#inspector');
+    document.addEventListener('pointerover', ({ target, pointerType }) => pointerType !== 'touch' && this.rest(isInPanel(target) ? document : target));
+    document.addEventListener('pointermove', ({ target, pointerType }) => pointerType !== 'touch' && isInPanel(target) && this.rest(target));
     document.addEventListener('focusin', ({ target }) => target.matches(':focus-visible') && this.rest(target));
     document.addEventListener('pointerdown', () => { this.tip.hidden = true; });
     addEventListener('hashchange', () => this.flash(decodeURIComponent(location.hash.slice(1))));

@@ -51,6 +51,16 @@ def test_a_node_is_found_broken_and_followed_with_the_keyboard(open_page: Page) 
     expect(page.locator("#outlook-why")).to_be_hidden()
 
 
+def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) -> None:
+    page.clock.install()
+    page.evaluate("location.hash = 'everything/nodes'")
+    link = page.locator('#inspector [data-inspect="node/worker-1"]')
+    for event, is_lit in (("pointerover", False), ("pointermove", True)):
+        link.dispatch_event(event)
+        page.clock.run_for(1000)
+        assert (page.locator("#spotlight").get_attribute("data-on") == "true") == is_lit
+
+
 def test_a_pasted_block_keeps_its_indentation(open_page: Page) -> None:
     open_page.evaluate("location.hash = 'apply/'")
     editor = open_page.locator("#editor .cm-content")
