@@ -12,6 +12,7 @@ from core.faults import act
 from core.kube.wellknown import ZONE
 from tests.dashboard.demo import moment_of
 from tests.dashboard.recorded_site import in_virtual_time
+from tests.load.shop import shop
 from tests.world import World, played_once
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -114,6 +115,16 @@ def test_two_nodes_fail_as_one_incident():
     assert "The nodes are NotReady, and so are their Pods. In 4 min" in line(world)
     world.run(330)
     assert "2 Pods were evicted. Replacements ready: 2." in line(world)
+
+
+def test_an_overloaded_service_is_named_at_once_and_then_its_cause():
+    world = shop()
+    assert line(world) == ""
+    inject(world, "load service/default/storefront 400")
+    fields = get(world).json()
+    assert fields["subject"] == "service/default/storefront"
+    world.run(10)
+    assert "throttled at its CPU limit" in line(world)
 
 
 def test_an_exercise_that_hides_a_component_gets_no_line():
