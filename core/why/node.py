@@ -3,6 +3,8 @@ Pods."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from core.client.leaderelection import NAMESPACE as LEADER_NAMESPACE
+from core.controllers.cluster.leaderelection import ControllerManagerLease
 from core.controllers.nodes.nodelifecycle import GRACE
 from core.controllers.nodes.tainteviction import no_execute, stay_seconds
 from core.kube.nodes import pressures, readiness, status_of
@@ -92,10 +94,17 @@ def silent(view: View, node: Thing, silence: Silence) -> Answer:
     )
     declared = Next(
         tr("the node controller marks {object} as not ready", object=node.it),
-        max(0.0, GRACE - beat),
+        max(0.0, GRACE - grace_used(view, node, beat)),
         CONTROLLER,
     )
     return answer(SILENT, *clauses, waits(patient, lease, "spec.renewTime"), then=declared)
+
+
+def grace_used(view: View, node: Thing, lease_age: float) -> float:
+    """Return the age of the grace period. A status update and a new leader of the controller manager also restart it."""
+    leader = view.objects.get(LEASES, LEADER_NAMESPACE, ControllerManagerLease.lease_name) or {}
+    stamps = (condition(node.obj, "Ready") or {}).get("lastHeartbeatTime"), leader.get("spec", {}).get("acquireTime")
+    return min([lease_age, *(age for age in map(view.age, stamps) if age is not None)])
 
 
 def noticed(view: View, node: Thing) -> Iterator[Clause]:

@@ -108,6 +108,17 @@ def test_a_bad_rollout_of_one_replica_has_a_cause_and_a_timer(container, cause):
     assert "the kubelet" in fields["event"]
 
 
+def test_a_new_controller_manager_restarts_the_countdown():
+    world = web_cluster()
+    inject(world, "kill node/worker-2", "kill controller-manager")
+    inject(world, "restart controller-manager")
+    world.run(25)
+    world.run(get(world).json()["due"] - world.now - 1)
+    assert "still reports" in line(world)
+    world.run(2)
+    assert "NotReady" in line(world)
+
+
 def test_two_nodes_fail_as_one_incident():
     world = web_cluster()
     inject(world, "kill node/worker-1", "kill node/worker-2")
