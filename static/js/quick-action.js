@@ -39,8 +39,14 @@ export function bindQuickAction(button, drawing) {
     update();
   };
 
+  const actOnFocused = () => {
+    owner = drawing.querySelector('[data-fault-verb]:focus'); // the pointer can rest on something else
+    update();
+    if (button.offsetWidth) button.click();
+  };
+
   document.addEventListener('pointerover', follow);
   document.addEventListener('focusin', follow);
   document.addEventListener('diagram:drawn', update);
-  listenEverywhere({ x: () => owner === document.activeElement && button.offsetWidth && button.click() });
+  listenEverywhere({ x: actOnFocused });
 }
