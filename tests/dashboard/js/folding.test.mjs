@@ -86,7 +86,8 @@ test('a Service stands after its caller, and shows its rate, latency and errors'
     ['', '', 'Service/default/app2', 40, 10, 20, 0, ''],
     ['Service/default/app2', '', 'Service/default/app0', 30, 0, 12, 0, ''],
   ];
-  const traffic = summarizeTraffic([{ start: 0, end: 1, edges, paths: [] }], 1);
+  const entries = range(20).map((second) => ({ start: second, end: second + 0.9, edges, paths: [] }));
+  const traffic = summarizeTraffic(entries, 20);
   const { cards } = planOf(cluster({ services: 3 }), { traffic }).services;
   const texts = cards.map(({ name, load, errors }) => [name, load, errors].filter(Boolean).join(', '));
   assert.deepEqual(texts, ['app2, 40/s · 20 ms, 25 % fail', 'app0, 30/s · 12 ms', 'app1']);
