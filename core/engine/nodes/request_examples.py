@@ -22,7 +22,7 @@ class RequestExamples:
 
     def __init__(self) -> None:
         self._candidates: dict[tuple[str, Example], Exchange] = {}
-        self._due: dict[tuple[str, Example], float] = {}
+        self._written: dict[tuple[str, Example], float] = {}
         self._sums: dict[str, tuple[float, float]] = {}  # of successful requests and their seconds
 
     def offer(self, exchange: Exchange, outcome: str) -> None:
@@ -46,13 +46,14 @@ class RequestExamples:
 
     def save(self, section: Section, now: float, speed: float) -> None:
         """Write the candidates that are due. The first one after a quiet period is due at once."""
-        for key in [key for key in self._candidates if now >= self._due.get(key, -inf)][:AT_ONCE]:
+        expired = now - max(PERIOD, WALL_PERIOD * speed)
+        for key in [key for key in self._candidates if self._written.get(key, -inf) <= expired][:AT_ONCE]:
             section.record(_event(self._candidates.pop(key), key[1]))
-            self._due[key] = now + max(PERIOD, WALL_PERIOD * speed)
+            self._written[key] = now
             requests, total = self._sums.get(key[0], (0.0, 0.0))
             self._sums[key[0]] = requests / 2, total / 2  # so that the mean follows a change
-        if len(self._due) > KEPT_MAX:
-            self._due = {key: due for key, due in self._due.items() if due > now}
+        if len(self._written) > KEPT_MAX:
+            self._written = {key: time for key, time in self._written.items() if time > expired}
             self._sums.clear()
 
 

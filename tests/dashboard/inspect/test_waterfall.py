@@ -7,6 +7,7 @@ import pytest
 from core.client import Agenda
 from core.dashboard.inspect.waterfall import example_links, waterfall
 from core.engine.nodes.request_counts import RequestCounts
+from core.engine.nodes.request_examples import RequestExamples
 from core.journal.events import RequestSampled, RequestsCounted
 from core.kernel.interfaces import Exchange
 from core.readmodel.cluster_view import ClusterView, Past
@@ -50,6 +51,14 @@ def test_each_link_opens_its_own_request():
 def test_a_minute_of_requests_leaves_four_examples():
     view = view_after(*([request(0.02, time=second)] * 10 for second in range(60)))
     assert len(view.journal(RequestSampled, most=99)) == 4
+
+
+def test_examples_become_frequent_again_as_soon_as_the_clock_slows_down():
+    events, examples = [], RequestExamples()
+    for time, speed in ((0, 60), (20, 60), (21, 1)):
+        examples.offer(request(0.5, time=time), "success")
+        examples.save(SimpleNamespace(record=events.append), time, speed)
+    assert [event.ended for event in events] == [0, 21_000]
 
 
 def test_the_spans_of_a_retry_start_where_the_retry_starts():
