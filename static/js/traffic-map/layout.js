@@ -15,7 +15,7 @@ import { tr } from '../language.js';
 export const [LINE_HEIGHT, PADDING, ICON] = [15, 8, 19];
 const [CARD_HEIGHT, TEXT_MAX] = [42, 176];
 const WIDEST_FIGURES = ['0000/s', '000 ms'];
-const SPACING = { nodesep: 12, edgesep: 8, ranksep: 36, marginx: 10, marginy: 8 };
+const SPACING = { nodesep: 12, edgesep: 8, ranksep: 32, marginx: 10, marginy: 8 };
 
 /** @type {(link: Link, direction: Direction) => string[]} */
 export function labelLines({ figures, notes, policy }, direction) {
