@@ -8,7 +8,9 @@ from core.impairments.links import combined
 from core.journal.events import EdgeCount, Outcome
 from core.kube.objects import Obj, key_of, labels_of
 from core.kube.pods import is_finished, is_ready, node_of
+from core.kube.rates import parse_rate, rate_at
 from core.language import tr, trc
+from core.models import LOAD
 from core.why import impairments, packet
 from core.why.answer import Clause, fails
 from core.why.view import View
@@ -41,6 +43,12 @@ def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> It
         affected = [frozenset((fault.target, fault.peer)) for fault in faults]
         yield from packet.partitioned(view, affected if total.failed else ())
     yield from packet.blocking(filter(None, total.policy.split(",")))
+
+
+def injected_rate(view: View, target: str) -> int:
+    """Return the requests a second that the `load` fault now sends to `service/NAMESPACE/NAME`."""
+    rows = (row for row in view.status["faults"] if (row["kind"], row["target"]) == (LOAD, target))
+    return sum(round(rate_at(parse_rate(row["peer"]), view.now - row["since"])) for row in rows)
 
 
 def dns_faults(view: View, pods: list[Obj]) -> Iterator[Clause]:

@@ -32,7 +32,7 @@ def why(view: View, service: Thing) -> Answer | None:
     total, pods = sum_of_edges(incoming), request_paths.pods_of(view, service.obj)
     symptom = FAILING if any(map(_is_failing, incoming)) else SLOW
     server = saturation.busiest(view, pods)
-    causes = [*request_paths.obstacles(view, str(service.key), pods, total), *_overload(service, server, total)]
+    causes = [*request_paths.obstacles(view, str(service.key), pods, total), *_overload(view, service, server, total)]
     lookups = (
         [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)] if total.failed else []
     )
@@ -67,11 +67,14 @@ def _figures(service: Thing, total: EdgeCount) -> Clause:
     return fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *proof)
 
 
-def _overload(service: Thing, server: Server | None, total: EdgeCount) -> Iterator[Clause]:
+def _overload(view: View, service: Thing, server: Server | None, total: EdgeCount) -> Iterator[Clause]:
     """Retries are the root cause if the first attempts alone would fit, so they then come last."""
     if server is None:
         return
     yield from saturation.queue_clauses(server)
+    if server.is_overloaded and (rate := request_paths.injected_rate(view, service.address)):
+        text = tr("Injected load adds {rate} requests a second to {name}", rate=rate, name=service.key.name)
+        yield holds(text, service.address, trc("a proof", "its faults"))
     percent, proof = _percent(total.retries, total), (service.address, trc("a proof", "its requests"))
     has_retries = server.is_overloaded and percent >= 100 * RETRY_SHARE
     is_storm = has_retries and server.usage.arrivals * (1 - percent / 100) < server.usage.capacity

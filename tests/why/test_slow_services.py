@@ -101,6 +101,13 @@ def test_a_blocked_dependency_ends_the_chain_even_in_a_cycle():
     assert text.endswith("default/deny selects the Pod, and none of its rules allows this connection.")
 
 
+@pytest.mark.parametrize(("age", "is_named"), [(5, True), (60, False)])
+def test_a_spike_is_named_while_it_lasts(age, is_named):
+    spike = {"kind": "load", "target": "service/default/web", "peer": "40/30s,0", "since": NOW - age}
+    text = why(edge(), usage=(THROTTLED,), faults=[spike])
+    assert ("Injected load adds 40 requests a second to web." in text) == is_named
+
+
 def test_too_few_pods():
     text = why(edge(), usage=(THROTTLED,), objects=[AUTOSCALER])
     assert "web cannot add any more Pods. [fails] The metrics call for more Pods than maxReplicas (2)" in text

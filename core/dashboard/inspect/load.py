@@ -2,10 +2,9 @@
 
 from core.dashboard.inspect.panel import Act
 from core.kube.objects import Key
-from core.kube.rates import parse_rate, rate_at
 from core.language import tr
-from core.models import LOAD
 from core.readmodel.cluster_view import ClusterView
+from core.why.request_paths import injected_rate
 
 FIRST = 20  # requests a second that the first click makes
 FACTOR = 5  # by which the next ones turn them up
@@ -13,8 +12,7 @@ FACTOR = 5  # by which the next ones turn them up
 
 def load_of(moment: ClusterView, service: Key) -> int:
     """Requests a second."""
-    rows = (row for row in moment.status["faults"] if (row["kind"], row["target"]) == (LOAD, _target(service)))
-    return sum(round(rate_at(parse_rate(row["peer"]), moment.now - row["since"])) for row in rows)
+    return injected_rate(moment, _target(service))
 
 
 def load_acts(service: Key, requests: int) -> tuple[Act, ...]:
