@@ -34,7 +34,7 @@ export function bindQuickAction(button, drawing) {
 
   const follow = (/** @type {Event} */ { target }) => {
     if (target === button || !(target instanceof Element)) return;
-    const node = target.closest('[data-region="nodes"] [role="group"]');
+    const node = !target.closest('.pod, .part') && target.closest('[data-region="nodes"] [role="group"]');
     owner = node ? node.querySelector('[data-fault-verb]') : target.closest('[data-fault-verb]');
     update();
   };
