@@ -92,7 +92,9 @@ function arrange(nodes, step, area, { level, expanded = new Set() }) {
   const { shown, foldable } = foldNodes(nodes, step.fold, expanded);
   const options = { style: STYLES[step.style], wide: area.w, hasParts: level === 'components' };
   const names = shown.map(({ name }) => name);
-  const grids = columnCounts(names, area.w).map((columns) => measureGrid(shown, { ...options, columns }));
+  const grids = columnCounts(names, area.w).flatMap((columns) =>
+    [true, false].map((isList) => measureGrid(shown, { ...options, columns, isList })),
+  );
   const readable = grids.filter(({ keepsNames }) => keepsNames || step.shortensNames);
   const fitting = readable.find(({ height }) => height <= area.h);
   const [lowest = grids[grids.length - 1]] = readable.toSorted((a, b) => a.height - b.height);

@@ -89,19 +89,20 @@ function fillNode(node, { style, w, per, parts }) {
 const shifted = (place, x, y) => ({ ...place, x: place.x + x, y: place.y + y });
 
 /**
- * Measures the nodes in so many columns. `keepsNames` is false if the name of a Pod has to be shortened.
+ * Measures the nodes in so many columns. `keepsNames` is false if the name of a Pod has to be shortened. With
+ * `isList`, a node has one column of Pods, which leaves the most room for their statuses.
  *
  * @param {Node[]} nodes
- * @param {{ style: Style, columns: number, wide: number, hasParts: boolean }} options
+ * @param {{ style: Style, columns: number, wide: number, hasParts: boolean, isList: boolean }} options
  */
-export function measureGrid(nodes, { style, columns, wide, hasParts }) {
+export function measureGrid(nodes, { style, columns, wide, hasParts, isList }) {
   const w = (wide + NODE_GAP) / columns - NODE_GAP;
   const inner = w - 2 * style.side;
   const names = nodes
     .flatMap(({ cards }) => cards)
     .map((card) => (style === STYLES.large ? width(card.name, 'small strong') : shortNameWidth(card)));
   const needed = Math.max(style.least, AROUND + Math.min(LONGEST_NAME, Math.max(0, ...names)));
-  const most = Math.max(...nodes.map(({ cards }) => cards.length));
+  const most = isList ? 1 : Math.max(...nodes.map(({ cards }) => cards.length));
   const per = Math.max(1, Math.min(Math.ceil(most / 2), Math.floor((inner + style.side) / (needed + style.side))));
   const parts = hasParts ? layoutParts(inner, style) : [];
   const filled = nodes.map((node) => fillNode(node, { style, w, per, parts }));
