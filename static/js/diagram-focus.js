@@ -79,7 +79,9 @@ export class DiagramFocus {
 
   /** The selected Pod's card can be new, because it was folded when its panel opened. */
   markSelection() {
-    const cards = this.stage.querySelectorAll(`#picture .hit.open, #picture .hit[data-inspect="${CSS.escape(this.selected)}"]`);
+    const cards = this.stage.querySelectorAll(
+      `#picture .hit.open, #picture .hit[data-inspect="${CSS.escape(this.selected)}"]`,
+    );
     for (const card of cards) card.classList.toggle('open', card.getAttribute('data-inspect') === this.selected);
   }
 

@@ -33,9 +33,9 @@ def in_virtual_time(world: World) -> Iterator[None]:
         yield
 
 
-def responses_of(world: World, *paths: str) -> Responses:
+def responses_of(world: World, *paths: str, language: str = "en") -> Responses:
     """Return the current snapshot, timeline and outlook, and the other `paths` below the cluster's URL."""
-    client, responses = Client(headers={"Host": "localhost"}), {}
+    client, responses = Client(headers={"Host": "localhost", "Accept-Language": language}), {}
     with in_virtual_time(world):
         for path in ("snapshot.json?compact", "timeline.json", "outlook.json", *paths):
             url = f"/clusters/{world.cluster.name}/{path}"

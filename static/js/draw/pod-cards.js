@@ -25,7 +25,7 @@ export function drawPodCard(pen, plan, node, card) {
   const flags = { unready: card.isUnready, down: card.isDown, system: card.isGroup && card.isSystem };
   const classes = Object.entries(flags).flatMap(([name, isSet]) => (isSet ? [name] : []));
   const className = ['pod pod-card born', card.tone, ...classes].join(' ');
-  const failure = card.isHealthy && keys.some((pod) => plan.traffic?.failingPods.has(pod)) ? tr('requests fail') : '';
+  const failure = card.isHealthy && keys.some((pod) => plan.failingPods?.has(pod)) ? tr('requests fail') : '';
   const paint = (/** @type {Pen} */ inside) => {
     inside.rect('card', x, y, w, h, CORNER.chip, 'card');
     drawContents(inside, card, plan.podStyle === 'large', failure);
@@ -56,7 +56,8 @@ function drawContents(pen, card, isLarge, failure) {
   const middle = card.y + (card.h - (card.isTall ? LINE : 0)) / 2;
   const y = middle + 4;
   const style = statusStyle(card);
-  drawSymbol(pen, card, card.x + 10, middle);
+  if (failure) pen.path('symbol', `M${card.x + 10} ${middle - 4.5}l5 8.5h-10z`, 'fill bad');
+  else drawSymbol(pen, card, card.x + 10, middle);
   if (isLarge && width(card.name, BOLD) <= room) pen.text('name', left, y, card.name, BOLD);
   else drawShortName(pen, card, left, y, room);
   if (card.isTall) {
@@ -90,6 +91,10 @@ function drawSecondLine(pen, card, y, word, failure) {
   const after = left + width(status, style) + SPACE;
   const notes = failure ? [failure] : card.notes.filter((note) => note !== word);
   const note = fit([notes.join(' · '), notes[0] ?? '', ''], Math.max(0, right - after), 'small');
+  if (failure && !note) {
+    pen.text('word', left, y, fit([failure, status], right - left, 'small'), 'small tone-bad');
+    return;
+  }
   pen.text('word', left, y, status, style);
   pen.text('note', after, y, note, failure ? 'small tone-bad' : 'small mute');
 }

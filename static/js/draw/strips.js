@@ -65,7 +65,7 @@ function drawCard(pen, { name, note, tone, load = '', errors = '', isSlow, x, y,
 }
 
 /**
- * Draws an arrow from each caller to its left. An arrow passes below the cards between them.
+ * Draws an arrow from each caller to its left or in the line above. An arrow passes below the cards between them.
  *
  * @param {Pen} pen
  * @param {Card} card
@@ -75,9 +75,11 @@ function drawCalls(pen, card, cards) {
   const before = cards.filter(({ x, y }) => y === card.y && x < card.x);
   const y = card.y + card.h / 2;
   for (const { subject, isFailing } of card.callers ?? []) {
-    const caller = before.find((other) => other.subject === subject);
+    const caller = cards
+      .slice(0, cards.indexOf(card))
+      .find((other) => other.subject === subject && card.y - other.y < 2 * card.h);
     const isNeighbor = caller ? caller === before.at(-1) : subject === CLIENTS && !before.length;
-    const below = caller && `M${caller.x + caller.w - 14} ${card.y + card.h}v3.5H${card.x - 13}V${y}`;
+    const below = caller && `M${caller.x + caller.w - 14} ${caller.y + caller.h}v3.5H${card.x - 13}V${y}`;
     const start = isNeighbor ? `M${card.x - 19} ${y}` : below;
     if (start)
       pen.path(

@@ -1,6 +1,7 @@
 // The layout of Overview and Components, from top to bottom: the control plane, the nodes, and the Services. Pure.
 //
 // The plan is higher than the pane if folding (node-cards.js) does not save enough, and the pane then scrolls.
+import { isHidden } from '../model/health.js';
 import { nodeNames } from '../model/objects.js';
 import { clamp } from '../words.js';
 import { layoutComponents, layoutControlPlane } from './control-plane.js';
@@ -34,6 +35,6 @@ export function layoutOverview(state, width, height, view) {
   return {
     ...control, ...nodes, level: view.level, width, height: high, seen, area, nodes: boxes, isWired: Boolean(cards) && nodeNames(state).length > 0,
     strips: strips.boxes, services: strips.boxes[0], tour: [[control.etcd], ...(cards ? boxes : [area]).map((one) => [one])],
-    traffic: view.traffic, selected: view.selected,
+    selected: view.selected, failingPods: isHidden(state) ? undefined : view.traffic?.failingPods, // the marks would point at a drill's cause
   };
 }

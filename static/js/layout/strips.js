@@ -103,7 +103,9 @@ function fillStrip({ cards, ...strip }, { x, y, w }, { isPinned, isLabelAbove, h
     const { x: lastX = 0, line = 0 } = places.at(-1) ?? {};
     return { shown, places, lines: line + 1, end: lastX + (widths.at(-1) ?? 0) };
   };
-  const urgent = strip.isTransient ? 0 : ranked.filter((one) => one.rank || (high === CARD.roomy && one.card.load)).length;
+  const urgent = strip.isTransient
+    ? 0
+    : ranked.filter((one) => one.rank || (high === CARD.roomy && one.card.load)).length;
   const allowed = isLabelAbove ? 4 : Math.min(2, arrange(Math.min(MOST, urgent)).lines);
   let count = Math.min(MOST, cards.length);
   while (count && arrange(count).lines > allowed) count -= 1;

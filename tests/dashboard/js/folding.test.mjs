@@ -5,7 +5,7 @@ import { faultAttributes } from '../../../static/js/draw/cards.js';
 import { WHOLE, layout } from '../../../static/js/layout.js';
 import { fromSnapshot } from '../../../static/js/model/state.js';
 import { summarizeTraffic } from '../../../static/js/model/traffic-summary.js';
-import { look } from './looking.mjs';
+import { drawAll, look } from './looking.mjs';
 import { columns, pod, snapshot } from './pictures.mjs';
 
 const VIEW = { ...WHOLE, level: 'components' };
@@ -96,4 +96,14 @@ test('a Service stands after its caller, and shows its rate, latency and errors'
 test('a drill offers no action, because Kill or Restart would tell the state', () => {
   const verb = (state) => faultAttributes(state, state.components.get('node/worker-1'))['data-fault-verb'];
   assert.deepEqual([cluster(), { ...cluster(), isDrill: true }].map(verb), ['kill', false]);
+});
+
+test('a Pod whose requests fail is marked, except in a drill', () => {
+  const state = cluster();
+  const [key] = state.tables.pods.keys();
+  const traffic = summarizeTraffic([{ start: 0, end: 1, paths: [['', 'default/app0', key, 'timeout', 5]] }], 1);
+  const wordsOf = (isDrill) => drawAll({ ...state, isDrill }, PANE, { ...VIEW, traffic }).parts[0].words;
+  const marked = (isDrill) =>
+    wordsOf(isDrill).flatMap(({ text, subject }) => (text === 'requests fail' ? [subject] : []));
+  assert.deepEqual([marked(false), marked(true)], [[`pod/${key}`], []]);
 });

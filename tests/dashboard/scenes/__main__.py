@@ -50,7 +50,7 @@ def main() -> None:
             with opened(browser, SCENES[name], recorded[name]) as page:
                 for size in SIZES:
                     resize(page, size)
-                    page.screenshot(path=options.folder / f"{name}-{size}.png")
+                    page.screenshot(path=options.folder / f"{name}-{size}.png", animations="disabled")
         for size in SIZES:
             draw_sheet(browser, options.folder, options.names, size)
 

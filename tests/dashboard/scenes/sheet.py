@@ -27,6 +27,7 @@ class Scene:
     shows: dict[str, str]
     path: str = ""
     selected: str = ""
+    language: str = "en"
     has_terminal: bool = False
     is_dark: bool = False
 
@@ -39,7 +40,9 @@ SCENES = {
         clusters.lost_zone, {"node/worker-4": "powered off", "service/default/front": "% fail"}, has_terminal=True
     ),
     "bad-rollout": Scene(clusters.bad_rollout, {"pod/default/api": "CrashLoopBackOff"}),
-    "overload": Scene(clusters.overload, {"service/default/storefront": "% fail"}),
+    "overload": Scene(
+        clusters.overload, {"service/default/storefront": "% fail", "pod/default/storefront": "requests fail"}
+    ),
     "partition": Scene(clusters.partition, {"node/worker-3": "cut off", "node/": "NotReady"}, is_dark=True),
     "stopped-components": Scene(clusters.stopped_components, {"scheduler/": "stopped", "pod/default/web": "Pending"}),
     "kubeadm-worker": Scene(clusters.kubeadm_lost_worker, {"node/worker-1": "NotReady"}, has_terminal=True),
@@ -49,7 +52,7 @@ SCENES = {
     "lesson-and-terminal": Scene(clusters.game_day, POWERED_OFF, "lab/"),
     "presentation": Scene(clusters.lost_node, POWERED_OFF, "?big=yes"),
     "selected-service": Scene(clusters.lost_node, POWERED_OFF, selected="service/default/api"),
-    "german": Scene(clusters.lost_zone, {"node/worker-3": "ausgeschaltet"}, "?lang=de"),
+    "german": Scene(clusters.lost_zone, {"node/worker-3": "ausgeschaltet"}, language="de"),
     "many-objects": Scene(
         clusters.many_objects, {"pod/default/a-very": "CrashLoopBackOff", "service/default/warehouse": "no endpoints"}
     ),
@@ -65,7 +68,7 @@ def record(names: list[str]) -> dict[str, Responses]:
             scene = SCENES[name]
             if scene.cluster is create:
                 panels = [f"inspect/{scene.selected}"] if scene.selected else []
-                recorded[name] = responses_of(world, scene.path, *panels)
+                recorded[name] = responses_of(world, scene.path, *panels, language=scene.language)
         world.cluster.delete()
     return recorded
 
