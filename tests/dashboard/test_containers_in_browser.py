@@ -22,6 +22,7 @@ IS_PAINTED = """() => {
 def test_traffic_shell_and_files(page: Page, machine: Machine) -> None:
     plots = page.locator("#plots")
     expect(plots).to_contain_text(re.compile(r"success \d+ %"), timeout=PATIENCE)
+    page.locator('#picture [data-inspect="service/default/web"]').click()  # many requests are lines of the selection
     page.wait_for_function(IS_PAINTED, polling=200, timeout=PATIENCE)
 
     page.locator('#picture .pod.ok[data-inspect^="pod/default/web"]').first.click()
