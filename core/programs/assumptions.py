@@ -5,8 +5,7 @@ Such an image is taken to have each file that its container uses, unless the nam
 
 import re
 from collections.abc import Iterable
-from difflib import SequenceMatcher
-from posixpath import join, normpath
+from posixpath import commonprefix, join, normpath
 
 from core.kernel.calls import System
 from core.kernel.calls.processes import EXEC
@@ -16,7 +15,7 @@ DELIBERATELY_WRONG = re.compile(
     r"(?<![a-z])(?:no.?such|(?:non|not|does.?n.?t).?exist|not.?found|(?:invalid|missing|bogus|wrong|typo)(?![a-z0-9]))",
     re.IGNORECASE,
 )
-SIMILARITY_MIN = 0.85
+LENGTH_MIN, REPLACED_LENGTH_MIN = 4, 7  # a shorter name is one letter away from too many real ones
 FILES_UNKNOWN = "the files of the image {image} are unknown, so the real image may have this one"
 
 
@@ -26,11 +25,29 @@ def is_deliberately_wrong(name: str) -> bool:
 
 
 def is_misspelled(name: str, known: Iterable[str]) -> bool:
-    """Return whether a name nearly equals one of the known names, or has its letters in another order."""
-    similar = (each for each in known if each != name and abs(len(each) - len(name)) <= 1)
-    return any(
-        sorted(each) == sorted(name) or SequenceMatcher(None, each, name).ratio() >= SIMILARITY_MIN for each in similar
-    )
+    """Return whether a name is one typing error away from a known name.
+
+    Related programs differ in a prefix, a suffix or a digit, as `ipython` and `wget2` do, so those are not errors.
+    """
+    return any(_is_typo_of(name, each) for each in known if each != name and len(each) >= LENGTH_MIN)
+
+
+def _is_typo_of(name: str, known: str) -> bool:
+    start = len(commonprefix([name, known]))
+    end = len(commonprefix([name[start:][::-1], known[start:][::-1]]))
+    typed, meant = name[start : len(name) - end], known[start : len(known) - end]
+    if any(map(str.isdigit, typed + meant)):
+        return False
+    match len(typed), len(meant):
+        case 2, 2:
+            return typed == meant[::-1]
+        case 0, 1:
+            return start > 0
+        case 1, 0:
+            return start > 0 and (end > 0 or known.endswith(typed))
+        case 1, 1:
+            return start > 0 and len(known) >= REPLACED_LENGTH_MIN
+    return False
 
 
 def is_unknown_image(spec: Spec) -> bool:

@@ -58,12 +58,30 @@ def test_only_the_last_program_of_a_script_is_the_server(script, ended):
     assert get(app).status == 200
 
 
-@pytest.mark.parametrize("command", ["slep", "/bin/ecoh", "/no/such/file", "sleep 10", "./does-not-exist.sh"])
+@pytest.mark.parametrize(
+    "command",
+    ["slep", "sleepp", "pythoin", "hostmame", "/bin/ecoh", "/no/such/file", "sleep 10", "./does-not-exist.sh"],
+)
 def test_a_visibly_wrong_command_does_not_start(command):
     assert Node().start(APP, command, "10").record.reason == "StartError"
 
 
-@pytest.mark.parametrize("command", ["/manager", "start", "seed", "/ko-app/controller", "sleeper"])
+@pytest.mark.parametrize(
+    "command",
+    [
+        "/manager",
+        "start",
+        "seed",
+        "/ko-app/controller",
+        "sleeper",
+        "ipython",
+        "wget2",
+        "pythonw",
+        "gsleep",
+        "get",
+        "peels",
+    ],
+)
 def test_any_other_command_starts(command):
     assert get(Node().start(APP, command, ports=(80,))).status == 200
 
@@ -116,6 +134,7 @@ def test_an_image_that_cannot_exist_is_not_pulled(image, message):
     "image",
     [
         *("elasticsearch:5", "registry.k8s.io/defaultbackend-amd64:1.5", "registry.k8s.io/sig-storage/csi-attacher:v4"),
+        *("gcr.io/google-samples/hello-app2", "hashicorp/http2-echo"),
         *("grafana/loki", "martinhelmich/typo3", "private.example.com/ledger"),
     ],
 )
