@@ -6,6 +6,8 @@ from typing import NamedTuple
 
 METRICS = "metrics.k8s.io"
 METRICS_PATHS = ("metrics", "metrics/cadvisor", "metrics/resource")  # of a kubelet, in Prometheus's format
+SUMMARY_PATH = "stats/summary"
+KUBELET_PATHS = (SUMMARY_PATH, *METRICS_PATHS)
 WINDOW = 15.0  # seconds over which use is measured: metrics-server's --metric-resolution
 
 

@@ -94,3 +94,11 @@ def test_a_kubelet_that_is_down_serves_no_metrics(world, api):
         'Get "https://172.18.0.2:10250/metrics/cadvisor": dial tcp 172.18.0.2:10250: connect: connection refused',
     )
     assert api.get("/api/v1/nodes/worker-9/proxy/metrics").code == 404
+
+
+def test_the_terminal_reads_the_kubelets_pages_and_no_other_proxy(world):
+    assert CPU in on_workstation(world, f"kubectl get --raw {NODE}/metrics/resource")[0]
+    assert "nodeName" in on_workstation(world, f"kubectl get --raw {NODE}/stats/summary")[0]
+    pod = "namespaces/default/pods/idle/proxy/metrics"
+    for path in (f"/api/v1/{pod}", f"{NODE}/metrics/../../../../{pod}"):
+        assert "use kubectl port-forward" in on_workstation(world, f"kubectl get --raw {path}")[0]

@@ -6,14 +6,12 @@ from core.apiserver.http.negotiation import Form
 from core.apiserver.http.podlogs import NO_LINE
 from core.apiserver.http.responses import Response, of_object
 from core.apiserver.server import ApiServer
-from core.kube.consumption import METRICS_PATHS
+from core.kube.consumption import SUMMARY_PATH
 from core.kube.errors import Unavailable, not_found
 from core.kube.times import shift_timestamp
 from core.metrics.exposition import CONTENT_TYPE
 from core.models import Cluster
 
-SUMMARY = "stats/summary"
-PATHS = (SUMMARY, *METRICS_PATHS)
 TIME_FIELDS = ("time", "startTime")
 
 
@@ -27,11 +25,11 @@ def find_node(server: ApiServer, id: str) -> str:
 
 
 def answer(cluster: Cluster, id: str, path: str, server: ApiServer) -> Response:
-    """Respond to an authorized request for one of `PATHS`. Raises ApiError."""
+    """Respond to an authorized request for one of `KUBELET_PATHS`. Raises ApiError."""
     name, offset = find_node(server, id), server.offset(cluster)
     if server.kubelets is None:
         raise Unavailable(NO_LINE)
-    if path == SUMMARY:
+    if path == SUMMARY_PATH:
         return of_object(_in_client_time(server.kubelets.summary(name), offset), Form())
     return Response(200, server.kubelets.metrics(name, path, offset, server.cache.get).encode(), CONTENT_TYPE)
 

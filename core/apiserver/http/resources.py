@@ -21,6 +21,7 @@ from core.apiserver.section.batcher import Submission
 from core.apiserver.section.trace import Stage
 from core.apiserver.server import ApiServer
 from core.journal.actors import STUDENT, TEACHER
+from core.kube.consumption import KUBELET_PATHS
 from core.kube.customresources import CustomResource
 from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotAcceptable, NotFound, qualified
 from core.kube.objects import Obj
@@ -142,7 +143,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
             return page_not_found()
         raise NotFound
     page = "/".join(path.rest)
-    is_kubelet_page = page in nodestats.PATHS and (row.name, path.subresource, verb) == ("nodes", "proxy", "get")
+    is_kubelet_page = page in KUBELET_PATHS and (row.name, path.subresource, verb) == ("nodes", "proxy", "get")
     if not is_kubelet_page:
         check_scope(row, path, verb, user, asked)
     request = request_of(asked.incoming, path, verb)

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from urllib.parse import unquote
 
+from core.kube.consumption import KUBELET_PATHS
 from core.kubectl.cli import allowlist
 from core.kubectl.cli.allowlist import FORMATS, NO_PROXY, OPTIONAL_PARTS, OTHER_FORMATS, PARTS, SUBRESOURCES
 from core.kubectl.cli.arguments import Command, Flag, Grammar
@@ -14,6 +15,8 @@ from core.language import marked, tr
 __all__ = ["Command", "Flag", "flags_of", "parse_command"]
 
 KUBECTL = Grammar("kubectl", allowlist.VERBS, allowlist.GLOBAL, allowlist.WHY_NOT, allowlist.LETTERS)
+KUBELET_PAGE = re.compile(rf"/api/v1/nodes/[a-z0-9][a-z0-9.:-]*/proxy/(?:{'|'.join(KUBELET_PATHS)})/?")
+"""The API server writes these pages itself, so they never redirect."""
 
 NO_KEYS = marked(
     "this terminal cannot create tokens, because they stay valid after you leave: use the kubeconfig instead"
@@ -51,5 +54,5 @@ def check_paths(command: Command) -> None:
     for path in command.flags.get("raw", ()) if command.verb == "get" else ():
         if not path.startswith("/") or path.startswith("//"):
             raise Refused(tr(BAD_PATH))
-        if "proxy" in re.split("[/?#]", unquote(unquote(path))):
+        if "proxy" in re.split("[/?#]", unquote(unquote(path))) and not KUBELET_PAGE.fullmatch(path):
             raise Refused(tr(NO_PROXY))
