@@ -5,7 +5,7 @@ from contextlib import suppress
 from core.kernel.calls import System
 from core.kube.go.flags import Syntax
 from core.programs.options import parse
-from core.programs.servers import golang, logins, standin, web
+from core.programs.servers import golang, logins, psql, standin, web
 from core.programs.servers.lifecycle import log, port_of
 
 MYSQL_OPTIONS = {"host": "h:", "port": "P:", "user": "u:", "execute": "e:", "silent": "s", "protocol": "protocol:"}
@@ -74,22 +74,34 @@ def mysqladmin(system: System) -> int:
 
 
 def sql_client(system: System) -> int:
-    """psql and mysql fail as the real ones do if they cannot connect. They run no query."""
-    is_postgres = system.name == "psql"
-    words = [
-        part for word in system.argv[1:] for part in ((word[:2], word[2:]) if word[:2] == "-h" else (word,)) if part
-    ]
-    host = standin.option(["", *words], "-h", "--host") or system.env.get("PGHOST" if is_postgres else "MYSQL_HOST", "")
-    given = standin.option(["", *words], "--port", "-p" if is_postgres else "-P")
-    port = port_of(given) or (5432 if is_postgres else 3306)
-    if not host or host.startswith("/") or not (problem := _connection_problem(system, host, port, 127)):
-        return 1 if not is_postgres and _is_denied(system, f"{host}:{port}") else standin.own_tool(system)
-    is_unknown, is_refused = "lookup" in problem, "refused" in problem
-    if is_postgres:
-        why = f'connection to server at "{host}", port {port} failed: Connection {"refused" if is_refused else "timed out"}'
-        unknown = f'could not translate host name "{host}" to address: Name or service not known'
-        system.error(f"error: {unknown if is_unknown else why}")
+    """psql and mysql fail as the real ones do if they cannot connect or log in. They run no query."""
+    return _psql(system) if system.name == "psql" else _mysql(system)
+
+
+def _psql(system: System) -> int:
+    settings = psql.settings_of(system)
+    host, port = settings["host"], port_of(settings["port"]) or 5432
+    if not host or host.startswith("/"):
+        return standin.own_tool(system)
+    problem = _connection_problem(system, host, port, 127)
+    if "lookup" in problem:
+        system.error(f'error: could not translate host name "{host}" to address: Name or service not known')
         return 2
+    if problem:
+        why = "Connection refused" if "refused" in problem else "Connection timed out"
+    elif not (why := psql.login_error(system, host, port, settings["user"], settings["password"])):
+        return standin.own_tool(system)
+    system.error(f'error: connection to server at "{host}", port {port} failed: {why}')
+    return 2
+
+
+def _mysql(system: System) -> int:
+    words = [part for word in system.argv for part in ((word[:2], word[2:]) if word[:2] == "-h" else (word,)) if part]
+    host = standin.option(words, "-h", "--host") or system.env.get("MYSQL_HOST", "")
+    port = port_of(standin.option(words, "--port", "-P")) or 3306
+    if not host or host.startswith("/") or not (problem := _connection_problem(system, host, port, 127)):
+        return 1 if _is_denied(system, f"{host}:{port}") else standin.own_tool(system)
+    is_unknown, is_refused = "lookup" in problem, "refused" in problem
     why = f"ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port}' ({111 if is_refused else 110})"
     log(system, f"ERROR 2005 (HY000): Unknown MySQL server host '{host}' (-2)" if is_unknown else why)
     return 1

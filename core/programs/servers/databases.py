@@ -43,6 +43,8 @@ def postgres_entrypoint(system: System) -> None:
         else:
             check_variables(system, env)
             _initdb(system, directory)
+            accounts = logins.postgres_accounts_of(env)
+            system.write_file(f"{directory}/{logins.POSTGRES_ACCOUNTS_FILE}", accounts, permissions=0o600)
     execute(system, command)
 
 
@@ -68,6 +70,8 @@ def postgres(system: System) -> int:
             )
         lock = f"{POSTGRES_SOCKETS}/.s.PGSQL.{port}.lock"
         _create(system, lock, f'FATAL:  could not create lock file "{lock}"')
+        if not standin.option(system.argv, "hba_file", "--hba_file"):  # its rules could trust any client
+            publish(system, accounts=logins.read_accounts(system, directory, logins.POSTGRES_ACCOUNTS_FILE))
     taken = 'LOG:  could not bind IPv4 address "0.0.0.0": Address already in use'
     return standin.serve(system, [port], f"{taken}\nFATAL:  could not create any TCP/IP sockets")
 

@@ -1,4 +1,4 @@
-"""Logins to a MySQL or MariaDB stand-in, which knows the accounts that its variables created with the data directory."""
+"""Logins to the stand-in of an SQL server, which knows the accounts that its variables created with the data directory."""
 
 from collections.abc import Mapping
 from hashlib import sha256
@@ -11,6 +11,7 @@ from core.programs.servers.lifecycle import published
 
 LOGIN_PATH, DENIED = "/cluster-viz/login", 401
 ACCOUNTS_FILE = "mysql/accounts"  # in the data directory
+POSTGRES_ACCOUNTS_FILE = "global/accounts"
 CONNECT_SECONDS = 10
 
 
@@ -24,10 +25,17 @@ def accounts_of(env: Mapping[str, str]) -> str:
     return "\n".join(_line(*account) for account in [("root", root), *[(user, password)] * bool(user)])
 
 
-def read_accounts(system: System, directory: str) -> list[str]:
+def postgres_accounts_of(env: Mapping[str, str]) -> str:
+    """Return the line of PostgreSQL's superuser, or nothing if the server trusts every client."""
+    if env.get("POSTGRES_HOST_AUTH_METHOD") == "trust":
+        return ""
+    return _line(env.get("POSTGRES_USER") or "postgres", env.get("POSTGRES_PASSWORD", "").partition("\n")[0])
+
+
+def read_accounts(system: System, directory: str, file: str = ACCOUNTS_FILE) -> list[str]:
     """Return the lines in a data directory. An earlier release wrote none."""
     try:
-        return system.read_file(f"{directory}/{ACCOUNTS_FILE}").splitlines()[:2]
+        return system.read_file(f"{directory}/{file}").splitlines()[:2]
     except SystemCallError:
         return []
 

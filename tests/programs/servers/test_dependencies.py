@@ -16,6 +16,25 @@ def test_mysql_refuses_a_wrong_password(image):
     assert "not simulated" in server.exec("mysql", "-h", "127.0.0.1", "-u", "blog", "--password=word").err
 
 
+@pytest.mark.parametrize(
+    ("command", "method", "message"),
+    [
+        ("PGPASSWORD=guess psql -h $DB -Ublog", "", 'FATAL:  password authentication failed for user "blog"'),
+        ("psql postgresql://blog:guess@$DB:5432/blog", "", "password authentication failed"),
+        ('psql "host=$DB user=blog password=guess"', "", "password authentication failed"),
+        ("psql -h $DB -U blog", "", "no password supplied"),
+        ("PGPASSWORD=w@rd psql --host=$DB -U blog", "", "not simulated"),
+        ("psql postgres://blog:w%40rd@$DB", "", "not simulated"),
+        ("PGPASSWORD=guess psql -h localhost -U blog", "", "not simulated"),
+        ("PGPASSWORD=guess psql -h $DB -U blog", "trust", "not simulated"),
+    ],
+)
+def test_postgres_checks_the_password_of_a_client_on_the_network(command, method, message):
+    env = {"POSTGRES_USER": "blog", "POSTGRES_PASSWORD": "w@rd", "POSTGRES_HOST_AUTH_METHOD": method}
+    server = Node().start("postgres:17", env=env)
+    assert message in server.sh(f"DB={server.address}; {command}").err
+
+
 def test_wordpress_fails_unless_it_can_log_in_to_its_database():
     node = Node()
     address = node.start("mysql:8.4", env=ACCOUNTS).address
