@@ -37,6 +37,7 @@ def assumed_entry(reference: Reference) -> dict[str, Any]:
         "program": program,
         "cpu": 1 + draw[3] % 5,
         "memory": 10 + draw[4] / 4,
+        "created_secrets": _lists()["created_secrets"].get(program, {}),
     }
     if program in _lists()["base_images"] or (reference.is_official and program in _lists()["official_base_images"]):
         entry |= {"entrypoint": [], "cmd": ["/bin/bash"], "is_base": True}

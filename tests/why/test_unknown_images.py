@@ -114,3 +114,20 @@ def test_a_closed_target_port_beside_a_stand_in_lists_no_ports(world):
     kubectl(world, "expose pod pair --port=9999")
     world.run(15)
     assert "port 9999, but no process in its Pods listens on that port." in why(world, "service/default/pair")
+
+
+def test_a_known_setup_command_creates_its_secret_as_the_service_account(world):
+    run = "--image=quay.io/argoproj/argocd --restart=Never --command -- argocd admin redis-initial-password"
+    kubectl(world, f"run denied {run}")
+    world.run(10)
+    assert "secrets is forbidden" in kubectl(world, "logs denied")
+    kubectl(world, "create rolebinding edit --clusterrole=edit --serviceaccount=default:default")
+    for name in ("first", "second"):
+        kubectl(world, f"run {name} {run}")
+    world.run(10)
+    assert sorted(pod["status"]["phase"] for pod in world.all("pods", "default")) == [
+        "Failed",
+        "Succeeded",
+        "Succeeded",
+    ]
+    assert world.get("secrets", "default", "argocd-redis")["data"]["auth"]

@@ -32,6 +32,16 @@ COMMANDS |= {"id", "ls", "nc", "nslookup", "ping", "printenv", "printf", "sleep"
 SERVER_WORDS = frozenset({"serve", "server"})
 """A command with such a name or subcommand is a server, wherever it stands in a script."""
 WORK_SECONDS = 1
+CREATE_SECRET = """
+cd /var/run/secrets/kubernetes.io/serviceaccount
+body='{"metadata": {"name": "'$1'"}, "stringData": {"'$2'": "'$(sha256sum token | cut -c1-16)'"}}'
+reply=$(curl -sS --cacert ca.crt -H "Authorization: Bearer $(cat token)" -H 'Content-Type: application/json' \\
+  -d "$body" "https://$KUBERNETES_SERVICE_HOST/api/v1/namespaces/$(cat namespace)/secrets")
+case $reply in
+  *AlreadyExists*) ;;
+  *Failure*) echo "$reply" >&2; exit 1 ;;
+esac
+"""
 
 
 def entrypoint(system: System) -> None:
@@ -57,6 +67,9 @@ def own_binary(system: System) -> int:
         return own_tool(system)
     if is_running(system) or not is_unknown_image(system.spec) or not _is_expected_to_end(system):
         return serve(system)
+    if secret := system.spec.application["created_secrets"].get(" ".join(system.argv[1:])):
+        report(system, f"{system.name} is not simulated; its stand-in only creates the Secret {secret['name']}")
+        system.exec(["/bin/sh", "-ec", CREATE_SECRET, system.name, secret["name"], secret["key"]])
     report(
         system,
         f"{system.name} of the image {system.spec.image} is not simulated; it does no real work and exits with 0",
