@@ -152,6 +152,8 @@ def pull(reference: str, description: str = "", logins: Iterable[str] = ()) -> I
             raise PullError(ERR_IMAGE_PULL, UNAUTHORIZED.format(parsed, parsed.digest or parsed.tag))
         if parsed.tag and parsed.tag not in described.get("tags", [parsed.tag]):
             raise PullError(ERR_IMAGE_PULL, NO_SUCH_TAG.format(parsed))
+        if description == shipped_descriptions().get(repository):
+            _refuse_what_cannot_exist(parsed, logins)
     elif repository not in _catalogue()["images"]:
         _refuse_what_is_not_official(parsed)
         _refuse_what_cannot_exist(parsed, logins)

@@ -76,7 +76,7 @@ def resolved(system: System, target: Target) -> Call:
 
 def make_all(system: System, calls: Sequence[Mapping[str, Any]], values: Mapping[str, str]) -> Response | None:
     """Make the calls in order. Return the error response if a required one fails."""
-    for given in calls:
+    for given in (each for each in calls for _ in range(each.get("times", 1))):
         target = target_of(system, given, values)
         if system.is_profiled:
             _declare(system, target)

@@ -99,10 +99,17 @@ def _respond(system: System, request: Request, found: Mapping[str, Any] | None, 
 
 
 def _response_for(system: System, request: Request) -> Mapping[str, Any] | None:
-    application = system.spec.application
-    of_tag = (each for each in application["responses"] if each.get("tag") in (None, application["tag"]))
-    of_path = (each for each in of_tag if _matches(each.get("path", "*"), request.path))
-    return next((each for each in of_path if _has_begun(system, each)), None)
+    matching = (each for each in system.spec.application["responses"] if _applies(system, each, request))
+    return next((each for each in matching if _has_begun(system, each)), None)
+
+
+def _applies(system: System, response: Mapping[str, Any], request: Request) -> bool:
+    return (
+        response.get("tag") in (None, system.spec.application["tag"])
+        and response.get("method") in (None, request.method)
+        and ("if_env" not in response or bool(system.env.get(response["if_env"])))
+        and _matches(response.get("path", "*"), request.path)
+    )
 
 
 def _has_begun(system: System, response: Mapping[str, Any]) -> bool:

@@ -32,4 +32,5 @@ def _call_of(system: System, item: Mapping[str, Any]) -> Call:
 
 
 def _flow_of(item: Mapping[str, Any], call: Call, since: int) -> Flow:
-    return Flow([call], since, item.get("rate", []), clients=item.get("users", 0), pause=item.get("pause", 0.0))
+    users = item.get("users", 0) * item.get("share", 1)
+    return Flow([call], since, item.get("rate", []), clients=users, pause=item.get("pause", 0.0))

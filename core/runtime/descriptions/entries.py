@@ -40,7 +40,7 @@ def to_entry(given: Mapping[str, Any]) -> dict[str, Any]:
 def _programs(given: Mapping[str, Any]) -> dict[str, Any]:
     """Each of the `commands` starts the main process through the entry point, which checks the variables."""
     program = MAIN if "script" in given else SERVER
-    executables = {f"{OWN_DIRECTORY}/{SERVER}": OWN_BINARY}
+    executables = {f"{OWN_DIRECTORY}/{SERVER}": OWN_BINARY, "/bin/grpc_health_probe": "grpc_health_probe"}
     if "script" in given:
         executables[f"{OWN_DIRECTORY}/{MAIN}"] = SCRIPT
     own = {*executables, f"{OWN_DIRECTORY}/{ENTRYPOINT}"}

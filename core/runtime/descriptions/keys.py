@@ -10,6 +10,7 @@ from core.runtime.descriptions.values import (
     InvalidValue,
     Type,
     flag,
+    fraction,
     list_of,
     map_of,
     matching,
@@ -57,9 +58,11 @@ URL = matching(
     rf"(?:(?:{'|'.join(SCHEMES)})://|\$)[!-~]{{1,500}}", f"a URL that starts with {'://, '.join(SCHEMES)}://"
 )
 
+METHOD = one_of("GET", "POST", "PUT", "PATCH", "DELETE")
+
 REQUEST: dict[str, Type] = {
     "url": URL,
-    "method": one_of("GET", "POST", "PUT", "PATCH", "DELETE"),
+    "method": METHOD,
     "command": matching(r"\w[ -~]{0,500}", 'a Redis command such as "GET cart"'),
     "timeout": or_variable(seconds(3600, 0.001)),
     "retries": or_variable(whole(0, 10)),
@@ -68,6 +71,7 @@ REQUEST: dict[str, Type] = {
 LOAD: dict[str, Type] = {
     "rate": or_variable(_rate),
     "users": or_variable(whole(0, 100_000)),
+    "share": fraction,
     "pause": or_variable(seconds(3600)),
 }
 
@@ -81,21 +85,24 @@ def _request(keys: dict[str, Type], value: Any) -> dict[str, Any]:
 
 
 def _call(value: Any) -> dict[str, Any]:
-    return _request({"optional": or_variable(flag)}, value)
+    return _request({"optional": or_variable(flag), "times": whole(1, 20)}, value)
 
 
 def _load(value: Any) -> dict[str, Any]:
     load = _request(LOAD, value)
     if ("rate" in load) == ("users" in load):
         raise InvalidValue('needs either the key "rate" or the key "users"')
-    if "pause" in load and "rate" in load:
-        raise InvalidValue('has no effect without "users"', "pause")
+    for key in ("pause", "share"):
+        if key in load and "rate" in load:
+            raise InvalidValue('has no effect without "users"', key)
     return load
 
 
 RESPONSE: dict[str, Type] = {
     "path": text,
+    "method": METHOD,
     "tag": text,
+    "if_env": VARIABLE,
     "after": seconds(DAY),
     "after_requests": whole(0, 10**9),
     "status": whole(200, 599),
@@ -122,6 +129,7 @@ IMAGE: dict[str, Type] = {
     "on_sigterm": one_of("exit", "drain", "ignore"),
     "start_seconds": seconds(DAY),
     "ports": list_of(whole(1, 65535)),
+    "port_env": VARIABLE,
     "log": list_of(text),
     "access_log": text,
     "responses": list_of(table(RESPONSE)),
@@ -133,7 +141,18 @@ IMAGE: dict[str, Type] = {
 
 OF_REGISTRY = ("tags", "logins")
 """The keys that a tag cannot override."""
-OF_SERVER = ("start_seconds", "ports", "log", "access_log", "responses", "workers", "queue", "request_memory", "load")
+OF_SERVER = (
+    "start_seconds",
+    "ports",
+    "port_env",
+    "log",
+    "access_log",
+    "responses",
+    "workers",
+    "queue",
+    "request_memory",
+    "load",
+)
 """The keys that have no effect unless the server runs."""
 OVERRIDE = {key: kind for key, kind in IMAGE.items() if key not in OF_REGISTRY}
 DESCRIPTION = table(IMAGE | {"by_tag": map_of(text, table(OVERRIDE))})

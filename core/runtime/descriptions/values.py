@@ -73,6 +73,13 @@ def seconds(most: float, least: float = 0) -> Type:
     return convert
 
 
+def fraction(value: Any) -> float:
+    """A share of a whole."""
+    if type(value) not in (int, float) or not 0.001 <= value <= 1:
+        raise InvalidValue("must be a number from 0.001 to 1")
+    return float(value)
+
+
 def mebibytes(value: Any) -> float:
     """A quantity of memory, such as "40Mi". The result is in MiB."""
     with suppress(quantities.BadQuantity):
