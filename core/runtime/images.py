@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 from core.kernel.errors import Signal
 from core.kernel.processes import DEFAULT_PATH
 from core.kube.remembering import remembered
-from core.runtime.descriptions.configmaps import Find, description_in, nothing_found
+from core.runtime.descriptions.configmaps import LAB, SOURCES, Find, description_in, nothing_found
 from core.runtime.descriptions.library import shipped_descriptions
 from core.runtime.descriptions.parser import KEY, configmap_name, entry_of
 from core.runtime.layers import description_of, filled, release_of
@@ -139,7 +139,8 @@ def find_description(reference: str, find: Find, find_shared: Find = nothing_fou
     shipped = shipped_descriptions().get(_repository(parsed), "")
     if resolve(reference).known and not shipped:
         return ""
-    return description_in(find, find_shared, parsed.repository) or shipped
+    sources = (LAB,) if shipped else SOURCES  # a class's own "cart" must not replace the one that a drill runs
+    return description_in(find, find_shared, parsed.repository, sources) or shipped
 
 
 def pull(reference: str, description: str = "", logins: Iterable[str] = ()) -> Image:

@@ -6,11 +6,12 @@ import zipfile
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.classroom import runs
+from core.classroom import assignments, runs
 from core.engine.lifecycle import checkpoint
 from core.labs.authoring.unzipping import lab_files
 from core.labs.loading.loader import read_lab
 from core.labs.parsing.problems import BadLab
+from core.labs.runs.activities import activities
 from core.models import Classroom, Cluster, Course, Enrollment
 from tests.dashboard.demo import moment_of
 from tests.labs.test_authoring import write_lab
@@ -60,6 +61,17 @@ def test_a_lab_overrides_its_class_and_the_class_the_server(client, tmp_path, se
     world, found = run_images(student.cluster, "a", "b", "c", "d")
     assert found == {"a": saying("lab"), "b": saying("class"), "c": saying("server")}
     assert "only images that are in the catalog or described exist" in asked(moment_of(world), "pod/default/d")[0]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("kind", ["drill", "exam", "game-day"])
+def test_every_kind_of_assignment_gets_the_images_of_its_class(kind):
+    course = Course.objects.create(code="ABCDE", opened=0, images={"a": saying("class")}, has_known_images_only=True)
+    assignment = assignments.add(course, kind, activities()[kind].choices()[0].name, assignments.Schedule())
+    student = runs.open_run(assignment, Enrollment.objects.create(course=course, name="Kim"))
+    world = World.as_it_was(checkpoint.take(student.cluster), "copy")
+    stored = {each["metadata"]["name"]: each["data"] for each in world.all("configmaps", "kube-public")}
+    assert stored["images.class"] == {"image.a.toml": saying("class"), "unknown-images": "refuse"}
 
 
 def test_the_command_line_can_refuse_unknown_images():

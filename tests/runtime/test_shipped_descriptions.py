@@ -31,3 +31,10 @@ def test_a_configmap_overrides_it():
 
 def test_a_container_that_was_stored_without_it_stays_a_stand_in():
     assert not image_of(IMAGE, "").known
+
+
+@pytest.mark.parametrize(("source", "wins"), [("images.lab", True), ("images.class", False), ("images.server", False)])
+def test_of_the_shared_sources_only_a_lab_replaces_a_shipped_description(source, wins):
+    shared = {source: {"data": {"image.cart.toml": "ports = [81]"}}}
+    found = find_description("cluster-viz.dev/shop/cart:1.0", no_objects, lambda _, name: shared.get(name))
+    assert (found == "ports = [81]") == wins

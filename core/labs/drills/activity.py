@@ -28,7 +28,7 @@ class DrillActivity(LabActivity):
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Create the broken cluster."""
         try:
-            run = start_drill(name, seed, cluster_name)
+            run = start_drill(name, seed, cluster_name, student)
         except JobFailed as error:
             raise BadCluster(tr(NOT_SET_UP, name=name)) from error
         assign_cluster(student, run.cluster)

@@ -22,9 +22,10 @@ from core.labs.loading.registry import UnknownLab, lab_named
 from core.labs.model.lab import Lab
 from core.labs.pages.forms import parse_index
 from core.labs.records import Record
+from core.labs.runs.class_images import with_class_images
 from core.labs.runs.result import hidden_parts
 from core.language import marked, noted, tr
-from core.models import LabRun
+from core.models import LabRun, Student
 from core.models.turns import turn
 
 logger = logging.getLogger(__name__)
@@ -53,7 +54,7 @@ def drill_named(name: str, seed: int = 0) -> Lab:
     raise UnknownLab(tr("cannot find the drill {name!r}, or it has an error", name=name))
 
 
-def start_drill(name: str, seed: int | None = None, cluster_name: str = "") -> LabRun:
+def start_drill(name: str, seed: int | None = None, cluster_name: str = "", student: Student | None = None) -> LabRun:
     """Start a run, by default with a random seed. Its cluster stores the seed, and is named after the drill.
 
     This takes up to two seconds, so do not call it in a transaction. Raises UnknownLab, BadCluster or jobs.JobFailed.
@@ -63,7 +64,7 @@ def start_drill(name: str, seed: int | None = None, cluster_name: str = "") -> L
         raise BadCluster(BAD_SEED)
     lab = drill_named(name, seed)
     try:
-        broken = jobs.set_up(DrillLab(lab))
+        broken = jobs.set_up(DrillLab(with_class_images(lab, student)))
     except jobs.JobFailed as error:
         logger.warning("cannot set up the drill %s: %s", name, error)  # a page must not show it: it may name the cause
         raise

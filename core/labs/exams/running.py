@@ -78,7 +78,7 @@ def _set_up(task: ExamTask) -> LabRun:
         raise BadCluster(OVER)
     name = f"{exam.prefix or f'exam-{exam.pk}'}-task-{task.number}"
     try:
-        run = start_drill(task.drill, task.seed, name)
+        run = start_drill(task.drill, task.seed, name, exam.student)
     except (JobFailed, UnknownLab):
         with turn():
             row.update(has_failed_set_up=True)

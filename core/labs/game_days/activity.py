@@ -6,6 +6,7 @@ from core.labs.game_days.session import best_of, result_of
 from core.labs.game_days.starting import start_game_day
 from core.labs.loading.registry import UnknownLab, game_day_catalog, lab_named
 from core.labs.runs.activities import Choice, LabActivity, assign_cluster
+from core.labs.runs.class_images import with_class_images
 from core.labs.runs.points import maximum_of
 from core.language import marked
 from core.models import Classroom, ExperimentRun, Student
@@ -26,7 +27,8 @@ class GameDayActivity(LabActivity):
         """Start the game day with the seed of the assignment, in place of the student's."""
         if (lab := lab_named(name)).experiment is None:
             raise UnknownLab(name)
-        assign_cluster(student, start_game_day(lab, student.classroom_id, cluster_name).cluster)
+        run = start_game_day(with_class_images(lab, student), student.classroom_id, cluster_name)
+        assign_cluster(student, run.cluster)
 
 
 def ranking(classroom: Classroom) -> list[dict[str, Any]]:

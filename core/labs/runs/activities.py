@@ -7,7 +7,7 @@ identifies a run. The class asks for the score whenever one of the student's `La
 
 from abc import ABC, abstractmethod
 from contextlib import nullcontext
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cache
 from typing import ClassVar
 
@@ -20,13 +20,13 @@ from core.dashboard import gallery
 from core.labs.kinds import paths_of
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
 from core.labs.model.lab import Lab
+from core.labs.runs.class_images import with_class_images
 from core.labs.runs.lab_run import LabSession
 from core.labs.runs.points import maximum_of, points_of
 from core.labs.runs.result import is_finished
 from core.language import marked
 from core.models import Cluster, LabRun, Student
 from core.models.turns import turn
-from core.runtime.descriptions.configmaps import CLASS, shared_configmaps
 
 KINDS = tuple(paths_of("activity").values())
 """The dotted path of each kind, in the order in which an instructor sees them."""
@@ -118,9 +118,8 @@ class LabActivity(Activity):
 
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Create the lab's cluster, and open the first step."""
-        lab, course = lab_named(name), student.classroom.course
-        images = shared_configmaps(CLASS, course.images, known_images_only=course.has_known_images_only)
-        beginning = replace(lab.beginning, objects=(*images, *lab.beginning.objects))
+        lab = lab_named(name)
+        beginning = with_class_images(lab, student).beginning
         with turn() if starts_at_once(lab) else nullcontext():  # waits for the write lock only once
             cluster = gallery.begin(beginning, cluster_name, seed)
             LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab)

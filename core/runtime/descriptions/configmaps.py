@@ -5,7 +5,7 @@ server gave the whole cluster, so that its forks and exports have them too.
 """
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 
 from core.kube.objects import Obj
 from core.runtime.descriptions.parser import KEY, PREFIX, SIZE_MAX, configmap_name, parse
@@ -26,10 +26,10 @@ def nothing_found(resource: str, name: str) -> None:
     """A namespace without objects."""
 
 
-def description_in(find: Find, find_shared: Find, repository: str) -> str:
+def description_in(find: Find, find_shared: Find, repository: str, sources: Sequence[str] = SOURCES) -> str:
     """Return the description that a namespace or else the cluster has for a repository, or nothing."""
     name = configmap_name(repository)
-    shared = (_value(find_shared, source, name + SUFFIX) for source in SOURCES)
+    shared = (_value(find_shared, source, name + SUFFIX) for source in sources)
     return (_value(find, name, KEY) or next(filter(None, shared), ""))[: SIZE_MAX + 1]
 
 
