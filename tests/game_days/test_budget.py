@@ -26,6 +26,7 @@ def test_failed_and_slow_requests_of_the_first_tier_spend_the_budget():
     ]
     assert Objective(50, 300, 3, 4).bad_requests(counts, "default/web", 100.4) == [0, 3, 0]
     assert [Objective(percent, 300, 250, 4).budget for percent in (99.9, 99.5, 85)] == [1, 5, 150]
+    assert Objective(99, 300, 30, "10/10s,100/10s,10").budget == 12
 
 
 def test_one_request_over_the_budget_misses_and_shows():
@@ -70,8 +71,10 @@ def test_differences_name_changed_added_and_removed_fields():
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("percent: 85", "percent: 100", "'percent' must be above 0"),
-        ("rate: 4", "rate: 5", "'rate' must be from 1 to 4"),
+        ("percent: 93", "percent: 100", "'percent' must be above 0"),
+        ("rate: 4", "rate: 2000000", "'rate' must be requests per second from 1 to"),
+        ("800m", "plenty", "'cpu_budget' must be a quantity"),
+        ("800m", "-1", "'cpu_budget' must be a quantity"),
         ("[web, api]", "[]", "'tiers' must list Services"),
         ("@busiest-node", "@busiest-zone", "needs 'zones'"),
         ("at 30s kill", "at 5m kill", "must end within 'seconds'"),

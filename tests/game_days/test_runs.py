@@ -26,7 +26,7 @@ from tests.drills.test_instructor import send
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
-SHORT = {"seconds: 240": "seconds: 20", "percent: 85": "percent: 50", "at 30s": "at 5s"}
+SHORT = {"seconds: 240": "seconds: 20", "percent: 93": "percent: 50", "at 30s": "at 5s"}
 first_state = starting.first_state
 
 
@@ -166,6 +166,9 @@ def test_changing_what_is_measured_does_not_count(lab):
         "The Deployment web has fewer replicas than before.",
         "The ResourceQuota pods no longer exists.",
         "The Service api has an endpoint that is not a Pod of the application.",
+    ]
+    assert problems("kubectl scale deployment web --replicas=8") == [
+        "The Deployments request 900m of CPU, but the resource budget is 800m."
     ]
     config = "events {} http { server { listen 80; return 200; } }"
     bypass = f"""kubectl exec deploy/web -- sh -c 'echo "{config}" > /etc/nginx/nginx.conf; nginx -s reload'"""

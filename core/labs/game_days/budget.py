@@ -5,23 +5,35 @@ from dataclasses import dataclass, field
 from itertools import accumulate
 
 from core.journal.events import Outcome, RequestCount
+from core.kube.rates import parse_rate, rate_at
 
 OUTAGE_GAP = 5  # seconds without a bad request that still belong to one outage
 
 
 @dataclass(frozen=True, slots=True)
 class Objective:
-    """`percent` of the requests must succeed within `millis`. Clients send `rate` requests a second for `seconds`."""
+    """`percent` of the requests must succeed within `millis`. Clients send `rate` requests a second for `seconds`.
+
+    rate        a number, or the stages of `core.kube.rates`
+    cpu_millis  what the application may request on average, or 0 for any amount
+    """
 
     percent: float
     millis: int
     seconds: int
-    rate: int
+    rate: int | str
+    cpu_millis: int = 0
+
+    @property
+    def rates(self) -> list[float]:
+        """The number of requests in each second."""
+        stages = parse_rate(str(self.rate))
+        return [rate_at(stages, second) for second in range(self.seconds)]
 
     @property
     def requests(self) -> int:
         """The number of requests in one run."""
-        return self.rate * self.seconds
+        return round(sum(self.rates))
 
     @property
     def budget(self) -> int:

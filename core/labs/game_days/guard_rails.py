@@ -5,6 +5,7 @@ from typing import Any
 
 from core.dashboard.gallery import row_of
 from core.kube.objects import Key, Obj, controller_of, is_deleting, labels_of
+from core.kube.pods import requests_of
 from core.kube.wellknown import SERVICE_NAME
 from core.labs.cel_context import CelContext, Mark
 from core.labs.clauses import Must
@@ -23,6 +24,10 @@ CHANGED = noted("You cannot change {field} of the {kind} {name}.")
 NOT_ROLLED_OUT = noted("The Deployment {name} does not have all of its Pods ready and up to date yet.")
 FOREIGN_ENDPOINT = noted("The Service {name} has an endpoint that is not a Pod of the application.")
 HAS_FAULTS = noted("The cluster has a fault, or a chaos experiment is running.")
+OVER_BUDGET = noted("The Deployments request {requested}m of CPU, but the resource budget is {budget}m.")
+OVER_BUDGET_IN_RUN = noted(
+    "The Deployments requested {requested}m of CPU on average, but the resource budget is {budget}m."
+)
 OTHER_MACHINES = noted("The cluster must keep its original nodes and etcd members.")
 
 
@@ -30,6 +35,7 @@ def before(view: ClusterView, beginning: Beginning, step: Experiment) -> list[st
     """Return why the experiment cannot start, or nothing."""
     problems = [*_machines(view, beginning), *_kept(view, beginning, step, CONTAINER_FIELDS)]
     problems += unmet(view, step.rules, Mark(view.now, view.cluster.revision, view.cluster.journal_seq))
+    problems += over_budget(requested_cpu(view.objects, beginning), step, OVER_BUDGET)
     return problems or list(_rollouts(view.objects, beginning.objects))
 
 
@@ -37,6 +43,18 @@ def after(view: ClusterView, beginning: Beginning, step: Experiment, since: Mark
     """Return why a run does not count, or nothing. The experiment itself may have changed an image."""
     fields = [name for name in CONTAINER_FIELDS if name != "image"]
     return [*_kept(view, beginning, step, fields), *unmet(view, (*step.rules, *step.wants), since)]
+
+
+def requested_cpu(objects: Objects, beginning: Beginning) -> int:
+    """Return the millicores that the application's desired replicas request. A rollout's extra Pods do not count."""
+    deployments = filter(None, (_current(objects, each) for each in beginning.objects if each["kind"] == "Deployment"))
+    return sum(each["spec"]["replicas"] * requests_of(each["spec"]["template"]).get("cpu", 0) for each in deployments)
+
+
+def over_budget(requested: int, step: Experiment, message: str = OVER_BUDGET_IN_RUN) -> list[str]:
+    """Return the message if so many millicores exceed the resource budget."""
+    budget = step.objective.cpu_millis
+    return [message.format(requested=requested, budget=budget)] if 0 < budget < requested else []
 
 
 def unmet(view: ClusterView, conditions: Sequence[Must], since: Mark) -> list[str]:

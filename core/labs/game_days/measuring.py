@@ -26,6 +26,7 @@ from core.readmodel.cluster_view import ClusterView
 
 PHASE = 10  # seconds between two heartbeats of a node
 COUNTED_EVERY = 10.0  # virtual seconds between two journal entries of the copy
+SAMPLED_EVERY = 15  # seconds between two samples of the requested CPU, as between two decisions of an autoscaler
 
 BYPASSED = noted("Requests were answered without the Service {name}.")
 
@@ -61,12 +62,24 @@ def measure(state: Checkpoint, beginning: Beginning, step: Experiment) -> Result
         copy.run(PHASE * (ceil(elapsed / PHASE) + 1) - elapsed)
         since = mark(copy.look())
         chaos.start(copy.cluster, text, now=copy.clock.now)
-        copy.run(objective.seconds + COUNTED_EVERY + 1)
+        requested = _run(copy, beginning, objective.seconds)
+        copy.run(COUNTED_EVERY + 1)
         counts = counts_between(copy.cluster.pk, since.time, since.time + objective.seconds)
         problems = [*guard_rails.after(copy.look(), beginning, step, since), *_bypassed(counts, step)]
+        problems += guard_rails.over_budget(requested, step)
         history = pack_history(Period(Cluster.read(copy.cluster.pk), since.time, since.time + objective.seconds))
     bad = objective.bad_requests(counts, str(step.tiers[0]), since.time)
     return Result(bad, objective.budget, objective.requests, faults_of(text), problems, history)
+
+
+def _run(copy: VirtualCluster, beginning: Beginning, seconds: int) -> int:
+    """Run the copy, and return the millicores that the application has requested on average."""
+    total = 0
+    for start in range(0, seconds, SAMPLED_EVERY):
+        length = min(SAMPLED_EVERY, seconds - start)
+        copy.run(length)
+        total += length * guard_rails.requested_cpu(copy.look().objects, beginning)
+    return ceil(total / seconds)
 
 
 def _bypassed(counts: Sequence[RequestCount], step: Experiment) -> Iterator[str]:
@@ -75,5 +88,5 @@ def _bypassed(counts: Sequence[RequestCount], step: Experiment) -> Iterator[str]
     for count in counts:
         if count.service in served and count.outcome == Outcome.SUCCESS:
             served[count.service] += count.requests
-    least = served[str(step.tiers[0])] - step.objective.rate  # a request can start before the run
+    least = served[str(step.tiers[0])] - max(step.objective.rates)  # a request can start before the run
     yield from (BYPASSED.format(name=tier.name) for tier in step.tiers if served[str(tier)] < least)

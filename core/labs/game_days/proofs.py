@@ -1,7 +1,7 @@
 """Proves that a game day's naive design misses its objective, and that the designs in `designs.txt` do as they say."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import pairwise
 from pathlib import Path
@@ -64,8 +64,11 @@ def read_claims(text: str) -> list[Claim]:
     return claims
 
 
-def prove(folder: Path, seed: int, most: int | None = None) -> Iterator[Note]:
-    """Yield every problem of a game day with one seed, and each design's result. `most` limits the designs of the file."""
+def prove(folder: Path, seed: int, most: int | None = None, others: Sequence[Claim] = ()) -> Iterator[Note]:
+    """Yield every problem of a game day with one seed, and each design's result.
+
+    `most` limits the designs of the file, and `others` adds to them.
+    """
     try:
         lab = read_lab(folder)
         yield from (Note(str(problem)) for problem in lab.translations.problems)
@@ -76,7 +79,7 @@ def prove(folder: Path, seed: int, most: int | None = None) -> Iterator[Note]:
     except (BadLab, jobs.JobFailed) as error:
         yield Note(str(error))
         return
-    for claim in (NAIVE, *claims[:most]):
+    for claim in (NAIVE, *claims[:most], *others):
         yield from _check(claim, state, lab)
 
 

@@ -23,7 +23,7 @@ def first_state(lab: Lab, step: Experiment, seed: int, start: float) -> Checkpoi
     """Return the cluster with which a game day opens: its nodes have zones, and its clients run. Raises JobFailed."""
     lines = [f"> kubectl label nodes {' '.join(nodes)} {ZONE}={zone}" for zone, nodes in step.zones.items()]
     lines += [f"> kubectl get service {tier.name} -n {tier.namespace}" for tier in step.tiers]
-    lines.append(f"> load service/{step.tiers[0]} {step.objective.rate}")
+    lines.append(f"> load service/{step.tiers[0]} {max(round(step.objective.rates[0]), 1)}")
     return jobs.call(set_up, lab.beginning, read_script(LESSON, "\n".join(lines)), seed, start).state
 
 

@@ -2,10 +2,12 @@
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from core.faults.programmes.parsing import BadProgramme, parse
+from core.kube import quantities, rates
 from core.kube.objects import Key
 from core.labs.cel_context import CelContext
 from core.labs.clauses import Must
@@ -15,7 +17,7 @@ from core.labs.model.step import Step, StepResult, StepStatus
 from core.labs.parsing.fields import Fields
 from core.language import phrase
 
-SECONDS_MAX, RATE_MAX, MILLIS_MAX = 900, 4, 999  # a client waits for one second
+SECONDS_MAX, MILLIS_MAX = 900, 999  # a client waits for one second
 SERVICE = re.compile(r"(?:([a-z0-9-]{1,63})/)?([a-z0-9-]{1,63})")
 ZONE = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 WORKER = re.compile(r"worker-\d{1,3}")
@@ -58,10 +60,27 @@ class Experiment(Step):
 def _objective(fields: Fields) -> Objective:
     percent = fields.take("percent", float)
     millis, seconds = _up_to(fields, "millis", MILLIS_MAX, 300), _up_to(fields, "seconds", SECONDS_MAX)
-    objective = Objective(percent, millis, seconds, _up_to(fields, "rate", RATE_MAX, 2))
+    objective = Objective(percent, millis, seconds, _rate(fields), _cpu_budget(fields))
     if not 0 < percent < 100 or not objective.budget:
         fields.report("'percent' must be above 0, and leave a budget of at least one request", "percent")
     return objective
+
+
+def _rate(fields: Fields) -> int | str:
+    if not rates.parse_rate(rate := fields.take("rate", str, "2")):
+        fields.report(f"'rate' must be {rates.EXPECTED}", "rate")
+        return rates.RATE_MAX
+    return int(rate) if rate.isdigit() else rate
+
+
+def _cpu_budget(fields: Fields) -> int:
+    if not (given := fields.take("cpu_budget", str, "")):
+        return 0
+    with suppress(quantities.BadQuantity):
+        if (millis := quantities.milli(given)) > 0:
+            return millis
+    fields.report("'cpu_budget' must be a quantity above 0, such as 800m", "cpu_budget")
+    return 0
 
 
 def _up_to(fields: Fields, name: str, most: int, default: int | None = None) -> int:
@@ -88,7 +107,10 @@ def _zones(fields: Fields) -> dict[str, tuple[str, ...]]:
 
 
 def _faults(fields: Fields, objective: Objective, *, has_zones: bool) -> str:
-    faults = fields.take("faults", str)
+    has_spike = isinstance(objective.rate, str)
+    faults = fields.take("faults", str, "" if has_spike else None)
+    if has_spike and not faults:
+        return ""
     if targets.ZONE in faults and not has_zones:
         fields.report(f"{targets.ZONE} needs 'zones'", "faults")
     if any(line.split()[:1] not in ([], ["at"]) for line in faults.splitlines()):
