@@ -357,6 +357,8 @@ class ApiServer:
         # Sections with writes in flight share a revision, and must not draw the same names and UIDs.
         seed = f"{section.cluster.seed}:{section.revision}:{attempt}{section.log_end if is_timed else ''}"
         batch = Batch(section, self.cache, self.authorizer, self.admitted, seed, self.kubelets)
+        for request in requests:
+            request.received = request.received or section.now
         traces = [Trace(request, self.stopwatch, is_told) for request in requests]
         decisions = decide_all(traces, batch, isolated=is_timed and can_wait)
         outcomes = section.propose(batch.ops)
@@ -382,7 +384,7 @@ class ApiServer:
 
     def conclude(self, request: Request, answer: ApiError) -> None:
         """A request that waited is not tried again, and answered as its last try was: told to whom it was told to wait."""
-        self.counts.add(request, answer)
+        self.counts.add(request, answer, self.now(Cluster.read(self.cluster_id)))
         waiting = request.waiting
         if waiting is None or not waiting.entry:
             return
@@ -399,4 +401,4 @@ class ApiServer:
                 continue
             decision.trace.conclude(decision.answer)
             if self.waits.tell(section, decision.trace, decision.answer):
-                self.counts.add(decision.request, decision.answer)
+                self.counts.add(decision.request, decision.answer, section.now)

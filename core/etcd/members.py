@@ -11,6 +11,7 @@ from typing import Any
 import orjson
 
 from core.etcd.envelopes import Envelope
+from core.etcd.fsyncs import NO_FSYNCS, Fsyncs
 from core.etcd.raft import Configuration, HardState, Log, Memory, Placed, Progress, Raft, Role, Sending, Timers
 from core.models import Cluster, EtcdMember, State
 
@@ -60,6 +61,7 @@ class Member:
         self.synced = 0.0
         self.numbered = 0
         self.leader_changes = 0
+        self.fsyncs = NO_FSYNCS
         if self.state != State.STOPPED:
             stored = orjson.loads(memory)
             self.start(_recalled(stored) if stored else None)
@@ -67,6 +69,8 @@ class Member:
             self.inbox = [Envelope.restored(stored) for stored in stored.get("inbox", ())]
             self.synced, self.numbered = stored.get("synced", 0.0), stored.get("numbered", 0)
             self.leader_changes = stored.get("leader_changes", 0)
+            if "fsyncs" in stored:
+                self.fsyncs = Fsyncs(*stored["fsyncs"])
 
     @property
     def hard_state(self) -> HardState:
@@ -94,6 +98,7 @@ class Member:
             self.kill()
         elif self.raft is None:
             self.start()
+            self.fsyncs = Fsyncs(self.log.commit)
         self.state, self.runs = state, state == State.RUNNING
 
     def start(self, memory: Memory | None = None) -> None:
@@ -160,6 +165,8 @@ class Member:
         }
         for id, one in progress.items():
             stored["progress"][str(id)] = (one.match, one.next, one.state, one.waiting, one.pending, one.active)
+        if self.fsyncs is not NO_FSYNCS:
+            stored["fsyncs"] = tuple(self.fsyncs)
         if transferee:
             stored["transferee"] = transferee
         if self.numbered or self.synced:

@@ -1,6 +1,6 @@
 """The `/metrics` page of one member, read without the cluster's lock. `etcdctl endpoint status` shows the same facts."""
 
-from core.etcd import space
+from core.etcd import fsyncs, space
 from core.etcd.conditions import conditions_now
 from core.etcd.meeting import belonging, known_leader
 from core.etcd.metadata import Metadata
@@ -8,9 +8,10 @@ from core.etcd.roster import members_of, read_rows
 from core.etcd.status import applied_revision
 from core.kube.errors import Unavailable, not_found
 from core.metrics.exposition import Family, render, single
+from core.metrics.histograms import histogram
 from core.models import Cluster
 
-NOTICE = "etcd's durations, failed proposals and gRPC calls are not measured"
+NOTICE = "only a slow disk takes time; failed proposals and gRPC calls are not measured"
 NOT_RUNNING = "the etcd member {name} is {state}, so it serves no metrics"
 
 
@@ -29,6 +30,12 @@ def member_metrics(cluster: Cluster, name: str) -> str:
     revision = applied_revision(cluster, member, members)
     families = [
         single("etcd_debugging_mvcc_current_revision", "The newest revision of the store.", revision),
+        histogram(
+            "etcd_disk_wal_fsync_duration_seconds",
+            "The time that an fsync of the write-ahead log takes.",
+            fsyncs.BOUNDS,
+            [({}, member.fsyncs.buckets(log.commit), member.fsyncs.seconds)],
+        ),
         single("etcd_mvcc_db_total_size_in_bytes", "The size of the database file.", size.total),
         single("etcd_mvcc_db_total_size_in_use_in_bytes", "The part of the database file in use.", size.in_use),
         single("etcd_server_has_leader", "Whether the member knows of a leader.", leader is not None),

@@ -124,6 +124,9 @@ class Wires:
         conditions = self.roster.conditions
         if ready.must_sync and member.id in conditions.fsync:
             transit.start_fsync(member, conditions.fsync[member.id], self.minutes.time)
+        if ready.committed and member.id in conditions.fsync:
+            first, last = ready.committed
+            member.fsyncs = member.fsyncs.with_slow(last - first + 1, conditions.fsync[member.id])
         is_timed = conditions.is_timed
         for message in ready.messages:
             if (receiver := self.by_id.get(message.receiver)) is None:

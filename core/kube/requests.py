@@ -137,6 +137,7 @@ class Request:
     warnings    as in Warning headers
 
     `work` holds the results of work done outside the transaction (`core.apiserver.section.deferred`).
+    `received` is the virtual time of its first transaction, until it is answered.
     """
 
     verb: str
@@ -161,6 +162,7 @@ class Request:
     can_wait: bool = False
     version: str = ""
     work: Any = None
+    received: float | None = field(default=None, compare=False, repr=False)
 
     @property
     def is_read(self) -> bool:

@@ -9,13 +9,14 @@ from typing import NamedTuple
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
 ESCAPES = str.maketrans({"\\": "\\\\", '"': '\\"', "\n": "\\n"})
+SUFFIX = "__suffix__"  # among a sample's labels: what it appends to the name of its family
 
 Labels = Mapping[str, str]
 Sample = tuple[Labels, float]
 
 
 class Family(NamedTuple):
-    """The samples of one metric name. `type` is `gauge` or `counter`."""
+    """The samples of one metric name. `type` is `gauge`, `counter` or `histogram`."""
 
     name: str
     help: str
@@ -37,13 +38,17 @@ def render(families: Iterable[Family], notice: str = "") -> str:
     """Return a page of metrics, without the families that have no sample. `notice` says what is simulated."""
     lines = [f"# cluster-viz: {notice}\n"] if notice else []
     for name, help, samples, type in families:
-        if written := [f"{name}{_labels(labels)} {_number(value)}\n" for labels, value in samples]:
+        if written := [
+            f"{name}{labels.get(SUFFIX, '')}{_labels(labels)} {_number(value)}\n" for labels, value in samples
+        ]:
             lines += [f"# HELP {name} {help}\n# TYPE {name} {type}\n", *written]
     return "".join(lines)
 
 
 def _labels(labels: Labels) -> str:
-    pairs = ",".join([f'{name}="{value.translate(ESCAPES)}"' for name, value in sorted(labels.items())])
+    pairs = ",".join(
+        [f'{name}="{value.translate(ESCAPES)}"' for name, value in sorted(labels.items()) if name != SUFFIX]
+    )
     return f"{{{pairs}}}" if pairs else ""
 
 

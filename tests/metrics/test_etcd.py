@@ -4,7 +4,9 @@ import json
 
 import pytest
 
+from core.apiserver.http.request_metrics import request_families
 from core.faults import act
+from core.metrics.exposition import render
 from core.models import LabRun
 from core.readmodel.secrecy import INTERNALS, UNTIL_DEBRIEF
 from tests.metrics.pages import Page, scrape
@@ -14,6 +16,7 @@ from tests.world import World
 pytestmark = pytest.mark.long
 
 MEMBERS = ("etcd-0", "etcd-1", "etcd-2")
+FSYNC, REQUEST = "etcd_disk_wal_fsync_duration_seconds", "apiserver_request_duration_seconds"
 PATH = "/metrics/cluster-viz/etcd"
 
 
@@ -74,3 +77,26 @@ def test_port_2381_of_a_control_plane_node_agrees_with_etcdctl(transactional_db)
     assert page.value("etcd_server_quota_backend_bytes") == status["dbSizeQuota"]
     assert page.value("etcd_server_proposals_committed_total") == status["raftIndex"]
     assert page.value("etcd_debugging_mvcc_current_revision") == status["header"]["revision"]
+
+
+def test_a_slow_disk_shows_in_the_durations_of_fsyncs_and_of_requests(world, api):
+    def slower(page, name, bound, **labels):
+        return page.value(f"{name}_count", **labels) - page.value(f"{name}_bucket", le=bound, **labels)
+
+    fault(world, "slow", "etcd-0", "300ms")
+    world.create("namespaces", {"metadata": {"name": "new"}})
+    world.run(5)
+    slow, healthy = (scrape(api, f"{PATH}/{member}") for member in MEMBERS[:2])
+    assert slow.types[f"{FSYNC}_bucket"] == "histogram"
+    assert (slower(slow, FSYNC, "0.512"), slower(healthy, FSYNC, "0.001")) == (0, 0)
+    assert 0 < slow.value(f"{FSYNC}_sum") == pytest.approx(0.3 * slower(slow, FSYNC, "0.256"))
+
+    page = Page(render(request_families(world.host.server)))
+    labels = {"verb": "POST", "resource": "serviceaccounts", "subresource": ""}
+    assert (slower(page, REQUEST, "0.2", **labels), slower(page, REQUEST, "1", **labels)) == (1, 0)
+    assert 0.3 <= page.value(f"{REQUEST}_sum", **labels) <= 1
+    assert page.value(f"{REQUEST}_count", **labels) == page.value("apiserver_request_total", **labels)
+
+    fault(world, "kill", "etcd-1")
+    fault(world, "restart", "etcd-1")
+    assert scrape(api, f"{PATH}/etcd-1").value(f"{FSYNC}_count") < healthy.value(f"{FSYNC}_count")

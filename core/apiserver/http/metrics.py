@@ -4,21 +4,21 @@ A real cluster serves the last two from Pods. A client outside cannot reach a si
 `/metrics/cluster-viz` here. RBAC authorizes all of them as non-resource URLs.
 """
 
-from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from core.apiserver.http import health
 from core.apiserver.http.directory import Entry
+from core.apiserver.http.request_metrics import request_families
 from core.apiserver.server import ApiServer
 from core.etcd import space
 from core.etcd.metrics import member_metrics
 from core.kube.errors import Forbidden
 from core.metrics import kube_state
-from core.metrics.exposition import Family, Sample, render, single
+from core.metrics.exposition import Family, render, single
 from core.models import Cluster
 from core.models.labs import INTERNALS, LabRun
 
-OWN_NOTICE = "request durations are not measured"
+OWN_NOTICE = "the duration of a request is the virtual time for which it waited for etcd and webhooks"
 STATE_NOTICE = "the API server computes these series; in a real cluster, a Deployment of kube-state-metrics serves them"
 HIDDEN = "cluster-viz: this page shows the state of an etcd member, so it is hidden until the diagnosis of this drill"
 BUILD_LABELS = {
@@ -59,7 +59,7 @@ def _etcd(cluster_id: int, member: str) -> str:
 
 
 def _own(server: ApiServer, version: Mapping[str, str]) -> Iterator[Family]:
-    yield Family("apiserver_request_total", "The requests that were answered.", _requests(server), "counter")
+    yield from request_families(server)
     stored = [row for row in server.cache.registry.by_name.values() if row.is_stored and not row.stored_as]
     counts = [(row, server.cache.count(row.name)) for row in sorted(stored, key=lambda row: row.name)]
     by_group = [({"group": row.group, "resource": row.plural}, number) for row, number in counts]
@@ -72,27 +72,6 @@ def _own(server: ApiServer, version: Mapping[str, str]) -> Iterator[Family]:
     yield single("etcd_revision", "The newest revision. Only cluster-viz has this metric.", server.cache.revision)
     build = {label: version[name] for label, name in BUILD_LABELS.items()}
     yield Family("kubernetes_build_info", "The server's version, in the labels.", [(build, 1)])
-
-
-def _requests(server: ApiServer) -> Iterator[Sample]:
-    """A request for a custom resource may or may not name its version, so two counts can belong to one series."""
-    totals: Counter[tuple[tuple[str, str], ...]] = Counter()
-    for (verb, resource, version, subresource, scope, is_dry_run, code), number in server.counts.totals().items():
-        row = server.cache.registry.find(resource, version)
-        plural, _, group = (row.title if row else resource).partition(".")
-        labels = {
-            "group": group,
-            "resource": plural,
-            "subresource": subresource,
-            "version": row.version if row else version,
-            "verb": verb,
-            "scope": scope,
-            "dry_run": "All" if is_dry_run else "",
-            "code": str(code),
-            "component": "apiserver",
-        }
-        totals[tuple(labels.items())] += number
-    return ((dict(labels), number) for labels, number in sorted(totals.items()))
 
 
 def _health_checks(entry: Entry) -> Family:

@@ -167,7 +167,7 @@ def check_member(row: Row, known: _Known) -> None:
         raise _Nonsense(noted("its disk or memory state is invalid")) from None
     if not _is_whole(member.log) or not fits(member.ticked, float | None):
         raise _Nonsense(noted("its log has gaps, or its commit index is beyond the end of the log"))
-    is_counted = fits(member.leader_changes, int) and 0 <= member.leader_changes < 2**32
+    is_counted = fits(member.leader_changes, int) and 0 <= member.leader_changes < 2**32 and member.fsyncs.is_valid()
     if not is_counted or (memory is not None and not (fits(memory, Memory) and _is_sane(memory, member.log))):
         raise _Nonsense(noted("the member's Raft state is invalid"))
     if not fits(member.synced, float) or not fits(member.numbered, int) or not _can_arrive(member):
