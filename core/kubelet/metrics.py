@@ -1,8 +1,4 @@
-"""The kubelet's `/metrics`, `/metrics/resource` and `/metrics/cadvisor`, from the facts of `kubectl top` and `cpu.stat`.
-
-Simplified: CPU time is counted only for containers. A sum for a Pod or a node would fall when a container is removed,
-which Prometheus would read as a restart of the counter.
-"""
+"""The kubelet's `/metrics`, `/metrics/resource` and `/metrics/cadvisor`, from the facts of `kubectl top` and `cpu.stat`."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -11,10 +7,11 @@ from functools import cached_property
 
 from core.kube.objects import Obj
 from core.kube.pods import BURSTABLE, qos_class
-from core.kubelet.stats import Amount, NodeStats, node_stats
+from core.kubelet.stats import SYSTEM, Amount, NodeStats, node_stats
 from core.kubelet.summary import ClaimsOf
 from core.metrics.exposition import Family, Labels, render, single, type_of
 from core.runtime.cgroups import PERIOD, applied_limits, filesystem_path
+from core.runtime.cpu_totals import node_cpu_seconds, pod_cpu_seconds
 from core.runtime.disk import Disk
 from core.runtime.machine import counts_of
 from core.runtime.processor import MICRO, cpu_stat
@@ -58,6 +55,7 @@ class Scrape:
     offset: int
     find_pod: Callable[[str], Obj | None]
     claims: ClaimsOf
+    cluster_started: float
 
     @cached_property
     def stats(self) -> NodeStats:
@@ -103,6 +101,7 @@ def _own(scrape: Scrape) -> Iterator[Family]:
 def _resource(scrape: Scrape) -> Iterator[Family]:
     measured = [(_names(each), _measure(each, scrape)) for each in scrape.running]
     yield from (_family(name, measured) for name in RESOURCE_METRICS)
+    yield from _cpu_totals(scrape)
     yield single("node_memory_working_set_bytes", "The node's working set.", scrape.stats.memory.used)
     by_pod: dict[str, int] = defaultdict(int)
     for each in scrape.running:
@@ -110,6 +109,19 @@ def _resource(scrape: Scrape) -> Iterator[Family]:
     pods = [(_split(pod, "pod"), size) for pod, size in by_pod.items()]
     yield Family("pod_memory_working_set_bytes", "The Pod's working set.", pods)
     yield single("resource_scrape_error", "Whether reading the containers' usage failed.", 0)
+
+
+def _cpu_totals(scrape: Scrape) -> Iterator[Family]:
+    disk, now = scrape.disk, scrape.now
+    node = node_cpu_seconds(disk, now) + SYSTEM.cpu_millis / 1000 * (now - scrape.cluster_started)
+    yield single("node_cpu_usage_seconds_total", "The CPU time that the node has used.", round(node, 6), "counter")
+    uids = {
+        each.pod: each.pod_uid
+        for each in sorted(disk.sandboxes, key=lambda each: each.created_at)
+        if each.is_ready(now)
+    }
+    pods = [(_split(pod, "pod"), round(pod_cpu_seconds(disk, pod, uid, now), 6)) for pod, uid in sorted(uids.items())]
+    yield Family("pod_cpu_usage_seconds_total", "The CPU time that the Pod has used.", pods, "counter")
 
 
 def _cadvisor(scrape: Scrape) -> Iterator[Family]:

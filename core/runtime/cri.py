@@ -12,6 +12,7 @@ from math import inf
 
 from core.kernel.inodes import Tree
 from core.language import noted, noted_n
+from core.runtime.cpu_totals import keep_cpu_time
 from core.runtime.disk import Disk
 from core.runtime.images import full_name, pull, resolve
 from core.runtime.latencies import PROFILES
@@ -151,6 +152,7 @@ class Runtime:
 
     def remove_container(self, container: Container, now: float) -> None:
         """Forget a container and its writable layer; what it wrote into volumes stays there."""
+        keep_cpu_time(self.disk, container, now)
         self.tasks.remove(self.disk, container, now)
         self.disk.containers.delete(container)
         self._note("RemoveContainer", container)

@@ -17,6 +17,7 @@ from core.runtime.records import (
     Note,
     Portals,
     Pressures,
+    RemovedCpuTime,
     Rules,
     Sandbox,
     Servers,
@@ -56,6 +57,7 @@ N = TypeVar(
     KubeletStart,
     Portals,
     Pressures,
+    RemovedCpuTime,
     Taken,
 )
 LOGS = "logs"

@@ -351,6 +351,15 @@ class Taken:
 
 
 @dataclass(frozen=True, slots=True)
+class RemovedCpuTime:
+    """The CPU seconds of removed containers, which still count for the node, and by UID for the Pods that are left."""
+
+    node: float = 0.0
+    pods: dict[str, float] = field(default_factory=dict)
+    key: ClassVar[str] = "removed-cpu-time"
+
+
+@dataclass(frozen=True, slots=True)
 class Portals:
     """What a kube-proxy in its historical userspace mode has in memory, and loses with its process.
 
@@ -413,6 +422,7 @@ Note = (
     | Rules
     | KubeletStart
     | Pressures
+    | RemovedCpuTime
     | Taken
     | Portals
     | Journal
@@ -431,4 +441,5 @@ def note_from_row(key: str, row: Row) -> Note:
     for nested in (Journal, Settings, UnitStates):
         if key == nested.key:
             return nested.from_row(row)
-    return {kind.key: kind for kind in (Balancing, Rules, KubeletStart, Pressures, Taken, Portals)}[key](**row)
+    kinds = (Balancing, Rules, KubeletStart, Pressures, RemovedCpuTime, Taken, Portals)
+    return {kind.key: kind for kind in kinds}[key](**row)

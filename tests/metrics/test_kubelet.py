@@ -102,3 +102,22 @@ def test_the_terminal_reads_the_kubelets_pages_and_no_other_proxy(world):
     pod = "namespaces/default/pods/idle/proxy/metrics"
     for path in (f"/api/v1/{pod}", f"{NODE}/metrics/../../../../{pod}"):
         assert "use kubectl port-forward" in on_workstation(world, f"kubectl get --raw {path}")[0]
+
+
+def test_the_cpu_time_of_a_pod_and_of_its_node_outlasts_the_containers(world, api):
+    def seconds(kind, **labels):
+        return scrape(api, f"{NODE}/metrics/resource").value(f"{kind}_cpu_usage_seconds_total", **labels)
+
+    before = seconds("node")
+    world.run(30)
+    top = api.get(f"{METRICS}/nodes/worker-1").json["usage"]
+    assert (seconds("node") - before) / 30 == pytest.approx(float(parse(top["cpu"])), rel=0.02)
+    first = seconds("container", pod="busy")
+    for tag in ("1.35", "1.36"):
+        on_workstation(world, f"kubectl set image pod/busy c=busybox:{tag}")
+        world.run(50)
+    assert seconds("pod", pod="busy") == pytest.approx(first + 100 * 0.25, abs=5)
+    before = seconds("node")
+    world.api("delete", "pods", "default", "busy", options={"gracePeriodSeconds": 1})
+    world.run(10)
+    assert before < seconds("node") < before + 2

@@ -76,6 +76,7 @@ class Kubelets:
             offset,
             find_pod=lambda pod: find("pods", *pod.split("/")),
             claims=lambda pod: dict(self._claimed(pod, find)),
+            cluster_started=Cluster.read(self.cluster_id).started,
         )
         return page(path, scrape)
 
