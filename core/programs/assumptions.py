@@ -70,6 +70,12 @@ def assume_in_image(system: System, path: str) -> bool:
     return True
 
 
+def explain_missing_file(system: System) -> None:
+    """In an unknown image, say that the error about a file may not be the learner's."""
+    if is_unknown_image(system.spec):
+        report(system, FILES_UNKNOWN.format(image=system.spec.image))
+
+
 def report(system: System, message: str) -> None:
     """Write a limit of the simulator to standard error, and have the kubelet record it as an Event."""
     system.once(lambda: system.write_notice(message), "notice")

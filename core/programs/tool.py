@@ -9,7 +9,7 @@ from typing import Any, NoReturn, TypeVar
 from core.kernel.calls import System
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.spec import BUSYBOX
-from core.programs.assumptions import FILES_UNKNOWN, is_unknown_image, report
+from core.programs.assumptions import explain_missing_file
 
 T = TypeVar("T")
 BUSYBOX_BANNER = "BusyBox v1.37.0 (2024-09-26 21:31:42 UTC) multi-call binary."
@@ -41,8 +41,8 @@ class Tool:
         """Write an error message, and set the exit status."""
         with suppress(SystemCallError):
             self.system.print(f"{self.name}: {self.choose(busybox, gnu or busybox)}", 2)
-        if busybox.endswith(NO_SUCH_FILE) and is_unknown_image(self.system.spec):
-            report(self.system, FILES_UNKNOWN.format(image=self.system.spec.image))
+        if busybox.endswith(NO_SUCH_FILE):
+            explain_missing_file(self.system)
         self.kept["status"] = status
 
     def cannot(self, action: str, path: str, error: object) -> None:

@@ -6,6 +6,7 @@ from core.kernel.calls import System
 from core.kernel.errors import SystemCallError
 from core.kernel.inodes import SYMLINK
 from core.programs.accounts import read_accounts
+from core.programs.assumptions import assume_in_image
 from core.programs.files.modes import apply_mode, mode_text
 from core.programs.files.walk import ANY_DEPTH, NEVER, OPERANDS, Entry, walk
 from core.programs.options import Options, parse
@@ -103,7 +104,7 @@ def _split(tool: Tool, operands: list[str], first: str) -> tuple[str, list[str]]
 def _is_due(tool: Tool, options: Options, entry: Entry) -> bool:
     """Return whether to change an entry now. Report it if it cannot be read."""
     entry.descend = "R" in options
-    if entry.error:
+    if entry.error and not assume_in_image(tool.system, entry.path):
         action = "cannot read directory" if entry.is_leaving else "cannot access"
         _report_failure(tool, options, entry.path, entry.error, action)
     return not (entry.error or entry.is_leaving)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from core.kernel.calls.descriptors import FIRST_FREE
 from core.kernel.errors import MESSAGES, Errno, SystemCallError
 from core.kernel.inodes import FILE
+from core.programs.assumptions import explain_missing_file
 from core.programs.shell import expansion
 from core.programs.shell.flavors import ASH, BASH, ENDS_COMMAND, Message, ShellError
 from core.programs.shell.state import Shell
@@ -112,6 +113,8 @@ def _open(shell: Shell, operator: str, target: str) -> int:
             return _connect(shell, found[1], found[2], int(found[3]))
         return system.open(target, MODES[operator])
     except SystemCallError as error:
+        if error.errno == Errno.ENOENT:
+            explain_missing_file(system)
         message, missing = (CANNOT_OPEN, NO_FILE) if operator == "<" else (CANNOT_CREATE, NO_DIRECTORY)
         reason = missing.of(flavor) if error.errno == Errno.ENOENT else str(error)
         raise ShellError(message.of(flavor, target, reason), _failed(shell), ENDS_COMMAND) from None

@@ -8,7 +8,9 @@ from core.kernel.errors import SIGNALED, Signal, SystemCallError
 from core.kernel.inodes import DIRECTORY
 from core.kernel.limits import STRING_MAX
 from core.kernel.spec import BUSYBOX
+from core.programs.assumptions import explain_missing_file
 from core.programs.options import fail
+from core.programs.tool import NO_SUCH_FILE
 
 COUNT = re.compile(r"(\d{1,18})([bkKmMG]?)", re.ASCII)
 MULTIPLIERS = {"": 1, "b": 512, "k": 1024, "K": 1024, "m": 1 << 20, "M": 1 << 20, "G": 1 << 30}
@@ -56,6 +58,8 @@ class Inputs:
         if not self.quiet:
             formats = CANNOT_OPEN.get(system.name, ("{path}: {error}",) * 2)
             system.error(formats[not is_busybox(system)].format(path=path, error=error))
+            if error == NO_SUCH_FILE:
+                explain_missing_file(system)
         return None
 
     def all_lines(self) -> list[str]:

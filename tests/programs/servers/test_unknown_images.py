@@ -46,6 +46,7 @@ def test_in_a_job_it_ends_and_says_that_it_did_no_work(config):
         ("KEY=$(keygen); timeout 9 check; web 2>&1 | cat", ["keygen", "check"]),
         ("trap 'echo bye' TERM; web & wait", []),
         ("(migrate; web) & sleep 1000", ["migrate"]),
+        ("chmod +x /app/run.sh; chown -R 1000 /var/lib/ledger; /app/run.sh", []),
         ("ledger serve; echo stopped", []),
         (". /opt/lib.sh; cd /opt/ledger && cp /usr/bin/ledger /tmp/l && /tmp/l init && sh /opt/run.sh", ["l"]),
     ],
@@ -90,6 +91,11 @@ def test_a_missing_file_is_an_error_in_a_known_place_and_explained_elsewhere():
     app = Node().start(APP, "sh", "-c", "cp /tmp/a /tmp/b; echo cp $?; cat /etc/ledger.ini")
     assert "cp 1" in app.log()
     assert "cluster-viz: the files of the image docker.io/acme/ledger:1 are unknown" in app.log()
+
+
+@pytest.mark.parametrize("script", ["sed -i s/a/b/ /etc/ledger.ini", "wc < /etc/ledger.ini", "echo > /etc/ledger/id"])
+def test_text_tools_and_redirections_also_explain_a_missing_file(script):
+    assert "the real image may have this one" in Node().start(APP, "sh", "-c", script).log()
 
 
 @pytest.mark.parametrize("image", ["rockylinux:9", "registry.access.redhat.com/ubi9/ubi-minimal"])
