@@ -31,6 +31,8 @@ COMMANDS |= {"id", "ls", "nc", "nslookup", "ping", "printenv", "printf", "sleep"
 """As the first argument of an unknown image, these are a command, and not a subcommand of its entry point."""
 SERVER_WORDS = frozenset({"serve", "server"})
 """A command with such a name or subcommand is a server, wherever it stands in a script."""
+INFORMATION = frozenset({"--help", "--version", "-version", "help", "version"})
+"""With one of these as its only argument, a program prints something and ends."""
 WORK_SECONDS = 1
 CREATE_SECRET = """
 cd /var/run/secrets/kubernetes.io/serviceaccount
@@ -80,6 +82,8 @@ def own_binary(system: System) -> int:
 
 def _is_expected_to_end(system: System) -> bool:
     spec = system.spec
+    if len(system.argv) == 2 and system.argv[1] in INFORMATION:
+        return True
     if "exit-after" not in spec.settings and (spec.is_batch or (spec.completes and not spec.ports)):
         return True
     if not SERVER_WORDS.isdisjoint([system.name, *system.argv[1:2]]):

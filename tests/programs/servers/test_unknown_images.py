@@ -103,6 +103,13 @@ def test_an_operating_system_starts_a_shell_that_ends_without_input(image):
     assert status(Node().start(image)) == 0
 
 
+def test_asked_for_its_version_it_ends():
+    node = Node()
+    app = node.start(APP, args=("--version",), ports=(80,))
+    node.run(5)
+    assert status(app) == 0
+
+
 def test_with_a_terminal_it_starts_a_shell():
     toolbox = Node().start("acme/toolbox", stdin=True, tty=True)
     assert [each.program for each in toolbox.task.state.processes] == ["sh"]
