@@ -27,6 +27,9 @@ from core.runtime.unknown_images import UNKNOWN_BASE, assumed_entry, is_private,
 CATALOGUE = Path(__file__).with_name("catalogue.toml")
 MB = 1_000_000
 VERSION = re.compile(r"v?([0-9]+(?:\.[0-9]+)*)")
+OS_RELEASE = re.compile(
+    r"(?:(?<=alpine)3\.(?:1?\d|2[0-3])|-(?:stretch|buster|bullseye|bookworm|trixie|bionic|focal|jammy|noble))(?=-|$)"
+)
 
 Entry = Mapping[str, Any]
 
@@ -234,7 +237,12 @@ def _refuse_what_cannot_exist(reference: Reference, logins: Iterable[str]) -> No
 
 
 def _has_tag(repository: str, tag: str) -> bool:
-    return _tag_pattern(repository).fullmatch(tag) is not None and may_have_tag(tag)
+    """An official image of a program also has each variant by itself, and its tags can name a release of its base."""
+    entry, pattern = _entry(repository) or {}, _tag_pattern(repository)
+    has_releases = repository.startswith(f"{DOCKER_HUB}/library/") and not entry.get("is_base")
+    plain = OS_RELEASE.sub("", tag, count=1) if has_releases else tag
+    is_variant = has_releases and plain in entry.get("variants", ())
+    return bool(is_variant or pattern.fullmatch(tag) or pattern.fullmatch(plain)) and may_have_tag(tag)
 
 
 @cache
