@@ -183,3 +183,12 @@ def test_the_hosts_work_does_not_grow_with_the_rate():
         return node.kernel.work_done
 
     assert work(1_000_000) <= 1.5 * work(10)
+
+
+def test_a_costly_request_delays_steady_load_by_no_more_than_its_cpu_time():
+    node = new_node()
+    server = serve(node, 'path = "/report"\ncpu = "300ms"\n[[responses]]\ndelay = 0.2', "workers = 4", cpu_limit=1000)
+    send(node, server, "rate = 10, timeout = 1")
+    node.run(5)
+    tools(node).sh(f"curl {server.address}/report")
+    assert set(measure(node, server).outcomes) == {200}

@@ -126,8 +126,7 @@ class SteadyLoad:
             return
         graph = self.graph = builder.graph
         for id, server in graph.servers.items():
-            if server.before.cpu:
-                server.waiting += self._work.get(id, 0) / SECOND / server.before.cpu
+            server.waiting += self._work.get(id, 0) / SECOND / server.cores * server.before.capacity
         solve(graph, kernel.now)
         self.counts.set_rates(graph)
         changes = [records.store_load(kernel, server) for server in graph.servers.values()]
