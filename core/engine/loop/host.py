@@ -60,7 +60,6 @@ from core.engine.streams.opening import Opener
 from core.etcd import Section, group_status
 from core.journal.events import Relisted
 from core.kernel.clock import SECOND
-from core.kernel.sockets import is_accepting
 from core.kube.addons import CLOUD
 from core.kube.objects import Key
 from core.kube.storage import VOLUMES
@@ -124,7 +123,7 @@ class Host:
         self.control_plane = ControlPlane(self.disks, self.tasks, self.now)
         self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again)
         self.machines = Machines()
-        self.network.servers.is_accepting = partial(is_accepting, self.tasks.kernel)
+        self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
         self.traffic = Traffic(cluster_id, self.informers, self.tasks.kernel, self.agenda, self.now)
         self.authority = ClusterAuthority(settings.DATA_DIR, cluster_id, clock.wall)
         self.lapses = DroppedEvents(cluster_id, self.informers, self.notes)

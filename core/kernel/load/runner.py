@@ -6,8 +6,10 @@ hold, and only the counts are reported. A fast clock makes only the reports and 
 
 from collections.abc import Hashable, Iterator
 
+from core.kernel import sockets
 from core.kernel.capacity import can_fail_probe
 from core.kernel.clock import SECOND
+from core.kernel.interfaces import Route
 from core.kernel.limits import SAMPLE_PERIOD
 from core.kernel.load import records
 from core.kernel.load.counts import Counts
@@ -41,6 +43,7 @@ class SteadyLoad:
         self.graph = Graph()
         self.profiles, self.counts, self.examples = Profiles(kernel), Counts(), Examples(kernel)
         self._routes: Routes = {}
+        self._accepting: dict[Route, bool] = {}
         self._version: tuple[Hashable, int] | None = None
         self._pods: set[str] = set()
         self._nodes: set[str] = set()
@@ -73,6 +76,13 @@ class SteadyLoad:
         """Solve again if routes or names have changed."""
         if self.graph.sources and not self._is_building and self.kernel.network.version() != self._version:
             self.invalidate(now)
+
+    def is_accepting(self, route: Route) -> bool:
+        """Tell a proxy whether an endpoint listens. The routes through that proxy hold until the answer changes."""
+        is_listening = sockets.is_accepting(self.kernel, route)
+        if self._is_building:
+            self._accepting.setdefault(route, is_listening)
+        return is_listening
 
     def pod_changed(self, task: Task) -> None:
         """A Pod's files, sockets or processes have changed."""
@@ -139,9 +149,8 @@ class SteadyLoad:
 
     def _build(self) -> Builder:
         if not self._is_building:
-            version = self.kernel.network.version()
-            if version != self._version:
-                self._version, self._routes, self.profiles.names = version, {}, version[1]
+            self._drop_stale_routes()
+        self._is_building = True
         tasks = [self.kernel.tasks[id] for id in sorted(self.task_ids) if id in self.kernel.tasks]
         builder = Builder(self.kernel, self.profiles, self._routes)
         builder.add_sources((self.kernel.outside, flow) for flow in self.outside)
@@ -151,13 +160,19 @@ class SteadyLoad:
                 builder.server(task)
         return builder
 
+    def _drop_stale_routes(self) -> None:
+        version = self.kernel.network.version()
+        if version != self._version or any(self.is_accepting(each) != was for each, was in self._accepting.items()):
+            self._version, self.profiles.names = version, version[1]
+            self._routes, self._accepting = {}, {}
+
     def _remember(self, builder: Builder) -> None:
         """Keep what the graph depends on, and forget the rest."""
         tasks = self.kernel.tasks
         known = (tasks[id] for id in self.task_ids | self.graph.servers.keys() if id in tasks)
         active = [task for task in known if task.state.flows or task.state.load is not None]
         self.task_ids = {task.id for task in active}
-        self._pods = builder.pods | {task.pod.id for task in active}
+        self._pods = builder.pods | {task.pod.id for task in active} | {route.pod for route in self._accepting}
         self._nodes = {server.task.pod.node for server in self.graph.servers.values()}
         self._routes, self._work = builder.used_routes, {}
         self.profiles.keep_only(set(builder.handlers))

@@ -1,0 +1,22 @@
+"""Steady load takes the routes that single requests take."""
+
+import pytest
+
+from core.kube.ingresses import INGRESSES
+from core.kube.users import USERS
+from tests.load.cluster import SERVER, arrivals, create, expose, run_pods
+from tests.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_the_ingress_follows_a_ready_pod_that_starts_and_stops_listening():
+    world = World(workers=1, members=1)
+    run_pods(world, "early", app="web")
+    run_pods(world, "late", f'script = "sleep 25; timeout 10 server; sleep 999"\n{SERVER}', app="web")
+    expose(world, "web")
+    spec = {"defaultBackend": {"service": {"name": "web", "port": {"number": 80}}}}
+    create(world, INGRESSES, "web", {"annotations": {USERS: "100"}}, spec=spec)
+    for seconds, expected in ((20, [100, 0]), (10, [50, 50]), (10, [100, 0])):
+        world.run(seconds)
+        assert arrivals(world, "early") + arrivals(world, "late") == expected
