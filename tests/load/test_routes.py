@@ -20,3 +20,15 @@ def test_the_ingress_follows_a_ready_pod_that_starts_and_stops_listening():
     for seconds, expected in ((20, [100, 0]), (10, [50, 50]), (10, [100, 0])):
         world.run(seconds)
         assert arrivals(world, "early") + arrivals(world, "late") == expected
+
+
+def test_session_affinity_spreads_clients_and_keeps_each_on_one_pod():
+    world = World(workers=1, members=1)
+    run_pods(world, "web", replicas=3)
+    expose(world, "web", sessionAffinity="ClientIP")
+    world.run(5)
+    run_pods(world, "client", 'load = [{ url = "http://web/", rate = 10 }]', replicas=8)
+    world.run(10)
+    rates = arrivals(world, "web")
+    assert max(rates) < sum(rates) == 80
+    assert [rate % 10 for rate in rates] == [0, 0, 0]

@@ -236,7 +236,9 @@ class ClusterNetwork:
 
     def _walk(self, start: str, packet: Packet, draw: random.Random) -> Walked:
         topology = self._topology()
-        walk = send(topology, packet, draw, start=start, is_traced=False)
+        has_one_endpoint = isinstance(draw, Decisions) and self._has_affinity(topology.service_of(packet))
+        balancing = random.Random(f"{start} {packet}") if has_one_endpoint else draw
+        walk = send(topology, packet, balancing, start=start, is_traced=False)
         is_steady = walk.portal is not None and isinstance(draw, Decisions)
         if walk.portal is not None and is_steady:  # in userspace mode, each endpoint's turn is equally likely
             turn = draw.choice(range(len(walk.portal[0].portals[walk.portal[1]].endpoints) or 1))
@@ -252,6 +254,11 @@ class ClusterNetwork:
             return Walked(route, walk.dice, None)
         is_settled = route.error is None and (topology.pod(route.address) is not None or route.address in SERVERS)
         return Walked(route, walk.dice, self._unchanged(topology, route) if is_settled and not walk.faults else None)
+
+    def _has_affinity(self, service: str) -> bool:
+        namespace, _, name = service.partition("/")
+        found = self.objects.get("services", namespace, name)
+        return found is not None and found["spec"].get("sessionAffinity") == "ClientIP"
 
     def _unchanged(self, topology: ClusterTopology, route: Route) -> Callable[[], bool]:
         """Return a check that the nodes on a route have the same rules, and that its Pod has the same sandbox."""
