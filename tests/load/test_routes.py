@@ -5,6 +5,7 @@ import pytest
 from core.kube.ingresses import INGRESSES
 from core.kube.users import USERS
 from tests.load.cluster import SERVER, arrivals, create, expose, run_pods
+from tests.load.shop import failing, fault, totals
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -32,3 +33,21 @@ def test_session_affinity_spreads_clients_and_keeps_each_on_one_pod():
     rates = arrivals(world, "web")
     assert max(rates) < sum(rates) == 80
     assert [rate % 10 for rate in rates] == [0, 0, 0]
+
+
+def two_tiers(replicas):
+    world = World(workers=1, members=1)
+    run_pods(world, "back", replicas=replicas)
+    run_pods(world, "front", SERVER + 'calls = [{ url = "http://back/", timeout = 0.9 }]', replicas)
+    expose(world, "back")
+    expose(world, "front", users="100")
+    world.run(20)
+    return world
+
+
+def test_packet_loss_does_not_use_up_the_limit_of_paths():
+    world = two_tiers(12)
+    fault(world, "lose", "service/default/back", "20%")
+    world.run(12)
+    assert totals(world, "back").requests == pytest.approx(1000, rel=0.01)
+    assert failing(world, "front") == pytest.approx(1 - 0.8**2, abs=0.03)

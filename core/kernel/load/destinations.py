@@ -2,6 +2,7 @@
 
 import random
 from collections import defaultdict
+from collections.abc import Hashable, Iterable, Iterator
 from functools import partial
 
 from core.kernel import sockets
@@ -10,6 +11,7 @@ from core.kernel.interfaces import ANSWERED, CLOSED, TCP, TIMED_OUT, UDP, UNREAC
 from core.kernel.limits import ENDPOINTS_MAX
 from core.kernel.load.branches import branches
 from core.kernel.load.model import Destination
+from core.kernel.load.outcomes import latency_class
 from core.kernel.load_state import Call
 from core.kernel.state import Connection
 from core.kernel.tables import KernelTables
@@ -47,13 +49,29 @@ def _lookup_failures(kernel: KernelTables, origin: Pod, call: Call) -> Destinati
 
 
 def _reached(kernel: KernelTables, origin: Pod, call: Call, protocol: str) -> Destinations:
-    found: Destinations = defaultdict(float)
+    return _merged(_arrivals(kernel, origin, call, protocol), call.timeout)
+
+
+def _merged(found: Iterable[tuple[Destination, float]], timeout: float) -> Destinations:
+    """Join the ways to one endpoint that take about as long. Retransmissions make a hundred of them."""
+    groups: dict[Hashable, list[tuple[Destination, float]]] = defaultdict(list)
+    for each, share in found:
+        timeless = each._replace(route=each.route._replace(handshake=0), seconds=0.0)
+        if share:
+            groups[timeless, latency_class(each.seconds) // 2 if each.seconds < timeout else None].append((each, share))
+    merged: Destinations = {}
+    for group in groups.values():
+        total = sum(share for _, share in group)
+        merged[group[0][0]._replace(seconds=sum(share / total * each.seconds for each, share in group))] = total
+    return merged
+
+
+def _arrivals(kernel: KernelTables, origin: Pod, call: Call, protocol: str) -> Iterator[tuple[Destination, float]]:
     for routed, share in branches(partial(_route, kernel, origin, call, protocol), ENDPOINTS_MAX).items():
         arrivals = branches(partial(_transit, kernel, origin, call, protocol, routed), TRANSITS_MAX)
         total = sum(arrivals.values())
         for each, part in arrivals.items():
-            found[each] += share * part / total
-    return found
+            yield each, share * part / total
 
 
 def _route(kernel: KernelTables, origin: Pod, call: Call, protocol: str, draw: random.Random) -> Destination:
