@@ -5,7 +5,7 @@ import pytest
 from core.kube.ingresses import INGRESSES
 from core.kube.users import USERS
 from tests.load.cluster import SERVER, arrivals, create, expose, run_pods
-from tests.load.shop import failing, fault, totals
+from tests.load.shop import failing, fault, tasks_of, totals
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -51,3 +51,11 @@ def test_packet_loss_does_not_use_up_the_limit_of_paths():
     world.run(12)
     assert totals(world, "back").requests == pytest.approx(1000, rel=0.01)
     assert failing(world, "front") == pytest.approx(1 - 0.8**2, abs=0.03)
+
+
+def test_a_call_waits_for_its_dns_lookup():
+    world = two_tiers(1)
+    fault(world, "delay", "pod/default/front-0", "50ms")
+    world.run(12)
+    round_trips = 3  # the lookup, the handshake and the request
+    assert tasks_of(world, "front")[0].state.load.holding == pytest.approx(round_trips * 0.1, abs=0.01)

@@ -10,7 +10,7 @@ from core.kernel.clock import SECOND
 from core.kernel.interfaces import ANSWERED, CLOSED, TCP, TIMED_OUT, UDP, UNREACHABLE, Forward, Route, outcome_of
 from core.kernel.limits import ENDPOINTS_MAX
 from core.kernel.load.branches import branches
-from core.kernel.load.model import Destination
+from core.kernel.load.model import NOWHERE, Destination, Result
 from core.kernel.load.outcomes import latency_class
 from core.kernel.load_state import Call
 from core.kernel.state import Connection
@@ -18,9 +18,9 @@ from core.kernel.tables import KernelTables
 from core.kernel.task import Pod
 from core.kernel.traces import status_of
 
-DNS_PORT, DNS_TIMEOUT = 53, 5.0
+DNS_PORT, DNS_TIMEOUT = 53, 2.5  # musl's seconds for each attempt
+LOOKUP_OUTCOMES = {"": ANSWERED, ANSWERED: ANSWERED, CLOSED: UNREACHABLE}
 TRANSITS_MAX = 32
-NOWHERE = Route()
 
 Destinations = dict[Destination, float]
 
@@ -29,23 +29,34 @@ def destinations_of(kernel: KernelTables, origin: Pod, call: Call) -> Destinatio
     """Return the share of each destination."""
     if not call.address:
         return {Destination(NOWHERE, outcome=UNREACHABLE): 1.0}
-    failures = _lookup_failures(kernel, origin, call) if call.name_server else {}
-    resolved = 1 - sum(failures.values())
-    reached = _reached(kernel, origin, call, TCP) if resolved > 1e-9 else {}
-    return failures | {each: share * resolved for each, share in reached.items()}
+    if not call.name_server:
+        return _reached(kernel, origin, call, TCP)
+    return _merged(_after_lookup(kernel, origin, call), call.timeout)
 
 
-def _lookup_failures(kernel: KernelTables, origin: Pod, call: Call) -> Destinations:
+def _after_lookup(kernel: KernelTables, origin: Pod, call: Call) -> Iterator[tuple[Destination, float]]:
+    reached: Destinations = {}
+    for share, outcome, _, seconds in _lookups(kernel, origin, call):
+        if outcome != ANSWERED or seconds > call.timeout:
+            yield Destination(NOWHERE, seconds, TIMED_OUT if outcome == ANSWERED else outcome), share
+            continue
+        reached = reached or _reached(kernel, origin, call, TCP)
+        yield from ((each._replace(seconds=seconds + each.seconds), share * part) for each, part in reached.items())
+
+
+def _lookups(kernel: KernelTables, origin: Pod, call: Call) -> Iterator[Result]:
     """The resolver asks twice if it gets no response."""
-    query = Call(call.name_server, DNS_PORT, call.question, timeout=DNS_TIMEOUT)
-    found = _reached(kernel, origin, query, UDP)
-    lost = sum(share for each, share in found.items() if each.outcome not in ("", ANSWERED, CLOSED))
-    errors = sum(share for each, share in found.items() if each.outcome == CLOSED)
-    failures = {
-        Destination(NOWHERE, DNS_TIMEOUT, TIMED_OUT): lost**2,
-        Destination(NOWHERE, 0.0, UNREACHABLE): errors * (1 + lost),
-    }
-    return {each: share for each, share in failures.items() if share}
+    query = Call(call.name_server, DNS_PORT, call.question, timeout=DNS_TIMEOUT, connect_timeout=DNS_TIMEOUT)
+    attempts = [
+        Result(share, LOOKUP_OUTCOMES.get(each.outcome, TIMED_OUT), 0, round(each.seconds, 2))
+        for each, share in _reached(kernel, origin, query, UDP).items()
+    ]
+    for first in attempts:
+        if first.outcome != TIMED_OUT:
+            yield first
+            continue
+        for second in attempts:
+            yield Result(first.share * second.share, second.outcome, 0, first.seconds + second.seconds)
 
 
 def _reached(kernel: KernelTables, origin: Pod, call: Call, protocol: str) -> Destinations:

@@ -6,8 +6,8 @@ from core.kernel import capacity, sockets
 from core.kernel.clock import SECOND
 from core.kernel.interfaces import ANSWERED, REFUSED, TCP, outcome_of
 from core.kernel.limits import CALL_DEPTH_MAX, CALLS_PER_REQUEST, EDGES_MAX, LOOP_DETECTED, TOO_MANY_CALLS
-from core.kernel.load.destinations import NOWHERE, Destinations, destinations_of
-from core.kernel.load.model import Destination, Edge, Graph, Handler, Server, Source, Step
+from core.kernel.load.destinations import Destinations, destinations_of
+from core.kernel.load.model import NOWHERE, Destination, Edge, Graph, Handler, Server, Source, Step
 from core.kernel.load.profiles import Key, Profiles, key_of
 from core.kernel.load_state import Call, Flow, Load
 from core.kernel.tables import KernelTables

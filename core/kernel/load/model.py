@@ -12,6 +12,9 @@ from core.kernel.interfaces import Route
 from core.kernel.load_state import Call, Flow, Load
 from core.kernel.task import Task
 
+NOWHERE = Route()
+"""The route of a call that ends before it connects."""
+
 
 class Result(NamedTuple):
     """How a `share` of the requests ends."""

@@ -7,7 +7,7 @@ from math import log2
 from core.kernel.capacity import RANDOM_WAITS
 from core.kernel.interfaces import ANSWERED, REFUSED, TIMED_OUT
 from core.kernel.limits import LOOP_DETECTED
-from core.kernel.load.model import Edge, Graph, Handler, Result, Server, Step
+from core.kernel.load.model import NOWHERE, Edge, Graph, Handler, Result, Server, Step
 from core.kernel.traces import is_failure, is_retried
 
 SHARE_MIN = 1e-7
@@ -77,10 +77,10 @@ def _attempt(step: Step, responses: dict[Handler, list[Result]]) -> tuple[list[R
 
 
 def _along(edge: Edge, share: float, timeout: float, responses: dict[Handler, list[Result]]) -> Iterator[Result]:
-    _, lag, own_outcome, own_status, _ = edge.destination
+    route, lag, own_outcome, own_status, _ = edge.destination
     results = responses[edge.handler] if edge.handler is not None else [Result(1.0, own_outcome, own_status, 0.0)]
     for part, outcome, status, seconds in results:
-        if lag + seconds > timeout:
+        if lag + seconds > timeout and route != NOWHERE:  # a timeout does not interrupt a DNS lookup
             yield Result(share * part, TIMED_OUT, 0, timeout)
         elif outcome != ANSWERED and own_status:
             yield Result(share * part, ANSWERED, own_status, lag + seconds)
