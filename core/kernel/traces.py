@@ -38,6 +38,12 @@ def add_span(trace: Trace, kind: str, start: int, duration: int, detail: dict[st
         trace.spans.append([kind, max(start - trace.started, 0), duration, detail or {}])
 
 
+def add_unconnected(trace: Trace, target: str, outcome: str, start: int, duration: int) -> None:
+    """Add the span of a call that has made no connection."""
+    detail = {"target": target[:100], "service": "", "pod": "", "outcome": outcome, "status": 0, "spans": []}
+    add_span(trace, CALL, start, duration, detail | {"attempt": trace.attempt})
+
+
 def add_call(trace: Trace, call: Call, *, has_failed: bool = False, took: int = 0) -> None:
     """Add a call, with the DNS query that came before it."""
     lookup = dict(zip(("name_server", "question"), trace.lookup, strict=False))

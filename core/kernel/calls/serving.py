@@ -45,13 +45,17 @@ class ServingCalls(DescriptorCalls):
 
     def declare_call(self, call: Call) -> None:
         """Add a call to the profile of this request, instead of making it."""
-        self.once(lambda: traces.add_call(self._trace, call), "declare call")
+
+        def declare() -> None:
+            traces.add_call(self._trace, call)
+            traces.add_unconnected(self._trace, call.address, "declared", self._elapsed(), 0)
+
+        self.once(declare, "declare call")
 
     def trace_unresolved(self, url: str, took: int) -> None:
         """Add a span for a call that made no connection, because its host has no address."""
-        detail = {"target": url[:100], "service": "", "pod": "", "outcome": "unresolved", "status": 0, "spans": []}
-        detail["attempt"] = self._trace.attempt
-        self.once(lambda: traces.add_span(self._trace, traces.CALL, self._elapsed() - took, took, detail), "unresolved")
+        start = self._elapsed() - took
+        self.once(lambda: traces.add_unconnected(self._trace, url, "unresolved", start, took), "unresolved")
 
     @property
     def _trace(self) -> Trace:

@@ -105,8 +105,8 @@ class Builder:
         failure = SERVER_ERROR if "responses" in task.spec.application else 0
         handler = Handler(task, server, profile.outcome, profile.status, failure, profile.cpu, profile.delay)
         self._open.append(key)
-        for call in profile.calls:
-            step = Step(call, self._edges(task, call))
+        for call, pause in zip(profile.calls, profile.pauses, strict=True):
+            step = Step(call, self._edges(task, call), pause)
             handler.calls += 1 + max((edge.handler.calls for edge in step.edges if edge.handler), default=0)
             if handler.calls > CALLS_PER_REQUEST:
                 handler.status = LOOP_DETECTED

@@ -84,12 +84,14 @@ class Edge(NamedTuple):
 class Step:
     """A call of a handler.
 
+    pause      the delay after it, for the requests that go on
     reach      the share of the handler's requests that make it;  attempts  how often they try, on average
     results    of one attempt, by its route
     """
 
     call: Call
     edges: list[Edge]
+    pause: float = 0.0
     reach: float = 1.0
     attempts: float = 1.0
     results: list[tuple[Route, Result]] = field(default_factory=list)

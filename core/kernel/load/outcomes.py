@@ -42,6 +42,8 @@ def _evaluate_handler(handler: Handler, responses: dict[Handler, list[Result]]) 
             handler.waits_for[server] += times * step.reach * step.attempts
         ended += [_failure(handler, each) for each in results if _ends_request(step, each)]
         going = [each for each in results if not _ends_request(step, each)]
+        if step.pause:
+            going = [each._replace(seconds=each.seconds + step.pause) for each in going]
     if handler.server is not None:
         going = [Result(each.share, handler.outcome, handler.status, each.seconds) for each in going]
     handler.results = _merged([*going, *ended])

@@ -27,13 +27,17 @@ Key = tuple[str, int, str, bool]
 
 
 class Profile(NamedTuple):
-    """A server's response if all its calls succeed, and the seconds of CPU time and of other delays."""
+    """A server's response if all its calls succeed, and the seconds of CPU time and of other delays.
+
+    `delay` comes before the calls, and `pauses` has the delay after each of them.
+    """
 
     outcome: str = ANSWERED
     status: int = OK
     cpu: float = 0.0
     delay: float = 0.0
     calls: tuple[Call, ...] = ()
+    pauses: tuple[float, ...] = ()
 
 
 @dataclass(slots=True)
@@ -75,7 +79,7 @@ class Profiles:
         profile = entry.profile or Profile()
         if entry.stream is None:
             return profile
-        return profile._replace(delay=max(profile.delay, (now - entry.taken) / SECOND))
+        return profile._replace(delay=max(profile.delay, (now - entry.taken) / SECOND - sum(profile.pauses)))
 
     def note_failure(self, key: Key) -> None:
         """Most of these requests fail. The server may handle that in a way that its profile does not show."""
@@ -142,4 +146,15 @@ def _profile_of(trace: Trace, response: str, waited: int) -> Profile:
     cpu = sum(duration for kind, _, duration, _ in trace.spans if kind == traces.CPU)
     delay = sum(duration for kind, _, duration, _ in trace.spans if kind == traces.DELAY)
     delay = max(delay, waited - sum(took for _, _, took in trace.calls))
-    return Profile(outcome, status, cpu / SECOND, delay / SECOND, calls)
+    pauses = _pauses_of(trace)
+    seconds = tuple(each / SECOND for each in pauses)
+    return Profile(outcome, status, cpu / SECOND, (delay - sum(pauses)) / SECOND, calls, seconds)
+
+
+def _pauses_of(trace: Trace) -> list[int]:
+    pauses, made = [0] * len(trace.calls), 0
+    for kind, _, duration, _ in trace.spans:
+        made += kind == traces.CALL
+        if kind == traces.DELAY and 0 < made <= len(pauses):
+            pauses[made - 1] += duration
+    return pauses
