@@ -18,6 +18,7 @@ QUEUE, CPU, THROTTLED, DELAY, CALL = "queue", "cpu", "throttled", "delay", "call
 """The kinds of spans."""
 SPANS_MAX, CALLS_MAX = 100, 64  # in one trace, with the nested spans
 ANCESTORS_MAX = 8
+DNS_PORT = 53
 REQUEST_MAX = 8192  # bytes of a request that can be repeated
 FIRST_ERROR, SERVER_ERROR = 400, 500  # HTTP statuses
 
@@ -59,7 +60,7 @@ def add_connection(task: Task, connection: Connection, exchange: Exchange) -> No
         return
     address, _, port = connection.remote.rpartition(":")
     if connection.protocol != TCP:
-        trace.lookup = [address, connection.request] if connection.request else []
+        trace.lookup = [address, connection.request] if connection.request and int(port) == DNS_PORT else []
         return
     took = round(exchange.seconds * SECOND)
     if owner.is_thread:

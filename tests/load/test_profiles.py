@@ -12,3 +12,13 @@ def test_a_failed_call_skips_the_delay_that_follows_it(status, seconds):
     single = float(tools(node).sh(f"curl -s -o /dev/null -w '%{{time_total}}' {server.address}").out)
     send(node, server, "rate = 10")
     assert [single, measure(node, server).latency] == pytest.approx([seconds] * 2, abs=0.01)
+
+
+def test_a_datagram_before_a_call_is_not_its_dns_query():
+    node = new_node()
+    sink, last = node.start("busybox", "sh", "-c", "while true; do nc -lu -p 8125; done"), serve(node)
+    server = serve(node, f'run = "echo hit | nc -u -w1 {sink.address} 8125; curl -sf {last.address}"')
+    send(node, server, "rate = 10")
+    node.run(5)
+    calls = [step.call for handler in node.kernel.load.graph.handlers for step in handler.steps]
+    assert [(each.address, each.name_server) for each in calls] == [(last.address, ""), (server.address, "")]

@@ -16,9 +16,9 @@ from core.kernel.load_state import Call
 from core.kernel.state import Connection
 from core.kernel.tables import KernelTables
 from core.kernel.task import Pod
-from core.kernel.traces import status_of
+from core.kernel.traces import DNS_PORT, status_of
 
-DNS_PORT, DNS_TIMEOUT = 53, 2.5  # musl's seconds for each attempt
+DNS_TIMEOUT = 2.5  # musl's seconds for each attempt
 LOOKUP_OUTCOMES = {"": ANSWERED, ANSWERED: ANSWERED, CLOSED: UNREACHABLE}
 TRANSITS_MAX = 32
 
