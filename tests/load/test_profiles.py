@@ -22,3 +22,16 @@ def test_a_datagram_before_a_call_is_not_its_dns_query():
     node.run(5)
     calls = [step.call for handler in node.kernel.load.graph.handlers for step in handler.steps]
     assert [(each.address, each.name_server) for each in calls] == [(last.address, ""), (server.address, "")]
+
+
+def test_random_servers_are_sampled_together():
+    node = new_node()
+    for _ in range(7):
+        send(node, serve(node, 'run = "exit $((RANDOM % 2))"'), "rate = 10")
+        node.run(0.13)
+    node.run(5)
+    end, wakes = node.now + 10, 0
+    while node.now < end:
+        node.run(node.kernel.next_due() - node.now)
+        wakes += 1
+    assert wakes < 20

@@ -93,8 +93,9 @@ class Profiles:
                 stream.close()
 
     def next_due(self) -> int | None:
-        """Return when the first profile expires."""
-        return min((entry.expires for entry in self.entries.values()), default=None)
+        """Return when to renew profiles. Those that expire within a second share one solution."""
+        first = min((entry.expires for entry in self.entries.values()), default=None)
+        return None if first is None else max(first, self.kernel.now + SECOND)
 
     def _version(self, task: Task, entry: Entry) -> tuple[int, int]:
         uses_names = entry.profile is not None and bool(entry.profile.calls)
