@@ -24,6 +24,11 @@ class Stream:
         return self.file.eof and not self.file.buffer
 
     @property
+    def is_open(self) -> bool:
+        """Whether this end has not been closed."""
+        return self.key in self.kernel.outside.state.open_files
+
+    @property
     def is_full(self) -> bool:
         """Whether you should wait before you write more."""
         return streams.is_full(self.kernel, self.file)
@@ -34,7 +39,7 @@ class Stream:
 
     def write(self, data: str) -> None:
         """Send data. It is dropped if the other end has closed."""
-        if self.key in self.kernel.outside.state.open_files:
+        if self.is_open:
             with suppress(SystemCallError):
                 streams.send(self.kernel, self.kernel.outside, self.key, data)
 
@@ -47,7 +52,7 @@ class Stream:
 
     def close(self) -> None:
         """Close both directions."""
-        if self.key in self.kernel.outside.state.open_files:
+        if self.is_open:
             streams.close(self.kernel, self.kernel.outside, self.key)
 
 

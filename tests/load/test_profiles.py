@@ -35,3 +35,10 @@ def test_random_servers_are_sampled_together():
         node.run(node.kernel.next_due() - node.now)
         wakes += 1
     assert wakes < 20
+
+
+def test_a_server_that_listens_again_for_each_connection_serves_steady_load():
+    node = new_node()
+    server = node.start("busybox", "sh", "-c", r"while true; do printf 'HTTP/1.1 200 OK\r\n\r\n' | nc -l -p 80; done")
+    send(node, server, "rate = 10")
+    assert measure(node, server).outcomes == {200: 200}

@@ -28,8 +28,9 @@ class Examples:
         for turn in range(number * count, (number + 1) * count):
             self._send(sources[turn % len(sources)], seconds * len(sources) / count)
 
-    def close_finished(self) -> None:
-        """Close the connections that have a response or have timed out, which reports them."""
+    def close_finished(self) -> int:
+        """Close the connections that have a response or have timed out, which reports them. Return their number."""
+        before = len(self.open)
         for stream in list(self.open):
             connection = stream.file.connection
             assert connection is not None
@@ -40,6 +41,7 @@ class Examples:
             if connection.timed_out or stream.file.buffer or stream.file.eof:
                 stream.close()
                 self.open.remove(stream)
+        return before - len(self.open)
 
     def _send(self, source: Source, seconds: float) -> None:
         step = source.handler.steps[0]

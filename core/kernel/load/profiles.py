@@ -81,6 +81,14 @@ class Profiles:
             return profile
         return profile._replace(delay=max(profile.delay, (now - entry.taken) / SECOND - sum(profile.pauses)))
 
+    def close_finished(self) -> int:
+        """Close the connections that have a response, which `get` still reads. Return their number."""
+        opened = (entry.stream for entry in self.entries.values() if entry.stream is not None and entry.stream.is_open)
+        finished = [stream for stream in opened if stream.file.buffer]
+        for stream in finished:
+            stream.close()
+        return len(finished)
+
     def note_failure(self, key: Key) -> None:
         """Most of these requests fail. The server may handle that in a way that its profile does not show."""
         entry = self.entries[key]

@@ -104,8 +104,10 @@ class SteadyLoad:
         """Do what is due at the kernel's time."""
         now = self.kernel.now
         self.count()
-        self.examples.close_finished()
+        closed = self.examples.close_finished()
         if self._solve_at is not None and self._solve_at <= now:
+            if closed + self.profiles.close_finished():
+                return  # the processes run first, because a loop around `nc -l` only then listens again
             self._solve()
         period = REPORT_EVERY * self.kernel.sample_period // SAMPLE_PERIOD
         every = max(period // 2, REPORT_EVERY)
