@@ -42,3 +42,11 @@ def test_a_server_that_listens_again_for_each_connection_serves_steady_load():
     server = node.start("busybox", "sh", "-c", r"while true; do printf 'HTTP/1.1 200 OK\r\n\r\n' | nc -l -p 80; done")
     send(node, server, "rate = 10")
     assert measure(node, server).outcomes == {200: 200}
+
+
+def test_requests_with_different_headers_get_their_own_responses():
+    node = new_node()
+    server = serve(node, """run = 'test -n "$HTTP_TOKEN"'""")
+    send(node, server, "rate = 1")
+    assert "[200]\t200 responses" in tools(node).sh(f"hey -H 'Token: a' http://{server.address}/").out
+    assert set(measure(node, server).outcomes) == {500}

@@ -20,7 +20,7 @@ from core.kernel.task import Task
 
 AGE_VARYING, AGE_FAILING, AGE_MAX = SECOND, 5 * SECOND, 120 * SECOND
 VARYING_SAMPLES = 20  # equal profiles after which a server no longer counts as varying
-HOST = re.compile(r"\r\nHost: [^\r]*", re.IGNORECASE)
+CLIENT_HEADERS = re.compile(r"\r\n(?:User-Agent|X-Forwarded-For|X-Real-IP|X-Request-ID): [^\r]*", re.IGNORECASE)
 OK = 200
 
 Key = tuple[str, int, str, bool]
@@ -54,9 +54,8 @@ class Entry:
 
 
 def key_of(task: Task, destination: Destination, tls: str | None) -> Key:
-    """Return what tells kinds of requests apart. For HTTP, that is the first line and the host."""
-    line, host = destination.data.partition("\r\n")[0], HOST.search(destination.data)
-    return task.id, destination.route.port, line + host[0] if host else destination.data, tls is not None
+    """Return what tells kinds of requests apart. Clients that send the same request share a profile."""
+    return task.id, destination.route.port, CLIENT_HEADERS.sub("", destination.data), tls is not None
 
 
 class Profiles:
