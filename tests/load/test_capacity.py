@@ -192,3 +192,11 @@ def test_a_costly_request_delays_steady_load_by_no_more_than_its_cpu_time():
     node.run(5)
     tools(node).sh(f"curl {server.address}/report")
     assert set(measure(node, server).outcomes) == {200}
+
+
+@pytest.mark.parametrize("command", ["hey -c 1 -n 60", "hey -c 1 -z 50ms"])
+def test_load_on_another_server_does_not_change_a_short_test(command):
+    node = new_node()
+    server, client = serve(node), tools(node)
+    send(node, serve(node), "rate = 1")
+    assert figure(client.sh(f"{command} http://{server.address}/").out, "Requests/sec") == pytest.approx(1000, rel=0.03)

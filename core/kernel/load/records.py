@@ -8,7 +8,7 @@ from core.kernel.calls.replay import UPDATED
 from core.kernel.clock import SECOND
 from core.kernel.load.model import Server, Source
 from core.kernel.load.outcomes import latency_class
-from core.kernel.load_state import Load
+from core.kernel.load_state import Flow, Load
 from core.kernel.tables import KernelTables
 
 FIGURES = [each.name for each in fields(Load) if each.name != "at"]
@@ -72,6 +72,13 @@ def _is_same(load: Load | None, before: Load | None) -> bool:
         return load is before
     pairs = ((getattr(load, name), getattr(before, name)) for name in FIGURES)
     return not (load.growth or before.growth) and all(isclose(*pair, rel_tol=0.005, abs_tol=1e-6) for pair in pairs)
+
+
+def start_timing(flow: Flow, now: int) -> None:
+    """A flow that can end is timed from its first solution, which can come a little after its process has set it."""
+    if (flow.total or flow.until) and not flow.results:
+        flow.until += now - flow.since if flow.until else 0
+        flow.since = now
 
 
 def end_of(source: Source, now: int) -> int | None:

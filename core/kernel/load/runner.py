@@ -139,6 +139,8 @@ class SteadyLoad:
         graph = self.graph = builder.graph
         for id, server in graph.servers.items():
             server.waiting += self._work.get(id, 0) / SECOND / server.cores * server.before.capacity
+        for source in graph.sources:
+            records.start_timing(source.flow, kernel.now)
         solve(graph, kernel.now)
         self.counts.set_rates(graph)
         changes = [records.store_load(kernel, server) for server in graph.servers.values()]

@@ -57,8 +57,9 @@ def run(
     else:
         until = start + round(seconds * SECOND) if seconds else 0
         rate = min(rate or CLIENT_RATE_MAX, CLIENT_RATE_MAX)
-        results = _send_flow(system, Flow([call], start, [], clients, 0.0, rate, total, until), stop_on)
-        took = round(system.time() * SECOND) - start
+        flow = _send_flow(system, Flow([call], start, [], clients, 0.0, rate, total, until), stop_on)
+        results = _whole_results(flow)
+        took = round(system.time() * SECOND) - flow.since
     return Summary(max(took, 100) / SECOND, sorted(results))
 
 
@@ -69,7 +70,7 @@ def percentile(results: Sequence[Responses], percent: float) -> float:
     return next((each.seconds for each in within), 0.0)
 
 
-def _send_flow(system: System, flow: Flow, stop_on: Sequence[str]) -> list[Responses]:
+def _send_flow(system: System, flow: Flow, stop_on: Sequence[str]) -> Flow:
     system.set_flows([flow])
     for _ in system.loop():
         flow = system.wait_for_flow(CHECK_EVERY)
@@ -78,7 +79,7 @@ def _send_flow(system: System, flow: Flow, stop_on: Sequence[str]) -> list[Respo
             break
     system.set_flows([])
     system.sleep_until(flow.ended)
-    return results
+    return flow
 
 
 def _whole_results(flow: Flow) -> list[Responses]:
