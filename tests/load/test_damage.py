@@ -1,0 +1,66 @@
+"""Damaged flows, queues and traces cannot stop the nodes."""
+
+from functools import cache
+
+import orjson
+import pytest
+
+from core.engine.history.clusterfile.tasks import is_valid_task
+from core.engine.history.clusterfile.type_checks import fits
+from core.kernel.state import TaskState
+from tests.load.servers import call, new_node, serve, tools
+
+
+@cache
+def stored():
+    """An overloaded server that also sends load, in the middle of a request that has made a call."""
+    node = new_node()
+    settings = 'load = [{ url = "http://localhost/", rate = "200-300/1m" }]'
+    server = serve(node, 'cpu = "10ms"\ndelay = 9\n' + call(serve(node)), settings, cpu_limit=1000)
+    tools(node).command("curl", server.address)
+    node.run(3)
+    return orjson.dumps(server.task.state)
+
+
+def parts_of(row):
+    ((pid, flows),) = row["flows"].items()
+    spans = (span for each in row["processes"] if each["trace"] for span in each["trace"]["spans"])
+    return {
+        "load": row["load"],
+        "flow": flows[0],
+        "call": flows[0]["calls"][0],
+        "sender": next(each for each in row["processes"] if each["pid"] == int(pid)),
+        "span": next(detail for kind, _, _, detail in spans if kind == "call"),
+        "connection": next(each["connection"] for each in row["open_files"].values() if each["connection"]),
+    }
+
+
+def is_accepted(row):
+    state = TaskState.from_row(row)
+    return fits(state, TaskState) and is_valid_task(state)
+
+
+@pytest.mark.parametrize(
+    ("part", "damage"),
+    [
+        ("load", {"capacity": 1e-320}),
+        ("load", {"waiting": 1e18}),
+        ("load", {"growth": -1, "cpu": -1}),
+        ("load", {"refused": 2}),
+        ("flow", {"calls": []}),
+        ("flow", {"clients": 1e-320}),
+        ("flow", {"stages": [[1e18, 1e18, 0]]}),
+        ("flow", {"stages": [[1]]}),
+        ("call", {"address": "web"}),
+        ("call", {"retries": 1000}),
+        ("sender", {"status": 0, "fds": {}, "wake": None}),
+        ("span", {"service": 1}),
+        ("span", {"spans": [["call", 0, 0, {}]]}),
+        ("connection", {"remote": "web"}),
+    ],
+)
+def test_an_import_refuses_damage(part, damage):
+    row = orjson.loads(stored())
+    assert is_accepted(row)
+    parts_of(row)[part].update(damage)
+    assert not is_accepted(row)
