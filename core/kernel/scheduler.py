@@ -124,7 +124,10 @@ class Kernel(KernelTables):
             if should_stop():
                 break
             self.now = due
-            self.load.step()
+            try:
+                self.load.step()
+            except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+                self.load_failed()
         return False
 
     def _run_processes(self, limit: int, should_stop: Callable[[], bool]) -> bool:
@@ -239,6 +242,11 @@ class Kernel(KernelTables):
         logger.exception("The simulated program %s failed", system.process.program)
         system.write_last_words(f"cluster-viz: {system.name}: internal error of the simulator\n")
         return INTERNAL_ERROR
+
+    def load_failed(self) -> None:
+        """Steady load has a bug, or a damaged program has set its flows. The processes go on without it for a while."""
+        logger.exception("Steady load failed")
+        self.load.suspend()
 
     def _serve_requests(self) -> None:
         while self.requests:

@@ -63,6 +63,9 @@ class StrictKernel(Kernel):
     def program_failed(self, system):
         raise
 
+    def load_failed(self):
+        raise
+
     def replay_failed(self, process):
         raise
 

@@ -7,8 +7,9 @@ import pytest
 
 from core.engine.history.clusterfile.tasks import is_valid_task
 from core.engine.history.clusterfile.type_checks import fits
+from core.kernel.load.runner import FAILED
 from core.kernel.state import TaskState
-from tests.load.servers import call, new_node, serve, tools
+from tests.load.servers import call, measure, new_node, send, serve, tools
 
 
 @cache
@@ -64,3 +65,18 @@ def test_an_import_refuses_damage(part, damage):
     assert is_accepted(row)
     parts_of(row)[part].update(damage)
     assert not is_accepted(row)
+
+
+def test_processes_go_on_after_an_error_in_steady_load(caplog):
+    node = new_node()
+    server = serve(node, 'body = "hello"')
+    damaged = send(node, server, "rate = 10")
+    send(node, server, "rate = 5")
+    next(iter(damaged.task.state.flows.values()))[0].stages = [[1]]
+    node.run(10)
+    assert caplog.text.count("Steady load failed") == 1
+    assert FAILED in server.task.state.notices
+    assert "hello" in tools(node).sh(f"curl -s {server.address}").out
+    node.tasks.kill(damaged.record, node.now)
+    node.run(30)
+    assert measure(node, server).outcomes == {200: 100}

@@ -27,6 +27,7 @@ from core.kube.rates import constant_for
 
 REPORT_EVERY, SOLVE_EVERY = 5 * SECOND, 30 * SECOND  # while nothing changes
 PAUSE_MIN, PAUSE_PER_EDGE = SECOND // 10, 2_000  # microseconds from one solution to the next
+FAILED = "steady load was interrupted by an internal error of the simulator"
 
 
 class SteadyLoad:
@@ -129,6 +130,18 @@ class SteadyLoad:
             for exchange in self.counts.during(start / SECOND, (end - start) / SECOND):
                 self.kernel.network.count(exchange)
             start = end
+
+    def suspend(self) -> None:
+        """Drop the rates and queues after an error, and try again later."""
+        kernel = self.kernel
+        for task in [each for each in kernel.tasks.values() if each.state.flows or each.state.load is not None]:
+            task.state.load, kernel.dirty[task.id] = None, task
+            kernel.supervisor.usage_changed(task)
+            kernel.warn(task, FAILED)
+        self.graph, self._pods, self._nodes = Graph(), set(), set()
+        self.profiles.keep_only(set())
+        self._is_building = self.is_overloaded = False
+        self._solve_at, self._report_at = kernel.now + SOLVE_EVERY, None
 
     def _solve(self) -> None:
         kernel = self.kernel
