@@ -3,6 +3,7 @@
 import pytest
 
 from core.kernel.limits import TOO_MANY_CALLS
+from core.kernel.load.graph import TOO_MANY_PATHS
 from core.runtime.descriptions.parser import parse
 from tests.kernel.node import Node
 from tests.load.servers import call, measure, new_node, send, serve, tools
@@ -101,6 +102,17 @@ def test_endless_calls_hit_a_stated_limit(shape):
     assert measure(node, servers[-1], 10).outcomes == {508: 10}
     assert any(TOO_MANY_CALLS in each.task.state.notices for each in servers)
     assert node.kernel.work_done < 50_000
+
+
+@pytest.mark.parametrize(("retries", "outcomes"), [(0, {200}), (10, {200, 508})])
+def test_retries_count_toward_the_limit_of_paths(retries, outcomes):
+    node = new_node()
+    calls = ", ".join([f'{{ url = "http://{serve(node).address}/", retries = {retries} }}'] * 64)
+    server = serve(node, f"calls = [{calls}]")
+    load = ", ".join(f'{{ url = "http://{server.address}/{path}", rate = 1 }}' for path in range(12))
+    node.start("acme/users:1", image_description=f"load = [{load}]")
+    assert set(measure(node, server, 1).outcomes) == outcomes
+    assert (TOO_MANY_PATHS in server.task.state.notices) is (508 in outcomes)
 
 
 @pytest.mark.parametrize(("env", "logged"), [({}, "N is not set"), ({"N": "x"}, "N=x must be a whole number from 1")])

@@ -31,7 +31,7 @@ class Builder:
         self.used_routes: Routes = {}
         self.pods: set[str] = set()  # that a call leads to, whether or not they listen
         self._open: list[Key] = []
-        self._walks = 0
+        self._walks = self._retries = 0
         self._started = profiles.started
 
     @property
@@ -66,7 +66,7 @@ class Builder:
         return [Step(call, self._edges(task, call)) for call in calls]
 
     def _edges(self, task: Task, call: Call) -> list[Edge]:
-        if self.graph.edges >= EDGES_MAX:
+        if self.graph.edges + self._retries >= EDGES_MAX:
             return [self._over_limit(task, 1.0, Destination(NOWHERE), TOO_MANY_PATHS)]
         if (key := (task.pod.id, call)) not in self.routes:
             if self._walks >= WALKS_AT_ONCE:
@@ -75,6 +75,7 @@ class Builder:
             self._walks += len(self.routes[key])
         found = self.used_routes[key] = self.routes[key]
         self.graph.edges += len(found)
+        self._retries += call.retries  # each costs as much to solve as an edge
         return [self._edge(task, call, destination, share) for destination, share in found.items()]
 
     def _edge(self, client: Task, call: Call, destination: Destination, share: float) -> Edge:
