@@ -272,7 +272,8 @@ class Transfer:
 
     def _mark(self, name: str) -> int:
         """Note the time of a step, and return it in milliseconds."""
-        self.times[name] = self.system.monotonic() - self.started
+        elapsed = self.system.monotonic() - self.started  # a parallel `sleep` can drop a short delay
+        self.times[name] = max([elapsed, 0, *self.times.values()])
         return (self.times[name] + 500) // 1000
 
     def _trace(self, prefix: str, lines: list[str], end: str = "\n") -> None:
