@@ -120,6 +120,7 @@ def test_effects(kind, verb):
     }
 
     def shown():
+        world.cluster.refresh_from_db()
         return [entry["effects"] for entry in timeline(world.cluster)["journal"] if entry["k"] == "fault"][-1]
 
     assert shown() == [list(effect) for effect in effects]

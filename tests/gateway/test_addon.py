@@ -8,6 +8,7 @@ from core.kube.gateways import GATEWAY_CLASSES, GATEWAY_NAME, GATEWAYS, HTTP_ROU
 from core.kube.resources import CRDS
 from core.workstation.virtual_shell import VirtualShell
 from tests.gateway.builders import ADDRESS, gateway, listener, route, rule
+from tests.load.shop import totals
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -65,6 +66,18 @@ def test_a_gateway_serves_the_workstation_and_pods(world, run):
         policy = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": name}}
         run("kubectl apply -f -", json.dumps(policy | {"spec": spec}))
         assert expected in run(secure)
+
+
+def test_steady_load_follows_the_weights_of_a_route(world, run):
+    run("for name in old new; do kubectl run $name --image=nginx --port=80 --expose; done")
+    run("kubectl create secret generic tls --from-literal=tls.crt=pem --from-literal=tls.key=pem")
+    world.create(GATEWAYS, gateway(listener("https", 443, "HTTPS", tls={"certificateRefs": [{"name": "tls"}]})))
+    backends = [{"name": name, "port": 80, "weight": weight} for name, weight in (("old", 9), ("new", 1))]
+    world.create(HTTP_ROUTES, route({"backendRefs": backends}))
+    world.run(20)
+    run(f"kubectl run hey --image=williamyeh/hey -- -z 1m -c 10 -q 10 https://{ADDRESS}/")
+    world.run(12)
+    assert [totals(world, name)[:2] for name in ("old", "new")] == [(900, 0), (100, 0)]
 
 
 def test_the_status_follows_the_objects_and_the_add_on_can_be_removed(world, run):

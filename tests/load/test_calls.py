@@ -136,3 +136,20 @@ def test_an_invalid_variable_ends_the_server(env, logged):
 def test_a_wrong_description_names_its_key_and_line(text, message):
     with pytest.raises(ValueError, match=message):
         parse(text)
+
+
+def test_a_sidecar_gets_the_load_of_calls_to_localhost():
+    node = new_node()
+    pod, description = node.pod(), 'ports = [81]\nresponses = [{ cpu = "10ms" }]'
+    node.start("acme/sidecar:1", pod=pod, name="sidecar", image_description=description, cpu_limit=200)
+    server = serve(node, 'calls = [{ url = "http://localhost:81/" }]', pod=pod)
+    send(node, server, "users = 10")
+    node.run(10)
+    assert measure(node, server).successes == pytest.approx(20, rel=0.02)
+
+
+def test_a_quick_response_arrives_while_the_clock_is_paused():
+    node = new_node()
+    node.kernel.is_paused = True
+    server = serve(node, 'cpu = "100ms"\nbody = "done"')
+    assert tools(node).sh(f"curl -s {server.address}", seconds=0).out == "done"
