@@ -3,7 +3,7 @@
 They want what they declare, what their commands and requests have cost lately (`core.kernel.usage`), and what
 steady load needs. A limit is a quota for each period of 100 ms: a container that has spent it is throttled until the
 next period, and `cpu.stat` counts that. Between two changes of a rate, the counters are a function of the time.
-Simplified: the counters ignore neighbors, which only affect the usage at one moment (`shared`).
+On a full node, a container's rate is its share. Simplified: a neighbor's single commands do not lower that share.
 """
 
 from collections.abc import Iterable, Sequence
@@ -84,6 +84,20 @@ def available(container: Container, neighbors: Iterable[Container], node_millis:
         return own
     claims = [(claim, applied_limits(each.config).shares) for claim, each in [(own, container), *others]]
     return shared(claims, node_millis)[0]
+
+
+def counted_rate(container: Container) -> float:
+    """Return the millicores by which its counters grow, before its limit applies."""
+    return container.cpu_time.rate if container.cpu_time is not None else 0.0
+
+
+def rates_on_node(containers: Iterable[Container], node_millis: float, now: float) -> list[tuple[Container, float]]:
+    """Return the rate to count for each running container. Waiting for a neighbor is not throttling."""
+    running = (each for each in containers if each.state(now) is State.RUNNING)
+    rates = [(each, usage.declared_millis(each.task)) for each in running if each.task is not None]
+    claims = [(min(rate, each.config.cpu_limit or rate), applied_limits(each.config).shares) for each, rate in rates]
+    rows = zip(rates, claims, shared(claims, node_millis), strict=True)
+    return [(each, share if share < claim else rate) for (each, rate), (claim, _), share in rows]
 
 
 def _claim(container: Container, node_millis: float, now: float) -> float:

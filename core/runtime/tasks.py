@@ -10,6 +10,7 @@ from dataclasses import replace
 import orjson
 
 from core.kernel import outside, usage
+from core.kernel.capacity import IDLE_MILLIS
 from core.kernel.clock import SECOND, microseconds
 from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import SIGNALED, Signal, SystemCallError
@@ -32,7 +33,7 @@ from core.runtime.images import image_of
 from core.runtime.machine import SYSTEM_MILLIS, counts_of
 from core.runtime.mounts import mount_error
 from core.runtime.node_spec import INIT, is_node_task, node_spec, node_task_id
-from core.runtime.processor import available, counted
+from core.runtime.processor import available, counted, counted_rate, rates_on_node
 from core.runtime.records import Container, LogChunk, NodeProcesses
 from core.runtime.specs import command_line, spec_of
 from core.runtime.trees import real_path
@@ -236,6 +237,8 @@ class Tasks:
                 message=to_text(message),
             )
         )
+        if counted_rate(container) > IDLE_MILLIS:
+            _share_cpu(disk, ended)
         for joined in [each for each in task.pod.tasks.values() if each.state.pid_target == task.id]:
             end_task(self.kernel, joined, SIGKILLED)  # a PID namespace ends with its first process
         self.reported(task)
@@ -251,9 +254,11 @@ class Tasks:
             return
         disk, now = self.disks[task.pod.node], self.kernel.now / SECOND
         container, rate = disk.containers.records[task.id], usage.declared_millis(task.state)
-        if rate != (container.cpu_time.rate if container.cpu_time is not None else 0.0):
+        if rate != (before := counted_rate(container)):
             disk.containers.put(replace(container, cpu_time=replace(counted(container, now), rate=rate)))
             self.kernel.load.usage_changed(task)
+            if max(rate, before) > IDLE_MILLIS:
+                _share_cpu(disk, now)
         if "memory-growth" in container.config.settings:
             self._apply_annotations(task, container, now)
         if (watcher := self.usage_watchers.get(task.pod.node)) is not None:
@@ -326,6 +331,13 @@ def observe(
         kernel.enter(each, until)
     tasks.flush()
     return tasks, copy
+
+
+def _share_cpu(disk: Disk, now: float) -> None:
+    """From now on, count for each container only what its neighbors leave it."""
+    for container, rate in rates_on_node(disk.containers, counts_of(disk.node)["cpu"] - SYSTEM_MILLIS, now):
+        if rate != counted_rate(container):
+            disk.containers.put(replace(container, cpu_time=replace(counted(container, now), rate=rate)))
 
 
 def _create_working_directory(task: Task) -> None:

@@ -200,3 +200,19 @@ def test_load_on_another_server_does_not_change_a_short_test(command):
     server, client = serve(node), tools(node)
     send(node, serve(node), "rate = 1")
     assert figure(client.sh(f"{command} http://{server.address}/").out, "Requests/sec") == pytest.approx(1000, rel=0.03)
+
+
+def test_the_counters_of_a_full_node_add_up_to_its_cores():
+    node = new_node()
+    hogs = [node.start("polinux/stress", "stress", "--cpu", "32", cpu_request=each) for each in (1000, 3000)]
+
+    def cores():
+        before = [cpu_stat(each.record, node.now)["usage_usec"] for each in hogs]
+        node.run(10)
+        return [
+            (cpu_stat(each.record, node.now)["usage_usec"] - was) / 1e7 for each, was in zip(hogs, before, strict=True)
+        ]
+
+    assert cores() == pytest.approx([1, 3], rel=0.02)
+    node.tasks.kill(hogs[1].record, node.now)
+    assert cores() == pytest.approx([4, 0], rel=0.02)
