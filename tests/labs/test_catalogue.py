@@ -58,10 +58,10 @@ def assert_nothing_is_ticked(desk: words.Desk) -> None:
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_skipping_steps_ticks_no_goal(folder: Path) -> None:
-    desk = words.Desk(folder)
-    words.begin(desk, [], "")
-    while desk.at.go_on():
-        assert_nothing_is_ticked(desk)
+    with closing(words.Desk(folder)) as desk:
+        words.begin(desk, [], "")
+        while desk.at.go_on():
+            assert_nothing_is_ticked(desk)
 
 
 def assert_graded_alike(desk: words.Desk) -> None:

@@ -73,6 +73,10 @@ class VirtualCluster(ClusterDriver):
         return self
 
     def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """End the shell of the scripts."""
         self._resources.close()
 
     def state(self) -> Checkpoint:

@@ -73,8 +73,9 @@ class Player:
         self.editor = Editor(self._shell.client)
 
     def close(self) -> None:
-        """End the programs that still run in the student's shell."""
+        """End the programs that still run in the student's shell, and in that of the set-ups."""
         self._shell.close()
+        self.cluster.close()
 
     @property
     def session(self) -> LabSession:
