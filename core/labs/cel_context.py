@@ -18,6 +18,7 @@ from core.labs.attribution import Attribution
 from core.labs.expressions import Expression, NotYet, stored_name
 from core.labs.inputs import Inputs
 from core.labs.query_filters import only, passes
+from core.labs.recent_traffic import recent_traffic
 from core.labs.variables import VARIABLES
 from core.models import Revision
 from core.models.prepared import prepared
@@ -141,6 +142,10 @@ class CelContext:
             member["name"]: self.teacher.faults.roles.get(member["name"], member["role"] or "") for member in members
         }
         return {name: role for name, role in (roles | self.teacher.faults.roles).items() if role is not None}
+
+    def read_traffic(self) -> dict[str, dict[str, float]]:
+        """Return the recent requests of each Service, unless they show the effect of an instructor's change."""
+        return {} if self.teacher.has_last_change else recent_traffic(self.moment, self.since.time)
 
     def read_cuts(self) -> list[str]:
         """Return the partitioned links."""

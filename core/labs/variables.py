@@ -60,6 +60,13 @@ VARIABLES = {
         "The seconds that an fsync of each etcd member takes",
         lambda context, _: context.read_fsync(),
     ),
+    "traffic": Variable(
+        map_of(STRING, map_of(STRING, DOUBLE)),
+        "Ten recent seconds of requests to each Service, as in `traffic['default/web']`: their `rate` per second, the "
+        "share that `failed` from 0 to 1, and their mean latency in `millis`. The figures lag by five seconds. A "
+        "Service is missing if it had no requests, and in the first 15 seconds of a step",
+        lambda context, _: context.read_traffic(),
+    ),
     "answers": Variable(
         map_of(STRING, DYN),
         "The student's answers, by the `name` of the question",

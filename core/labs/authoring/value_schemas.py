@@ -17,6 +17,7 @@ from core.labs.answer_types import Choice, Click, Number, Order
 from core.labs.model.hidden_parts import parts_of
 from core.labs.model.lab import Lab
 from core.labs.question import Question
+from core.labs.recent_traffic import FIGURES
 from core.labs.variables import VARIABLES
 
 JSON_TYPES = {"string": "string", "integer": "int", "boolean": "bool", "array": "list"}
@@ -164,6 +165,7 @@ def variable_schemas(lab: Lab, questions: Iterable[Question]) -> dict[str, Schem
         "roles": Schema("map", key=member, item=Schema("string", usual=ROLES)),
         "cuts": Schema("list", item=Schema("string", usual=links)),
         "fsync": Schema("map", key=member, item=DOUBLE),
+        "traffic": Schema("map", key=STRING, item=Schema("map", "a Service's traffic", dict.fromkeys(FIGURES, DOUBLE))),
         "answers": Schema("map", "`answers`", answers) if not lab.drill else ANY,
     }
 

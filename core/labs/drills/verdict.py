@@ -15,6 +15,7 @@ from core.labs.cel_context import CelContext, mark
 from core.labs.drills.goals import OUTSIDE, Criteria, Goal
 from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pods_of
 from core.labs.expressions import NotYet
+from core.labs.recent_traffic import DELAY, WINDOW
 from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 from core.language import noted
 
@@ -122,6 +123,8 @@ class Check:
 
     def _settle(self) -> list[str]:
         """Wait until every test passes, and return the problems if that does not happen in time."""
+        if any(goal.that and "traffic" in goal.that.names for goal in self.criteria.wants):
+            self.cluster.run(WINDOW + DELAY)  # the figures must not be from before the last change
         deadline, wait = self.cluster.now() + self.criteria.settles, FIRST_WAIT
         while True:
             self.cluster.run(wait)
