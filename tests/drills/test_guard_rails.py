@@ -4,7 +4,10 @@ import copy
 
 import pytest
 
+from core.kube.objects import key_of
+from core.kube.users import USERS
 from core.labs.drills.guard_rails import GuardRails, sentence
+from core.runtime.descriptions.configmaps import CLASS, LAB, shared_configmaps
 
 OPENED = 1_767_225_600.0
 CONTAINER = {
@@ -67,3 +70,30 @@ def test_guard_rail_falls_unless_it_is_allowed(path, change, rail):
 )
 def test_real_repairs_keep_the_guard_rails(path, change):
     assert violations(path, change) == []
+
+
+def service(users):
+    annotations = {USERS: users} if users else {}
+    return {"kind": "Service", "metadata": {"name": "web", "annotations": annotations}}
+
+
+def violations_among(originals, current):
+    by_name = {(obj["kind"], key_of(obj)): obj for obj in current}
+    return list(GuardRails(originals, ()).violations(lambda obj: by_name.get((obj["kind"], key_of(obj))), OPENED))
+
+
+@pytest.mark.parametrize(("users", "falls"), [("", True), ("1", True), ("20 /healthz", True), ("20 /; 5 /a", False)])
+def test_users_must_keep_their_rate_and_path(users, falls):
+    assert violations_among([service("20")], [service(users)]) == [sentence("users", service("20"))] * falls
+
+
+def test_descriptions_are_fixed_only_in_a_drill_with_users():
+    slow, fast = (shared_configmaps(LAB, {"nginx": f"workers = {workers}"}) for workers in (1, 9))
+    loaded = [*OBJECTS, service("20")]
+    changed = [sentence("descriptions", OBJECTS[0])]
+    assert violations_among(loaded + slow, loaded + slow) == []
+    assert violations_among(loaded + slow, loaded + fast) == changed
+    assert violations_among(loaded + slow, loaded) == changed
+    assert violations_among(loaded, loaded + fast) == changed
+    assert violations_among(OBJECTS + slow, OBJECTS + fast) == []
+    assert violations_among(loaded, loaded + shared_configmaps(CLASS, {"nginx": "workers = 2"})) == []

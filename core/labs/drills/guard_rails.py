@@ -4,13 +4,15 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from core.kube.objects import Obj, is_deleting, labels_of
+from core.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of
 from core.kube.pods import containers_of, is_finished, is_ready
 from core.kube.quantities import compare
 from core.kube.selectors import matches
 from core.kube.storage import claims_of
 from core.kube.times import parse_timestamp
+from core.kube.users import USERS, users_of
 from core.language import noted
+from core.runtime.descriptions.configmaps import LAB, SHARED_NAMESPACE, Find, description_in
 
 SCALED = ("Deployment", "StatefulSet", "ReplicaSet")
 WORKLOADS = (*SCALED, "DaemonSet", "Pod")
@@ -29,6 +31,8 @@ SENTENCES = {
     "security": noted("The {kind} {name} has lost a security restriction."),
     "quota": noted("The {kind} {name} allows more than before."),
     "data": noted("The {kind} {name} no longer has its original data."),
+    "users": noted("The {kind} {name} no longer has its original users."),
+    "descriptions": noted("The {kind} {name} runs an image whose description was changed."),
 }
 NAMES = (*SENTENCES, "ready")
 
@@ -65,6 +69,14 @@ class GuardRails:
             for original in self.guarded(rail):
                 if (current := find(original)) is not None and not stands(Pair(original, current, opened)):
                     yield sentence(rail, original)
+        if any(USERS in annotations_of(obj) for obj in self.originals):
+            for original in self.guarded("descriptions"):
+                if _descriptions(original, find) != _descriptions(original, self._find_original):
+                    yield sentence("descriptions", original)
+
+    def _find_original(self, obj: Obj) -> Obj | None:
+        same_kind = (each for each in self.originals if each["kind"] == obj["kind"])
+        return next((each for each in same_kind if key_of(each) == key_of(obj)), None)
 
 
 def reference(obj: Obj) -> str:
@@ -109,6 +121,18 @@ def is_rolled_out(workload: Obj, pods: Iterable[Obj]) -> bool:
 def _repository(container: Obj) -> str:
     path, _, last = container.get("image", "").partition("@")[0].rpartition("/")
     return f"{path}/{last.partition(':')[0]}".removeprefix("docker.io").removeprefix("/library").lstrip("/")
+
+
+def _descriptions(workload: Obj, find: Callable[[Obj], Obj | None]) -> list[str]:
+    """Return the description that its namespace or the drill gives each image of a workload. A class adds its own."""
+
+    def configmaps_of(namespace: str) -> Find:
+        return lambda _, name: find(
+            {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": namespace, "name": name}}
+        )
+
+    own, shared = configmaps_of(key_of(workload).namespace), configmaps_of(SHARED_NAMESPACE)
+    return [description_in(own, shared, _repository(each), (LAB,)) for each in containers_of(pod_spec(workload))]
 
 
 def _containers(pair: Pair) -> Iterator[tuple[Obj, Obj | None]]:
@@ -163,5 +187,6 @@ RAILS: dict[str, Callable[[Pair], bool]] = {
     "security": _keeps(_restrictions),
     "quota": _keeps_quota,
     "data": _keeps_data,
+    "users": lambda pair: all(group in users_of(pair.current) for group in users_of(pair.original)),
 }
 """Name → whether the guard rail stands."""
