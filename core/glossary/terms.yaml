@@ -437,6 +437,28 @@ resource limit:
     at its memory limit.
   link: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   also: [limit]
+CPU throttling:
+  definition: >-
+    The kernel pauses a container that has used up its CPU limit until the next period, usually of 100 ms. The container
+    gets slower, but is not killed.
+  link: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+  also: [throttling]
+noisy neighbor:
+  definition: >-
+    A workload that uses so much of a shared resource, such as a node's CPU, that other workloads slow down.
+  link: https://kubernetes.io/docs/concepts/security/multi-tenancy/
+cascading failure:
+  definition: >-
+    A failure that spreads, because one slow or failed part overloads or blocks others.
+  link: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
+retry storm:
+  definition: >-
+    An overload that clients keep up by repeating their failed requests. It can continue after its cause has ended.
+  link: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/
+load shedding:
+  definition: >-
+    Refusing some requests at once during an overload, so that the server can finish the others in time.
+  link: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/
 allocatable:
   definition: >-
     The CPU, memory and other resources of a node that are available to Pods: its capacity minus what is reserved for
