@@ -1,0 +1,82 @@
+title: Overloaded despite autoscaling
+about: An application has more users than ever, and the Pods that you add disappear.
+domain: workloads
+difficulty: easy
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: orders}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: orders}}
+  template:
+    metadata: {labels: {app: orders}}
+    spec:
+      containers:
+        - name: orders
+          image: cluster-viz.dev/shop/orders:1.0
+          resources: {requests: {cpu: 500m, memory: 96Mi}, limits: {cpu: 1, memory: 192Mi}}
+          readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: catalog}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: catalog}}
+  template:
+    metadata: {labels: {app: catalog}}
+    spec:
+      containers:
+        - name: catalog
+          image: cluster-viz.dev/shop/catalog:1.0
+          env: [{name: QUEUE, value: "64"}]
+          resources: {requests: {cpu: 100m, memory: 96Mi}, limits: {cpu: 100m, memory: 192Mi}}
+          readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: payments}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: payments}}
+  template:
+    metadata: {labels: {app: payments}}
+    spec:
+      containers:
+        - name: payments
+          image: cluster-viz.dev/shop/payments:1.0
+          resources: {requests: {cpu: 200m, memory: 96Mi}, limits: {cpu: 400m, memory: 192Mi}}
+          readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: orders
+  annotations: {cluster-viz.dev/users: "60 /orders"}
+spec:
+  selector: {app: orders}
+  ports: [{port: 80, targetPort: 8080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: catalog}
+spec:
+  selector: {app: catalog}
+  ports: [{port: 80, targetPort: 8080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: payments}
+spec:
+  selector: {app: payments}
+  ports: [{port: 80, targetPort: 8080}]
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: catalog}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: catalog}
+  minReplicas: 1
+  maxReplicas: 2
+  metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}}]
