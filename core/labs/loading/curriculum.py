@@ -36,6 +36,8 @@ OPERATIONS = (
     "operations-slow-disks",
     "operations-custom-resources",
     "operations-admission",
+    "operations-resources",
+    "operations-cascading-failures",
 )
 PARTS = {"basics": BASICS, "internals": INTERNALS, "operations": OPERATIONS}
 ORDER = (*BASICS, *INTERNALS, *OPERATIONS)
