@@ -17,13 +17,15 @@ export class HealthMenu {
     this.canWork = root.body?.dataset.may?.includes('work') ?? true;
     this.button = root.getElementById('faults');
     this.list = root.getElementById('fault-list');
+    this.outlook = root.getElementById('outlook');
     this.items = new Map();
   }
 
   /** Returns whether the label changed in length. */
   draw(state) {
     const [faults, hidden] = [brokenThings(state), isHidden(state)];
-    const { warnings, progressing } = this.healthOf(state);
+    const { warnings: reported, progressing } = this.healthOf(state);
+    const warnings = reported.length || progressing.length ? reported : this.troubledService();
     const { text, tone } = healthLabel(faults.length, warnings.length, hidden, progressing.length);
     const objects = warnings.length ? warnings : progressing;
     const notes = [
@@ -44,6 +46,12 @@ export class HealthMenu {
     setText(this.button.firstElementChild, text);
     if (this.button.dataset.tone !== tone) this.button.dataset.tone = tone;
     return isResized;
+  }
+
+  /** No object reports slow or failing requests, so this warning comes from the line above the diagram. */
+  troubledService() {
+    const subject = this.outlook?.dataset.subject ?? '';
+    return subject.startsWith('service/') ? [{ subject, name: subject.replace('service/', 'Service '), symptom: tr('slow or failing requests') }] : [];
   }
 
   /** A large rollout changes Pods in every frame. The top bar is drawn every second, so the last change is never missed. */

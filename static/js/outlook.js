@@ -116,6 +116,7 @@ export class OutlookLine {
     }
     this.text.setAttribute('title', [headline, detail, next].join(' ').trim());
     this.root.toggleAttribute('data-problem', Boolean(subject));
+    this.root.dataset.subject = subject ?? ''; // for the health menu
     this.why.hidden = !subject;
     this.why.setAttribute('href', `#${subject ?? ''}`);
     this.skip.hidden = !due;

@@ -365,6 +365,7 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "low on disk space": "zu wenig Plattenplatz",
 "low on memory": "zu wenig Speicher",
 "missed a watch event; its cache is stale": "hat ein Watch-Ereignis verpasst; der Cache ist veraltet",
+"slow or failing requests": "langsame oder fehlschlagende Anfragen",
 "will miss a watch event": "wird ein Watch-Ereignis verpassen",
 "Budget spent": "Verbraucht",
 "CPU (simulated)": "CPU (simuliert)",

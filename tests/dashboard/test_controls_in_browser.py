@@ -61,6 +61,15 @@ def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) ->
         assert (page.locator("#spotlight").get_attribute("data-on") == "true") == is_lit
 
 
+def test_the_top_bar_warns_of_a_service_that_the_line_names(page: Page) -> None:
+    page.route("**/outlook.json", lambda route: route.fulfill(json={"subject": "service/default/web"}))
+    batch = {"now": 1e12, "traffic": [{"counts": [[0, "default/web", "timeout", 1000, 1]]}]}
+    expect(page.locator("#faults")).to_have_text("Healthy")
+    page.evaluate("(detail) => document.dispatchEvent(new CustomEvent('feed:batch', { detail }))", batch)
+    expect(page.locator("#fault-list")).to_contain_text("slow or failing requests")
+    expect(page.locator("#faults")).to_have_text("Warnings · 1")
+
+
 def test_a_pasted_block_keeps_its_indentation(open_page: Page) -> None:
     open_page.evaluate("location.hash = 'apply/'")
     editor = open_page.locator("#editor .cm-content")
