@@ -31,7 +31,7 @@ STILLS = {
     "dashboard.png": (stories.scaling_up, "components", ""),
     "election.png": (stories.election, "internals", "#picture .member.candidate"),
     "quorum-lost.png": (stories.quorum_lost, "components", ""),
-    "failed-node.png": (stories.failed_node, "overview", ""),
+    "failed-node.png": (stories.failed_node, "components", ""),
 }
 NAMES = [ANIMATION, *STILLS, *PAGES]
 SETTLING = 300  # milliseconds from that moment to the picture, so that messages are on their way
@@ -59,7 +59,7 @@ def write_still(browser: Browser, name: str, recording: stories.Recording) -> No
 
 
 def write_animation(browser: Browser, recording: stories.Recording) -> None:
-    with opened(browser, recording, "overview", 1120, 630) as (page, feed):
+    with opened(browser, recording, "components", 1120, 630) as (page, feed):
         frames = [image_of(screenshot(page)) for time in replay(page, feed, recording) if time % FRAME == 0]
     first, *rest = with_one_palette(frames)
     first.save(FOLDER / ANIMATION, save_all=True, append_images=rest, duration=FRAME, loop=0, optimize=True)

@@ -115,14 +115,13 @@ def node_failure() -> Recording:
     take.say("Its heartbeats are missing. The control plane waits **50 seconds**.", "node/worker-2")
     take.set_speed(10)
     take.run_until(lambda: not ready_pods("worker-2"))
-    take.set_speed(1)
     take.run(0.2)
     not_ready = "The node is **NotReady**. The Service drops its Pods, and requests succeed again."
     take.say(not_ready, "node/worker-2", "service/default/web", shows="NotReady")
     take.run(4)
     take.say("The node might come back, so its Pods tolerate this for **five minutes**.")
     take.set_speed(60)
-    take.run(4.8)
+    take.run(4.2)
     take.set_speed(10)
     take.run_until(lambda: any(map(is_deleting, world.all("pods", "default"))))
     take.set_speed(0.25)
@@ -146,7 +145,10 @@ def scaling_up() -> Recording:
 
 
 def election() -> Recording:
-    take = Take(web_cluster())
+    world = web_cluster()
+    world.api("delete", "services", "default", "web")  # its requests would distract from the votes
+    world.run(20)
+    take = Take(world)
     take.set_speed(0.25)
     take.kill_leader()
     take.run(20)
@@ -163,7 +165,7 @@ def quorum_lost() -> Recording:
 
 
 def failed_node() -> Recording:
-    world = web_cluster()
+    world = web_cluster(6)
     Take(world).break_("kill", "node/worker-2")
     world.run(380)
     take = Take(world)
