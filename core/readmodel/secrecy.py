@@ -43,10 +43,10 @@ def is_disclosed(event: Happening, hidden: Collection[str]) -> bool:
 
 
 def redacted(entry: Entry[Any], hidden: Collection[str]) -> Entry[Any]:
-    """Return a disclosed entry without the fields that a drill hides: the NetworkPolicies that dropped requests."""
+    """Return a disclosed entry without what a drill hides: retries, and the NetworkPolicies that dropped requests."""
     if EXPLANATIONS not in hidden or not isinstance(entry.event, events.RequestsCounted):
         return entry
-    edges = tuple(edge._replace(policy="") for edge in entry.event.edges)
+    edges = tuple(edge._replace(policy="", retries=0) for edge in entry.event.edges)
     return entry._replace(event=replace(entry.event, edges=edges))
 
 

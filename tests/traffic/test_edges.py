@@ -9,11 +9,12 @@ from core.dashboard.feed.reading import read_batch
 from core.dashboard.feed.replay import replay
 from core.dashboard.feed.snapshot import snapshot, snapshot_then
 from core.engine.nodes.pod_groups import PodGroups
-from core.journal.events import RequestsCounted
+from core.journal.events import EdgeCount, RequestsCounted
+from core.journal.reading import Entry
 from core.journal.traffic import by_service, counted_between, edges_in, edges_of, totals_of
 from core.models import Cluster, LabRun
 from core.network.objects import ListedObjects
-from core.readmodel.secrecy import EXPLANATIONS
+from core.readmodel.secrecy import EXPLANATIONS, redacted
 from tests.builders import make_pod, make_service
 from tests.dashboard.recorded_site import in_virtual_time, responses_of
 from tests.traffic.clusters import LONG_NAME, blocked_database
@@ -51,6 +52,13 @@ def test_only_a_drill_hides_the_policy(is_drill: bool) -> None:
     page = responses_of(world, "text/")["/clusters/demo/text/"].decode()
     assert "Ingress default/site →" in page
     assert ("blocked by NetworkPolicy default/deny-all" in page) != is_drill
+
+
+def test_only_a_drill_hides_which_requests_are_retries() -> None:
+    edge = EdgeCount("", "", "Service/a/web", requests=4, failed=4, millis=400, retries=3)
+    entry = Entry(1, 1.0, RequestsCounted(0, 1, (), (), (edge,)))
+    assert redacted(entry, ()) == entry
+    assert redacted(entry, (EXPLANATIONS,)).event.edges == (edge._replace(retries=0),)
 
 
 def test_an_entry_that_was_stored_without_edges_gets_them_from_its_paths() -> None:
