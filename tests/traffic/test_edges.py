@@ -52,6 +52,7 @@ def test_only_a_drill_hides_the_policy(is_drill: bool) -> None:
     page = responses_of(world, "text/")["/clusters/demo/text/"].decode()
     assert "Ingress default/site →" in page
     assert ("blocked by NetworkPolicy default/deny-all" in page) != is_drill
+    assert ('<td class="n">?</td>' in page) == is_drill
 
 
 def test_only_a_drill_hides_which_requests_are_retries() -> None:

@@ -47,7 +47,7 @@ class Connection(NamedTuple):
     via: str
     target: str
     figures: Figures
-    retries: int
+    retries: int | None
     policy: str
 
 
@@ -100,7 +100,7 @@ def connections(moment: ClusterView) -> list[Connection]:
             edge.via.replace("/", " ", 1),
             edge.target.replace("/", " ", 1),
             _formatted("", Totals(edge.requests, edge.failed, edge.millis)),
-            edge.retries,
+            None if EXPLANATIONS in moment.hidden else edge.retries,
             "" if EXPLANATIONS in moment.hidden else edge.policy.replace(",", ", "),
         )
         for edge in sorted(edges_in(moment.traffic(moment.now - RECENT))[:CONNECTIONS_SHOWN])
