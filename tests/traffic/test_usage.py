@@ -1,5 +1,7 @@
 """Resource usage is recorded when it changes, and the panels chart it."""
 
+from dataclasses import replace
+
 import pytest
 
 from core.dashboard.inspect.usage_charts import usage_charts
@@ -92,3 +94,9 @@ def test_the_nodes_of_a_large_cluster_take_turns(monkeypatch: pytest.MonkeyPatch
     entries = usage_between(world.cluster.pk, 0, world.now)
     assert len({entry.time for entry in entries}) == len(entries)
     assert len({entry.event.node for entry in entries}) == 3
+
+
+def test_a_blind_drill_hides_the_charts_of_every_node() -> None:
+    world = busy_loops()
+    view = replace(view_of(world), hidden={"node/worker-1": ""})
+    assert [usage_charts(view, node) for node in world.all("nodes")] == [None, None]

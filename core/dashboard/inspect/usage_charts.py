@@ -9,7 +9,6 @@ from core.kube.pods import node_of
 from core.kube.quantities import counts, write_size
 from core.language import tr, trc
 from core.readmodel.cluster_view import ClusterView
-from core.readmodel.secrecy import EXPLANATIONS
 
 HISTORY = 600.0  # virtual seconds that a chart covers, at most
 WIDTH, HEIGHT, HEADROOM = 600, 100, 1.08
@@ -41,8 +40,11 @@ class Charts(NamedTuple):
 
 
 def usage_charts(view: ClusterView, obj: Obj | None) -> Charts | None:
-    """Return the charts of a Pod, a workload or a Node. Return None without samples, and during a drill."""
-    if obj is None or EXPLANATIONS in view.hidden or not (series := _series_of(view, obj)):
+    """Return the charts of a Pod, a workload or a Node.
+
+    Return None without samples, and while an exercise hides a component: the use drops to zero on a stopped node.
+    """
+    if obj is None or view.hidden or not (series := _series_of(view, obj)):
         return None
     seconds = min(max(view.now - series[0][0], 1.0), HISTORY)
     first = max((i for i, (time, _) in enumerate(series) if time <= view.now - seconds), default=0)
