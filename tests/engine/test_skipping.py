@@ -10,7 +10,7 @@ from core.engine.loop.clock_changes import skip_to
 from core.engine.loop.drive import Driver
 from core.engine.loop.host import Host
 from core.engine.roles import ROLES
-from core.models import Cluster
+from core.models import Cluster, JournalEntry
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -70,3 +70,12 @@ def test_a_speed_that_you_choose_during_a_skip_stays(live):
 def test_a_skip_must_end_within_an_hour(live, seconds):
     with pytest.raises(ValueError, match="within the next hour"):
         skip_to(live.cluster, live.start + seconds)
+
+
+@pytest.mark.parametrize("speed", [0, 1e9])
+def test_an_imported_skip_cannot_set_a_speed_out_of_range(live, speed):
+    skip_to(live.cluster, live.start + 40)
+    entry = JournalEntry.objects.get(data__speed_after=0.25)
+    JournalEntry.objects.filter(pk=entry.pk).update(data=entry.data | {"speed_after": speed})
+    control.pause(live.cluster)
+    assert live.cluster.speed == 20

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from core.client import Agenda, Reconciler
-from core.engine.clock import WallClock
+from core.engine.clock import SPEEDS, WallClock
 from core.etcd import Group, Section
 from core.journal import announce
 from core.journal.events import Before, ClockSet
@@ -45,7 +45,9 @@ def active_skip(cluster: Cluster) -> ClockSet | None:
         return None
     events = (entry.event for entry in newest(cluster.pk, [ClockSet], 3))  # a suspension adds two
     last = next((event for event in events if event.asleep is None), None)
-    return last if last and last.skip_to and last.speed == cluster.speed else None
+    if last is None or not last.skip_to or last.speed != cluster.speed:
+        return None
+    return last if SPEEDS[0] <= last.speed_after <= SPEEDS[1] else None  # an imported event can have any number
 
 
 def skip_to(cluster: Cluster, time: float, *, by: str = "") -> None:
