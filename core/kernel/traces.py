@@ -4,6 +4,7 @@ A thread's trace gives the waterfall of its request, and the profile from which 
 add to the trace of their nearest ancestor that has one, so the commands of a script count for the request that runs it.
 """
 
+import re
 from dataclasses import asdict
 from typing import Any
 
@@ -21,6 +22,7 @@ ANCESTORS_MAX = 8
 DNS_PORT = 53
 REQUEST_MAX = 8192  # bytes of a request that can be repeated
 FIRST_ERROR, SERVER_ERROR = 400, 500  # HTTP statuses
+USERINFO = re.compile(r"^((?:\w+ )?[\w+.-]+://).*@")
 
 
 def owner_of(task: Task, process: Process) -> Process | None:
@@ -41,7 +43,7 @@ def add_span(trace: Trace, kind: str, start: int, duration: int, detail: dict[st
 
 def add_unconnected(trace: Trace, target: str, outcome: str, start: int, duration: int) -> None:
     """Add the span of a call that has made no connection."""
-    detail = {"target": target[:100], "service": "", "pod": "", "outcome": outcome, "status": 0, "spans": []}
+    detail = {"target": _label(target), "service": "", "pod": "", "outcome": outcome, "status": 0, "spans": []}
     add_span(trace, CALL, start, duration, detail | {"attempt": trace.attempt})
 
 
@@ -89,10 +91,15 @@ def status_of(head: str) -> int:
 
 def _detail(trace: Trace, connection: Connection, exchange: Exchange) -> dict[str, Any]:
     line = connection.request.partition("\r\n")[0]
-    target = line.rpartition(" ")[0][:100] if " HTTP/" in line else connection.remote
+    target = _label(line.rpartition(" ")[0]) if " HTTP/" in line else connection.remote
     fits = _size(trace.spans) + _size(connection.spans) < SPANS_MAX
     fields = {name: getattr(exchange, name) for name in ("service", "pod", "outcome", "status", "attempt")}
     return {"target": target, **fields, "spans": connection.spans if fits else []}
+
+
+def _label(target: str) -> str:
+    """Leave out a URL's credentials and query. They can come from a Secret, and read-only visitors see spans."""
+    return USERINFO.sub(r"\1", target.partition("?")[0])[:100]
 
 
 def _size(spans: list[list[Any]]) -> int:
