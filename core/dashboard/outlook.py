@@ -6,7 +6,8 @@ from typing import Any
 
 from core.dashboard.inspect.impairments import active_faults
 from core.dashboard.inspect.twin.health import warnings
-from core.engine.loop.clock_changes import SKIP_SECONDS_MAX, active_skip
+from core.engine.history.skips import active_skip
+from core.engine.loop.clock_changes import SKIP_SECONDS_MAX
 from core.journal.events import Outcome
 from core.language import tr
 from core.readmodel.cluster_view import ClusterView

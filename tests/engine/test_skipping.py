@@ -5,6 +5,7 @@ import time
 import pytest
 
 from core.engine.clock import WallClock
+from core.engine.history import checkpoints, forks
 from core.engine.loop import control
 from core.engine.loop.clock_changes import skip_to
 from core.engine.loop.drive import Driver
@@ -79,3 +80,10 @@ def test_an_imported_skip_cannot_set_a_speed_out_of_range(live, speed):
     JournalEntry.objects.filter(pk=entry.pk).update(data=entry.data | {"speed_after": speed})
     control.pause(live.cluster)
     assert live.cluster.speed == 20
+
+
+def test_a_checkpoint_from_a_skip_restores_the_speed_that_you_chose(live):
+    skip_to(live.cluster, live.start + 300)
+    saved = checkpoints.keep(live.cluster, checkpoints.Why.TIME)
+    forks.go_back(live.cluster, saved.pk)
+    assert (live.cluster.speed, live.cluster.paused) == (0.25, False)

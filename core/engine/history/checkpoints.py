@@ -7,6 +7,7 @@ is a complete cluster file with recent history (`clusterfile`), so it does not d
 
 import io
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from math import inf
 from typing import Protocol, TypeVar
@@ -16,6 +17,7 @@ from django.db.models import Max, QuerySet
 from core.apiserver.store.watchcache import WatchCache
 from core.client import Agenda, Reconciler
 from core.engine.history.clusterfile import Header, read, write
+from core.engine.history.skips import active_skip
 from core.engine.lifecycle.checkpoint import Checkpoint, take
 from core.engine.lifecycle.upgrade_nodes import upgrade_nodes
 from core.kube.pods import phase_of
@@ -143,8 +145,15 @@ def writes_after(cluster: Cluster, revision: int) -> QuerySet[Revision]:
 
 
 def present(cluster: Cluster) -> Checkpoint:
-    """Return the part of the current state that a checkpoint stores."""
-    return take(cluster, past=PAST)
+    """Return the part of the current state that a checkpoint stores.
+
+    During a skip, it has the clock from before the skip, because the event that ends the skip can be older than `PAST`.
+    """
+    skip = active_skip(cluster)
+    checkpoint = take(cluster, past=PAST)
+    if skip is None:
+        return checkpoint
+    return replace(checkpoint, cluster=checkpoint.cluster.with_values(speed=skip.speed_after, paused=skip.paused_after))
 
 
 def opened(saved: SavedCheckpoint) -> Checkpoint:

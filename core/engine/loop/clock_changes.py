@@ -8,7 +8,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from core.client import Agenda, Reconciler
-from core.engine.clock import SPEEDS, WallClock
+from core.engine.clock import WallClock
+from core.engine.history.skips import active_skip
 from core.etcd import Group, Section
 from core.journal import announce
 from core.journal.events import Before, ClockSet
@@ -37,17 +38,6 @@ def changing_clock(cluster: Cluster) -> Iterator[Section]:
         row.save(update_fields=["paused", "speed", "topology", *CLOCK_FIELDS])
     announce(section, topology=True)
     cluster.refresh_from_db()
-
-
-def active_skip(cluster: Cluster) -> ClockSet | None:
-    """Return the event that started the cluster's skip, or None if the clock is not skipping."""
-    if cluster.speed <= 1:
-        return None
-    events = (entry.event for entry in newest(cluster.pk, [ClockSet], 3))  # a suspension adds two
-    last = next((event for event in events if event.asleep is None), None)
-    if last is None or not last.skip_to or last.speed != cluster.speed:
-        return None
-    return last if SPEEDS[0] <= last.speed_after <= SPEEDS[1] else None  # an imported event can have any number
 
 
 def skip_to(cluster: Cluster, time: float, *, by: str = "") -> None:
