@@ -11,6 +11,7 @@ from core.classroom import assignments, courses, roster
 from core.engine.clock import ManualClock
 from core.engine.injection import chaos
 from core.engine.injection.dispatch import do
+from core.engine.loop.clock_changes import skip_to
 from core.kube.requests import PatchType
 from core.labs.drills import jobs
 from core.labs.drills.proofs import START
@@ -196,6 +197,15 @@ def test_class_gets_one_seed_and_is_ranked_by_best_runs(client, monkeypatch):
     link = f"/clusters/{rows[1]['student'].cluster.name}/lab/runs?right=2"
     assert link in console.text
     assert "Objective met" in client.get(link).text
+
+
+def test_run_that_ends_during_a_skip_returns_to_normal_speed(client):
+    learner = Learner(client, client.post("/labs/short/").url)
+    learner.do("start-experiment")
+    chaos.stop(learner.cluster)
+    skip_to(learner.cluster, learner.cluster.clock_base + 3000)
+    learner.column()
+    assert learner.cluster.speed == 1
 
 
 def test_result_does_not_depend_on_the_clock(lab):

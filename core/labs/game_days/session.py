@@ -12,6 +12,7 @@ from functools import cached_property, partial
 from django.db import transaction
 
 from core.engine.history import checkpoints, forks
+from core.engine.history.skips import active_skip
 from core.engine.injection import chaos
 from core.engine.loop import control
 from core.faults import NothingToDo
@@ -136,7 +137,9 @@ class GameDaySession:
                 run.is_over = True
                 with turn():
                     run.save(update_fields=["is_over"])
-                if self.cluster.speed == SPEED and running is None:
+                skip = active_skip(self.cluster)
+                speed = skip.speed_after if skip else self.cluster.speed
+                if speed == SPEED and running is None:
                     control.set_speed(self.cluster, 1.0)
             if run.outcome is None:
                 self._queue(run)
