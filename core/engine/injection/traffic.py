@@ -5,8 +5,10 @@ follow their iptables rules. Requests to an Ingress go to the ingress controller
 """
 
 from collections.abc import Callable, Iterator
+from math import floor
 
 from core.client import Agenda, Informers, Reconciler
+from core.engine.injection.user_arrival import UserArrival
 from core.kernel.clock import microseconds
 from core.kernel.load_state import Call, Flow
 from core.kernel.scheduler import Kernel
@@ -14,13 +16,11 @@ from core.kube import users
 from core.kube.ingresses import INGRESSES
 from core.kube.objects import Key, Obj, annotations_of, key_of
 from core.kube.rates import parse_rate
-from core.kube.times import parse_timestamp
 from core.models import LOAD, Fault
 from core.network.servers import INGRESS
 from core.programs.http import Request
 
 TIMEOUT = 1.0  # virtual seconds that the clients wait
-USERS_AFTER = 15.0  # seconds from an object's creation, so that its Pods can start
 NOT_HTTP = frozenset({53, 3306, 5432, 5672, 6379, 9092, 11211, 27017})  # ports to which the clients only connect
 HTTP, HTTPS = 80, 443
 WITH_USERS = "with users"
@@ -44,6 +44,8 @@ class Traffic:
         self.now = now
         self._faults: list[tuple[str, str, float]] | None = None
         self._is_outdated = False
+        self._arrival = UserArrival(informers, now)
+        self._next_check = 0
 
     def follow(self) -> None:
         """Read the faults again."""
@@ -63,9 +65,19 @@ class Traffic:
 
     def _set_flows(self) -> None:
         self._is_outdated = False
+        self._check_arrivals()
         if (flows := [*self._of_faults(), *self._of_users()]) != self.kernel.load.outside:
             self.kernel.load.outside = flows
             self.kernel.load.invalidate(microseconds(self.now()))
+
+    def _check_arrivals(self) -> None:
+        self._arrival.update(obj for resource in users.RESOURCES for obj in self._annotated(resource))
+        if self._arrival.waiting and self._next_check <= self.now():
+            self._next_check = floor(self.now()) + 1
+            self.agenda.at(self._next_check, self._set_flows)
+
+    def _annotated(self, resource: str) -> list[Obj]:
+        return sorted(self.informers(resource).indexed(WITH_USERS, WITH_USERS), key=key_of)
 
     def _of_faults(self) -> Iterator[Flow]:
         for target, rate, since in self._faults or ():
@@ -73,9 +85,8 @@ class Traffic:
 
     def _of_users(self) -> Iterator[Flow]:
         for resource in users.RESOURCES:
-            for obj in sorted(self.informers(resource).indexed(WITH_USERS, WITH_USERS), key=key_of):
-                if (start := parse_timestamp(obj["metadata"]["creationTimestamp"]) + USERS_AFTER) > self.now():
-                    self.agenda.at(start, self._set_flows)
+            for obj in self._annotated(resource):
+                if obj["metadata"]["uid"] in self._arrival.waiting:
                     continue
                 for stages, path in users.users_of(obj):
                     call = _ingress_call(obj, path) if resource == INGRESSES else self._service_call(key_of(obj), path)
