@@ -2,6 +2,7 @@
 Pods."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from core.client.leaderelection import NAMESPACE as LEADER_NAMESPACE
 from core.controllers.cluster.leaderelection import ControllerManagerLease
@@ -53,7 +54,7 @@ def why(view: View, node: Thing) -> Answer | None:
     if silence is not None:
         return silent(view, node, silence)
     symptom = SILENT if readiness(node.obj) == "True" else NOT_READY
-    return refused_kubelet(view, name, symptom) or impaired(view, node) or troubled(node)
+    return refused_kubelet(view, name, symptom) or impaired(view, node) or with_eviction(view, node, troubled(node))
 
 
 def impaired(view: View, node: Thing) -> Answer | None:
@@ -135,6 +136,13 @@ def moving(view: View, node: Thing) -> Iterator[Next]:
             None,
             node.address,
         )
+
+
+def with_eviction(view: View, node: Thing, found: Answer | None) -> Answer | None:
+    """Add the eviction timer, which also runs when the kubelet itself reports that the node is not ready."""
+    if found is None or found.next or silence_of(view, "controller-manager"):
+        return found
+    return replace(found, next=tuple(step for step in moving(view, node) if step.after is not None))
 
 
 def troubled(node: Thing) -> Answer | None:

@@ -109,6 +109,17 @@ def test_a_bad_rollout_of_one_replica_has_a_cause_and_a_timer(container, cause):
     assert "the kubelet" in fields["event"]
 
 
+def test_a_node_without_a_runtime_counts_down_to_the_eviction():
+    world = web_cluster()
+    inject(world, "kill runtime/worker-2")
+    world.run(15)
+    assert "container runtime is down" in line(world)
+    world.run(get(world).json()["due"] - world.now - 1)
+    assert len(world.all("pods", "default")) == 3
+    world.run(2)
+    assert len(world.all("pods", "default")) == 4
+
+
 def test_a_new_controller_manager_restarts_the_countdown():
     world = web_cluster()
     inject(world, "kill node/worker-2", "kill controller-manager")
