@@ -231,3 +231,18 @@ def test_files_become_entries_of_config_maps_and_secrets(world: World) -> None:
     assert (site["data"], site["binaryData"]) == ({"a.txt": "a\n"}, {"logo": "/w=="})
     assert "failed to find any PEM data" in kubectl(world, "create secret tls web --cert=a.txt --key=pem", files=files)
     assert kubectl(world, "create secret tls web --cert=pem --key=pem", files=files) == "secret/web created\n"
+
+
+def test_autoscale_takes_percentages_and_quantities(world: World) -> None:
+    def targets(name: str, flags: str) -> dict[str, dict]:
+        assert kubectl(world, f"autoscale deployment web --max=5 --name={name} {flags}").endswith(" autoscaled\n")
+        metrics = world.get("horizontalpodautoscalers.autoscaling", "default", name)["spec"]["metrics"]
+        return {each["resource"]["name"]: each["resource"]["target"] for each in metrics}
+
+    half, size = {"type": "Utilization", "averageUtilization": 50}, {"type": "AverageValue", "averageValue": "200Mi"}
+    assert targets("a", "--cpu=50% --memory=200") == {"cpu": half, "memory": size}
+    assert targets("b", "--cpu-percent=50 --memory=200Mi") == {"cpu": half, "memory": size}
+    assert targets("c", "--cpu=500") == {"cpu": {"type": "AverageValue", "averageValue": "500m"}}
+    assert "mutually exclusive" in kubectl(world, "autoscale deployment web --max=5 --cpu=5% --cpu-percent=5")
+    for value in ("0%", "half", "-1", "1.2.3"):
+        assert "invalid --cpu" in kubectl(world, f"autoscale deployment web --max=5 --cpu={value}")

@@ -119,6 +119,7 @@ flags:  # `VERB FLAG` takes precedence over `FLAG`
   containers: The containers to change. * matches any text
   top containers: Show each container
   copy-to: Create a copy of the Pod with this name
+  cpu: The target CPU usage, such as 70% of the requests or 500m
   cpu-percent: The target CPU usage, in percent of the requests
   current-replicas: Scale only if this is the current number
   default-backend: The backend for all other requests, as SERVICE:PORT
@@ -170,6 +171,7 @@ flags:  # `VERB FLAG` takes precedence over `FLAG`
   max: The largest number of replicas
   max-log-requests: The most logs to follow at once. The default is 5
   max-unavailable: The number or percentage of Pods that may be unavailable
+  memory: The target memory usage, such as 70% of the requests or 200Mi
   min: The smallest number of replicas
   min-available: The number or percentage of Pods that must stay available
   name: The name of the new object

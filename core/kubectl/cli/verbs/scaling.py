@@ -4,6 +4,7 @@ from core.kube.errors import NotFound
 from core.kube.requests import PatchType
 from core.kubectl.cli.invocation import TIMED_OUT, Failed, Invocation, Output
 from core.kubectl.cli.output import dry_run, report, write_options
+from core.kubectl.cli.verbs.autoscale_metrics import metrics_of
 from core.kubectl.cli.verbs.creating import create_object
 from core.kubectl.cli.verbs.generators.common import NOT_SET, new_object
 from core.kubectl.object_actions import place
@@ -70,7 +71,7 @@ def autoscale(call: Invocation) -> Output:
 
 
 def autoscale_one(call: Invocation, target: Target) -> Output:
-    """Create one autoscaler, in version 1 of the API as kubectl 1.32 does."""
+    """Create one autoscaler, in version 1 of the API as kubectl 1.32 does, unless its targets need version 2."""
     row, least, percent = target.row, call.integer("min", -1), call.integer("cpu-percent", -1)
     call.get(target)
     if "scale" not in row.subresources:
@@ -79,8 +80,11 @@ def autoscale_one(call: Invocation, target: Target) -> Output:
         "scaleTargetRef": {"apiVersion": row.api_version, "kind": row.kind, "name": target.name},
         "maxReplicas": call.integer("max", -1),
         **({"minReplicas": least} if least > 0 else {}),
-        **({"targetCPUUtilizationPercentage": percent} if percent >= 0 else {}),
     }
     name, status = call.command.value("name") or target.name, {"currentReplicas": 0, "desiredReplicas": 0}
-    autoscaler = new_object("horizontalpodautoscalers.v1.autoscaling", name, spec=spec, status=status)
+    if metrics := metrics_of(call):
+        autoscaler = new_object("horizontalpodautoscalers.autoscaling", name, spec=spec | {"metrics": metrics})
+    else:
+        spec |= {"targetCPUUtilizationPercentage": percent} if percent >= 0 else {}
+        autoscaler = new_object("horizontalpodautoscalers.v1.autoscaling", name, spec=spec, status=status)
     yield report(call, create_object(call, autoscaler), "autoscaled")

@@ -71,7 +71,7 @@ BUILT_IN: dict[str, Row] = {
     "attach": Row(executing.attach, f"{ATTACHES} container pod-running-timeout"),
     "auth can-i": Row(auth.can_i, "all-namespaces list quiet subresource no-headers"),
     "auth whoami": Row(auth.whoami, PRINTS),
-    "autoscale": Row(scaling.autoscale, f"{CREATES} {FILES} min max cpu-percent name"),
+    "autoscale": Row(scaling.autoscale, f"{CREATES} {FILES} min max cpu-percent cpu memory name"),
     "certificate approve": Row(partial(certificate.decide, "approve", "Approved"), f"{PRINTS} {FILES}"),
     "certificate deny": Row(partial(certificate.decide, "deny", "Denied"), f"{PRINTS} {FILES}"),
     "cluster-info": Row(discovery.cluster_info),
