@@ -44,7 +44,8 @@ def moment_at(cluster: Cluster, time: float) -> Then:
     first = earliest(cluster)
     if time < first:
         raise Forgotten(first)
-    return Then(time, revision_at(cluster, time), entry_at(cluster, time))
+    revision = max(revision_at(cluster, time), 0)  # an empty store has revision 0, and a replay continues with 1
+    return Then(time, revision, entry_at(cluster, time))
 
 
 def earliest(cluster: Cluster) -> float:

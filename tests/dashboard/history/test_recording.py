@@ -57,6 +57,15 @@ def test_command_writes_the_period_in_a_language(tmp_path):
     assert "Maschine" in {lane["kind"] for lane in history["lanes"]}
 
 
+def test_recording_that_starts_before_the_first_write_has_the_objects(client):
+    cluster = incident().cluster
+    cluster.started -= 1  # on a running clock, the first write comes a moment after the start
+    cluster.save(update_fields=["started"])
+    content = orjson.loads(payload_of(client.get(URL, {"to": "10"}).text))["content"]
+    assert content["snapshot"]["objects"]["nodes"]["key"] == []
+    assert "nodes" in {resource for batch in content["batches"] for resource, *_ in batch["objects"]}
+
+
 def test_bad_period_is_refused(client, tmp_path):
     incident()
     for start, message in (("soon", "is not a time"), ("9:00", "between 00:00:00 and 00:07:50")):
