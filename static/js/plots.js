@@ -39,7 +39,7 @@ export class Plots {
     const [isBig, wanted] = [this.page.dataset.big === 'true', subject.replace(/^service\//, '')];
     const most = innerHeight < TALL || isBig ? 1 : ROWS_MAX;
     // On a projector, a plot takes height that the diagram's text needs, so it appears only on request.
-    const rows = plotted(series, axis.range, most, wanted).filter(([service]) => !isBig || service === wanted);
+    const rows = plotted(series, axis.range, most, wanted, at).filter(([service]) => !isBig || service === wanted);
     this.root.hidden = !rows.length;
     this.root.parentElement.style.setProperty('--plots', `${rows.length * ROW}px`); // on the body, it would restyle the whole diagram
     const [from, to] = axis.range;

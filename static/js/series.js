@@ -63,10 +63,11 @@ export function outages(rows) {
   return found.map((outage) => ({ ...outage, ...total(within(rows, outage.from, outage.to - 1)) }));
 }
 
-/** Up to `most` Services with requests in a range, by name: [service, rows]. The `wanted` one and those with failures have priority. */
-export function plotted(series, [from, to], most, wanted) {
+/** Up to `most` Services with requests in a range, by name: [service, rows]. The `wanted` one has priority, then those that fail at the time `at`, then the most failures. */
+export function plotted(series, [from, to], most, wanted, at = to) {
   const all = [...series].map(([service, rows]) => [service, within(rows, from, to)]).filter(([, rows]) => rows.length);
-  const rank = ([service, rows]) => (service === wanted ? 0 : rows.some((row) => row[2]) ? 1 : 2);
+  const rank = ([service, rows]) => (service === wanted ? 0 : total(within(rows, at - RECOVERED, at)).failed ? 1 : 2);
+  const failed = ([, rows]) => total(rows).failed;
   const byName = ([a], [b]) => a.localeCompare(b);
-  return all.sort((a, b) => rank(a) - rank(b) || byName(a, b)).slice(0, most).sort(byName);
+  return all.sort((a, b) => rank(a) - rank(b) || failed(b) - failed(a) || byName(a, b)).slice(0, most).sort(byName);
 }

@@ -55,3 +55,9 @@ test('the open Service and those with failures are plotted first', () => {
   const series = new Map([['a', [[1, 1, 0, 1]]], ['b', [[1, 1, 1, 1]]], ['c', [[1, 1, 0, 1]]], ['old', [[-99, 1, 1, 1]]]]);
   assert.deepEqual(plotted(series, [0, 60], 2, 'c').map(([service]) => service), ['b', 'c']);
 });
+
+test('a current failure is plotted before an old one, and a large one before a small one', () => {
+  const series = new Map([['a', [[1, 9, 2, 1]]], ['b', [[1, 9, 9, 1]]], ['c', [[200, 9, 1, 1]]]]);
+  const first = (at) => plotted(series, [0, 600], 1, '', at)[0][0];
+  assert.deepEqual([5, 205, 500].map(first), ['b', 'c', 'b']);
+});
