@@ -251,8 +251,9 @@ class ClusterView:
 
     @cached_property
     def recent_traffic(self) -> RecentTraffic:
-        """The requests of the last seconds."""
-        return recent_in(self.traffic(self.now - LATE_MAX))
+        """The requests of the last seconds. In the past, an entry that ends later would add future failures."""
+        entries = self.traffic(self.now - LATE_MAX)
+        return recent_in([entry for entry in entries if not self.is_past or entry.end <= self.now])
 
     @cached_property
     def cuts(self) -> Mapping[frozenset[str], float]:

@@ -1,5 +1,7 @@
 """From the Service that the shop's users call, Why? reaches the root cause."""
 
+from dataclasses import replace
+
 import pytest
 
 from core.dashboard.inspect.waterfall import example_links, waterfall
@@ -51,6 +53,14 @@ def test_the_answer_ends_with_the_cure_and_stays_in_the_past() -> None:
     view = view_of(world)
     assert asked(view, STOREFRONT) == ("", "")
     assert asked(ClusterView.at(view.cluster, time), STOREFRONT) == answer
+
+
+def test_the_past_leaves_out_requests_that_came_later() -> None:
+    world = shop()
+    view = ClusterView.at(view_of(world).cluster, world.now)
+    entry = view.traffic(view.now - 10)[-1]
+    assert replace(view, now=entry.end, traffic=lambda _: [entry]).recent_traffic.edges
+    assert not replace(view, now=entry.end - 1, traffic=lambda _: [entry]).recent_traffic.edges
 
 
 def test_the_parts_of_a_request_add_up_also_after_an_import() -> None:
