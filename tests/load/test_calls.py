@@ -47,6 +47,8 @@ def test_one_request_and_steady_load_agree(response, options, status, seconds, a
     [
         ("redis://{}", (), 200, ""),
         ("redis://{}", ("--requirepass", "x"), 500, "NOAUTH"),
+        ("redis://:x@{}", ("--requirepass", "x"), 200, ""),
+        ("redis://:y@{}", ("--requirepass", "x"), 500, "redis://10.244.1.2 failed: WRONGPASS"),
         ("tcp://{}:6379", (), 200, ""),
         ("tcp://{}:1", (), 500, "connection refused"),
         ("tcp://{}", (), 500, "a valid port"),

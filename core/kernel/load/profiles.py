@@ -142,7 +142,7 @@ class Profiles:
 def _profile_of(trace: Trace, response: str, waited: int) -> Profile:
     """A call that failed is optional if the server has still succeeded. Otherwise it is taken for the error's cause."""
     outcome = ANSWERED if response else CLOSED
-    is_redis_error = response.startswith("-")
+    is_redis_error = response.startswith(("-", "+OK\r\n-"))  # the first reply can be that of AUTH
     status = traces.SERVER_ERROR if is_redis_error else traces.status_of(response)
     has_failed = traces.is_failure(outcome, status)
     calls = tuple(

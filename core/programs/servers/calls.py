@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any, NamedTuple
+from urllib.parse import unquote
 
 from core.kernel.calls import System
 from core.kernel.clock import SECOND
@@ -15,9 +16,10 @@ from core.kernel.interfaces import ANSWERED, CLOSED, TCP
 from core.kernel.limits import LOOP_DETECTED, TOO_MANY_CALLS
 from core.kernel.load_state import Call
 from core.kernel.traces import FIRST_ERROR, SERVER_ERROR, is_retried, status_of
+from core.programs.clients.urls import Url, basic_authorization
 from core.programs.http import Request, Response
 from core.programs.servers import web
-from core.programs.servers.lifecycle import format_time, log, port_of
+from core.programs.servers.lifecycle import format_time, log
 from core.programs.servers.redis import protocol
 from core.programs.servers.templates import fill
 
@@ -45,18 +47,13 @@ class Failure(NamedTuple):
 
 def target_of(system: System, given: Mapping[str, Any], values: Mapping[str, str]) -> Target:
     """Return the target of an item of `calls` or `load`."""
-    url = fill(system, given["url"], values, 0)[:URL_MAX]
-    scheme, _, rest = url.partition("://")
-    authority, _, path = rest.partition("/")
-    host, has_port, port = authority.partition(":")
-    if scheme == "redis":
-        data = protocol.encode(fill(system, given.get("command", "PING"), values, 0)[:URL_MAX].split(" "))
-    else:
-        method = "POST" if scheme == "grpc" else given.get("method", "GET")
-        data = Request(method, f"/{path}", (("Host", authority), ("User-Agent", "Go-http-client/1.1"))).encode()
+    text = fill(system, given["url"], values, 0)[:URL_MAX]
+    url, scheme = Url.parse(text), text.partition("://")[0]
+    host = url.host
+    data = _redis_commands(system, given, url, values) if scheme == "redis" else _request(given, url)
     call = Call(
         address="",
-        port=0 if scheme not in SCHEMES else port_of(port) if has_port else SCHEMES[scheme],
+        port=0 if scheme not in SCHEMES else url.port if ":" in url.authority else SCHEMES[scheme],
         data="" if scheme == "tcp" else data,
         tls=host if scheme == "https" else None,
         timeout=given.get("timeout", TIMEOUT),
@@ -64,7 +61,19 @@ def target_of(system: System, given: Mapping[str, Any], values: Mapping[str, str
         backoff=given.get("backoff", 0.0),
         is_optional=given.get("optional", False),
     )
-    return Target(url, host, call)
+    return Target(text.replace(f"//{url.credentials}@", "//", 1), host, call)
+
+
+def _request(given: Mapping[str, Any], url: Url) -> str:
+    method = "POST" if url.scheme == "grpc" else given.get("method", "GET")
+    login = [basic_authorization(unquote(url.credentials, "latin-1"))] if url.credentials else []
+    return Request(method, url.target, (("Host", url.authority), ("User-Agent", "Go-http-client/1.1"), *login)).encode()
+
+
+def _redis_commands(system: System, given: Mapping[str, Any], url: Url, values: Mapping[str, str]) -> str:
+    login = [unquote(each, "latin-1") for each in url.credentials.split(":", 1) if each]
+    command = fill(system, given.get("command", "PING"), values, 0)[:URL_MAX].split(" ")
+    return protocol.encode(["AUTH", *login]) * bool(login) + protocol.encode(command)
 
 
 def resolved(system: System, target: Target) -> Call:
@@ -133,6 +142,8 @@ def _exchange(system: System, fd: int, data: str, deadline: int) -> Failure | No
     try:
         system.write(data, fd)
         line = system.read_line(fd, timeout=_left(system, deadline)).rstrip("\r\n")[:200]
+        if line == "+OK" and "\r\nAUTH\r\n" in data:
+            line = system.read_line(fd, timeout=_left(system, deadline)).rstrip("\r\n")[:200]
     except SystemCallError as error:
         return Failure(DEADLINE if error.errno == Errno.ETIMEDOUT else "EOF")
     if system.monotonic() > deadline:
