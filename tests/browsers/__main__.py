@@ -33,9 +33,15 @@ def break_a_node(visit: Visit) -> None:
 
 
 def change_views(visit: Visit) -> None:
-    for level in ("internals", "objects", "traffic", "overview"):
+    drawings = {
+        "internals": "#picture .lane",
+        "objects": "#object-graph .hit",
+        "traffic": "#traffic-graph .hit",
+        "overview": "#picture .pod",
+    }
+    for level, drawing in drawings.items():
         visit.click(f'#levels [value="{level}"]')
-        visit.expect(f'body[data-level="{level}"]')
+        visit.expect(f'body[data-level="{level}"] {drawing}')
         visit.check(level)
     for width, height in ((1024, 768), (1920, 1080), (1280, 800)):
         visit.resize(width, height)
