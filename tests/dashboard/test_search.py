@@ -39,7 +39,13 @@ def test_failing_includes_what_kubernetes_has_not_noticed():
     world.create("pods", make_pod("typo").image("nginx:nope").on("worker-1").obj())
     inject(world, "kill node/worker-2", "kill etcd-2")
     [lost] = [f"pod/{key_of(pod)}" for pod in world.all("pods") if node_of(pod) == "worker-2"]
-    assert found(world, "failing") == ["node/worker-2", "pod/default/typo", lost, "member/etcd-2"]
+    assert found(world, "failing") == [
+        "node/worker-2",
+        "service/default/web",
+        "pod/default/typo",
+        lost,
+        "member/etcd-2",
+    ]
     assert "0 matches" in get(world, "find?q=failing&at=20").text
     in_drill = search(replace(moment_of(world), hidden={EXPLANATIONS: "hidden"}), "failing")
     assert in_drill is not None
