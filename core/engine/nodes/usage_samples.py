@@ -24,6 +24,7 @@ from core.runtime.records import Container, State
 from core.runtime.tasks import Tasks
 
 PERIOD = 5.0  # virtual seconds between two samples, and at least a second of wall time
+OVERLOADED_PER_SECOND = 7  # samples; Pods that flap would otherwise be sampled in the same phase each time
 QUIET_AFTER = QUIET_PERIOD = 60.0  # virtual seconds: while nothing changes, samples are further apart
 CONTAINERS_MAX = 300  # after which a sample leaves the remaining nodes to the next one
 NODE_COST = 5  # in containers
@@ -56,7 +57,8 @@ class UsageSamples:
             self._recorded = {entry.event.node: entry.event for entry in entries if entry.event.cpu}
             self._sampled_at = self._active_at = now
         period = PERIOD if now - self._active_at < QUIET_AFTER else QUIET_PERIOD
-        if now >= next_multiple(self._sampled_at, max(period, self._speed())):
+        per_second = OVERLOADED_PER_SECOND if self._tasks.kernel.load.is_overloaded else 1
+        if now >= next_multiple(self._sampled_at, max(period, self._speed() / per_second)):
             self._sampled_at = now
             self._sample_next_nodes(section, now)
 
