@@ -116,6 +116,7 @@ def _is_overloaded(view: View, target: str) -> bool:
 
 def _dependency(view: View, service: Thing, suspects: list[EdgeCount], total: EdgeCount) -> list[Clause]:
     """A call can be optional, so choose the one that fails about as often as the Service, and then the slowest."""
+    suspects = [each for each in suspects if not _is_tolerated(each, total)]
     if not suspects:
         return []
     edge = min(suspects, key=lambda each: (_mismatch(each, total), -each.requests * each.millis))
@@ -127,6 +128,11 @@ def _dependency(view: View, service: Thing, suspects: list[EdgeCount], total: Ed
     text = tr("{name} waits {time} for each call to {other}", time=latency_text(edge.millis), **names)
     faults = () if _is_troubled(edge) else request_paths.obstacles(view, key, [], edge)
     return [(fails if total.failed else holds)(text, *proof), *faults]
+
+
+def _is_tolerated(call: EdgeCount, total: EdgeCount) -> bool:
+    """Return whether a call fails quickly, and too often to have failed its caller's requests."""
+    return call.millis < SLOW_MILLIS / 10 and call.failed - call.retries > 1.5 * total.failed
 
 
 def _mismatch(call: EdgeCount, total: EdgeCount) -> float:

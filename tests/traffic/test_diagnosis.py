@@ -8,7 +8,7 @@ from core.dashboard.inspect.waterfall import example_links, waterfall
 from core.dashboard.outlook import outlook_of
 from core.readmodel.cluster_view import ClusterView
 from tests.kernel.test_continuity import exported
-from tests.load.shop import scale, shop
+from tests.load.shop import fault, scale, shop
 from tests.traffic import failures
 from tests.traffic.clusters import view_of
 from tests.why.asked import asked
@@ -34,6 +34,16 @@ def test_why_names_this_cause_and_none_of_the_others(failure) -> None:
     failure(world := shop())
     text, _ = asked(view_of(world), STOREFRONT)
     assert [cause for cause in CAUSES.values() if cause in text] == [CAUSES[failure]], text
+
+
+def test_an_optional_call_that_fails_is_not_blamed_for_other_failures() -> None:
+    scale(world := shop(), "redis", 0)
+    world.run(15)
+    fault(world, "fail-http", STOREFRONT, "20%")
+    world.run(15)
+    text, _ = asked(view_of(world), STOREFRONT)
+    assert "error rate" in text
+    assert "redis" not in text
 
 
 def test_a_restart_is_traced_to_the_load_that_failed_the_probe() -> None:
