@@ -9,6 +9,7 @@ from core.dashboard.feed.deadlines import pod_deadline
 from core.dashboard.inspect.impairments import active_faults
 from core.dashboard.inspect.twin.health import warnings
 from core.dashboard.outlook import busy_services
+from core.journal.events import Outcome
 from core.kube.errors import BadRequest
 from core.kube.objects import key_of, labels_of
 from core.kube.pods import is_finished, is_ready, node_of
@@ -24,6 +25,7 @@ from core.why.subjects import address_of
 QUERY_MAX = 400  # characters
 WORDS_MAX = 8
 LISTED_MAX = 30
+RECENT = 10  # virtual seconds in which a failed request counts
 FIRST = ("nodes", "services", *WORKLOADS, "pods")
 
 
@@ -125,6 +127,8 @@ def _failing(view: ClusterView) -> Iterator[str]:
         yield from (fault.cure.target, panel_of(fault.cure.target))  # the target of a Pod or a Service is its subject
     members = (panel_of(member["name"]) for member in view.status["etcd"]["members"])
     yield from (subject for subject in (*members, *busy_services(view)) if of_subject(view, subject))
+    paths = (path for entry in view.traffic(view.now - RECENT) for path in entry.paths)
+    yield from (f"pod/{path.pod}" for path in paths if path.pod and path.outcome != Outcome.SUCCESS)
     unheard = unheard_nodes(view)
     yield from (f"node/{name}" for name in unheard)
     for pod in view.objects.all("pods"):

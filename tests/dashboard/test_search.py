@@ -10,6 +10,7 @@ from core.kube.pods import node_of
 from core.readmodel.secrecy import EXPLANATIONS
 from tests.builders import make_pod
 from tests.dashboard.demo import moment_of
+from tests.load.shop import fault, shop, tasks_of
 from tests.why.test_outlook import get, inject, web_cluster
 from tests.world import World
 
@@ -50,6 +51,15 @@ def test_failing_includes_what_kubernetes_has_not_noticed():
     in_drill = search(replace(moment_of(world), hidden={EXPLANATIONS: "hidden"}), "failing")
     assert in_drill is not None
     assert (in_drill.matches, in_drill.error[:14]) == ([], "During a drill")
+
+
+def test_failing_includes_ready_pods_whose_requests_fail():
+    world = shop()
+    fault(world, "load", "service/default/storefront", "300")
+    world.run(4)
+    world.cluster.refresh_from_db()
+    pods = [subject for subject in found(world, "failing") if subject.startswith("pod/")]
+    assert pods == sorted(f"pod/{task.pod.name}" for task in tasks_of(world, "storefront"))
 
 
 def test_a_bad_query_gets_a_message_and_stays_text():
