@@ -9,8 +9,8 @@ from core.kube.objects import key_of
 from core.kube.pods import node_of
 from core.readmodel.secrecy import EXPLANATIONS
 from tests.builders import make_pod
-from tests.dashboard.demo import moment_of
 from tests.load.shop import fault, shop, tasks_of
+from tests.traffic.clusters import view_of
 from tests.why.test_outlook import get, inject, web_cluster
 from tests.world import World
 
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 
 def found(world: World, query: str) -> list[str]:
-    results = search(moment_of(world), query)
+    results = search(view_of(world), query)
     assert results is not None
     assert not results.error
     return results.subjects
@@ -31,7 +31,7 @@ def test_every_word_narrows_the_matches():
     assert found(world, "app!=web kind:pod") == found(world, "web ns:def") == []
     assert found(world, "web")[:2] == ["service/default/web", "object/deployments.apps/default/web"]
     assert found(world, "kubelet worker-2") == ["component/kubelet/worker-2"]
-    assert search(moment_of(world), " ") is None
+    assert search(view_of(world), " ") is None
 
 
 def test_failing_includes_what_kubernetes_has_not_noticed():
@@ -48,7 +48,7 @@ def test_failing_includes_what_kubernetes_has_not_noticed():
         "member/etcd-2",
     ]
     assert "0 matches" in get(world, "find?q=failing&at=20").text
-    in_drill = search(replace(moment_of(world), hidden={EXPLANATIONS: "hidden"}), "failing")
+    in_drill = search(replace(view_of(world), hidden={EXPLANATIONS: "hidden"}), "failing")
     assert in_drill is not None
     assert (in_drill.matches, in_drill.error[:14]) == ([], "During a drill")
 
@@ -57,7 +57,6 @@ def test_failing_includes_ready_pods_whose_requests_fail():
     world = shop()
     fault(world, "load", "service/default/storefront", "300")
     world.run(4)
-    world.cluster.refresh_from_db()
     pods = [subject for subject in found(world, "failing") if subject.startswith("pod/")]
     assert pods == sorted(f"pod/{task.pod.name}" for task in tasks_of(world, "storefront"))
 

@@ -4,19 +4,19 @@ import pytest
 
 from core.labs.cel_context import CelContext, mark
 from core.labs.expressions import Expression
-from tests.dashboard.demo import moment_of
 from tests.load.shop import fault, shop
+from tests.traffic.clusters import view_of
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 
 def test_traffic_has_whole_recent_seconds_of_the_step():
     world = shop()
-    since = mark(moment_of(world))
+    since = mark(view_of(world))
 
     def traffic_after(seconds):
         world.run(seconds)
-        return CelContext(moment_of(world), since).ask(Expression("traffic"))
+        return CelContext(view_of(world), since).ask(Expression("traffic"))
 
     assert traffic_after(14) == {}
     for _ in range(5):  # at each point between two batches of counts
