@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 ASKS = {
     "member": ("member/etcd-0", "etcdctl"),
     "etcd": ("etcd/", "Add etcd-3"),
-    "waterfall": ("waterfall/default/web", "No such request is recorded."),
+    "waterfall": ("waterfall/default/web", "1.5 ms"),
     "raft": ("raft/", "Hold messages"),
     "impair": ("impair/etcd-0", "Slow disk"),
     "everything": ("everything/configmaps", 'data-inspect="object/configmaps/kube-system/'),
