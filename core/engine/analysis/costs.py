@@ -12,7 +12,7 @@ from core.engine.lifecycle.status import Status, holds
 from core.etcd import group_status, newest_versions, values_of
 from core.journal.events import Before, ComponentTurned, Intervened
 from core.journal.reading import since
-from core.journal.traffic import counts_between
+from core.journal.traffic import counted_between, counts_in
 from core.kube.controlplane import with_static_pods
 from core.kube.objects import Key, Obj
 from core.kube.wellknown import NODE_LEASES
@@ -70,7 +70,7 @@ def read_span(cluster: Cluster, seq: int, until: float, hidden: Collection[str] 
         leader=before["etcd"]["leader"] or "",
         changes=len(found),
         lost=tuple(lost(found, group_status(cluster.pk))),
-        counts=counts_between(cluster.pk, fault.time, until),
+        counts=counts_in(counted_between(cluster.pk, fault.time, until), fault.time, until),
         faults=list(Fault.objects.filter(cluster=cluster, since__lte=until).exclude(healed__lt=fault.time)),
     )
 

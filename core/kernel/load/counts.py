@@ -9,6 +9,8 @@ from core.kernel.load.model import Graph
 from core.kernel.load.outcomes import latency_class
 from core.kernel.traces import is_failure
 
+ROUNDING = 0.503  # round rates often give exactly half a request, which a microsecond must not decide
+
 Group = tuple[str, bool]
 """A Service, and whether the requests fail."""
 Path = tuple[Exchange, int]
@@ -31,7 +33,7 @@ class Counts:
             sums = paths.setdefault((exchange, latency_class(seconds)), [0.0, 0.0])
             sums[0] += rate
             sums[1] += rate * seconds
-        self._group_fractions = {group: self._group_fractions.get(group, 0.5) for group in self._rates}
+        self._group_fractions = {group: self._group_fractions.get(group, ROUNDING) for group in self._rates}
         self._fractions = {path: self._fractions.get(path, 0.0) for paths in self._rates.values() for path in paths}
 
     def during(self, time: float, seconds: float) -> Iterator[Exchange]:

@@ -77,6 +77,8 @@ class SteadyLoad:
         """Solve again if routes or names have changed."""
         if self.graph.sources and not self._is_building and self.kernel.network.version() != self._version:
             self.invalidate(now)
+            if now == self._solved:  # that solution saw only part of what changed at this instant
+                self._solve_at = first_of(self._solve_at, now + 1)
 
     def is_accepting(self, route: Route) -> bool:
         """Tell a proxy whether an endpoint listens. The routes through that proxy hold until the answer changes."""
