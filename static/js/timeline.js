@@ -10,7 +10,7 @@ const SIGNED = { breaks: { sign: '✕', tone: 'bad' }, heals: { sign: '+', tone:
 const MARKED = {
   [RAFT_ROLE]: ({ role, term }) => (role === ROLES.LEADER ? { sign: '▲', tone: 'etcd', say: tr('election · term {term}', { term }) } : null),
   [ETCD_QUORUM]: ({ has }) => (has ? { sign: '●', tone: 'ok', say: tr('quorum restored') } : { sign: '○', tone: 'bad', say: tr('quorum lost') }),
-  [FAULT]: ({ verb, target }) => ({ ...SIGNED[EFFECTS[verb]], say: `${target.replace(/^node\//, '')} ${DEEDS[verb]}` }),
+  [FAULT]: ({ verb, target }) => ({ ...SIGNED[verb === 'load' ? 'changes' : EFFECTS[verb]], say: `${target.replace(/^node\//, '')} ${DEEDS[verb]}` }),
 };
 
 /** What is marked of an entry: elections won, faults, a quorum lost or found. */
