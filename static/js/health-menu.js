@@ -110,7 +110,7 @@ function listed({ kind, target, peer = '' }, how) {
 /** Everything that is not as it should be: stopped or paused parts, cut wires, nodes that lack something, each with what heals it. Pure. */
 export function brokenThings(state) {
   const isOff = (machine) => state.components.get(`node/${machine}`)?.state === STATES.STOPPED; // then the machine is the fault
-  const parts = [...state.members, ...state.components.values()].filter(({ machine }) => !isOff(machine)).map((row) => [row.name, row.state]);
+  const parts = [...state.members, ...state.components.values()].filter(({ machine, name }) => !isOff(machine ?? name.match(/^kube-proxy\/(.+)/)?.[1])).map((row) => [row.name, row.state]);
   const list = parts.filter(([, how]) => how !== STATES.RUNNING).map(([target, how]) => listed({ kind: how === STATES.PAUSED ? how : STATES.STOPPED, target }, worded(how)));
   const wires = cuts(state).map((fault) => listed(fault, tr('partitioned from {peer}', { peer: fault.peer })));
   const short = state.faults.filter(({ kind }) => kind === 'exhaust').map((fault) => listed(fault, SHORTAGES[fault.peer]));

@@ -248,3 +248,8 @@ test('a status that is told late takes nothing back that happened after it was r
 test('who asks for votes is told of, rather than who only asks whether it may', () => {
   assert.equal(candidateOf(hear(start(), role('etcd-1', 'pre-candidate'), role('etcd-2', 'candidate'))).name, 'etcd-2');
 });
+
+test('kube-proxy on a machine without power is not a second fault', () => {
+  const components = new Map(['node/a', 'kube-proxy/a', 'kube-proxy/b'].map((name) => [name, { name, state: 'stopped' }]));
+  assert.deepEqual(brokenThings({ ...start(), components }).map(({ target }) => target), ['node/a', 'kube-proxy/b']);
+});
