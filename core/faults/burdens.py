@@ -8,9 +8,10 @@ from django.db.models import QuerySet
 
 from core.faults import wordings
 from core.faults.acts import Act
-from core.kube.rates import parse_rate
+from core.kube.rates import RATE_MAX, parse_rate
 from core.models import LOAD, SHORTAGE, Fault
 
+REQUESTS_MAX = RATE_MAX  # the name in the manual of earlier releases
 RESOURCES = ("memory", "disk", "pids")
 
 

@@ -54,6 +54,7 @@ NOT_READ = {
     "core/apimachinery/gotypes.py: PRESENT",
     "core/engine/analysis/forecast.py: foretell",  # released, so they stay for callers outside this repository
     "core/labs/model/step.py: Standing",
+    "core/faults/burdens.py: REQUESTS_MAX",
 }
 
 DOTTED_PATH = re.compile(r"\b(?:core|cluster_viz)(?:\.\w+)*[.:](\w+)")

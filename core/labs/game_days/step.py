@@ -17,6 +17,7 @@ from core.labs.model.step import Step, StepResult, StepStatus
 from core.labs.parsing.fields import Fields
 from core.language import phrase
 
+RATE_MAX = rates.RATE_MAX
 SECONDS_MAX, MILLIS_MAX = 900, 999  # a client waits for one second
 SERVICE = re.compile(r"(?:([a-z0-9-]{1,63})/)?([a-z0-9-]{1,63})")
 ZONE = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
@@ -69,7 +70,7 @@ def _objective(fields: Fields) -> Objective:
 def _rate(fields: Fields) -> int | str:
     if not rates.parse_rate(rate := fields.take("rate", str, "2")):
         fields.report(f"'rate' must be {rates.EXPECTED}", "rate")
-        return rates.RATE_MAX
+        return RATE_MAX
     return int(rate) if rate.isdigit() else rate
 
 
