@@ -12,17 +12,19 @@ from tests.world import World, played_once
 
 
 @played_once
-def _a_minute_of_work(name: str, **options: int) -> World:
+def _a_minute_of_work(name: str, has_users: bool, **options: int) -> World:
     world = World(name, **options)
     for resource, obj in (("deployments.apps", deployment()), ("services", service())):
         obj["metadata"]["namespace"] = "default"
+        if not has_users:
+            obj["metadata"].pop("annotations", None)
         world.create(resource, obj)
     world.run(60)
     return world
 
 
-def working_world(name: str = "demo", **options: int) -> World:
-    world = _a_minute_of_work(name, **options)
+def working_world(name: str = "demo", *, has_users: bool = True, **options: int) -> World:
+    world = _a_minute_of_work(name, has_users, **options)
     world.cluster.anchor(time.time(), now=world.now)  # pages go by the wall's clock: from here on
     world.cluster.save(update_fields=["clock_base", "clock_anchor"])
     return world

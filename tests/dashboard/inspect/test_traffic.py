@@ -38,7 +38,7 @@ def request(world: World, outcomes: str) -> Cluster:
 
 
 def test_the_panel_and_the_text_view_show_the_last_minute(client: Client) -> None:
-    world = working_world()
+    world = working_world(has_users=False)
     assert service(moment_of(world), "default/web").rows["counted"] is None
     cluster = request(world, "+x+x")
     counted = service(moment_of(world), "default/web").rows["counted"]
@@ -60,7 +60,7 @@ def test_a_single_failure_is_described_in_the_singular() -> None:
 
 
 def test_the_feed_carries_counts_beside_the_event_log() -> None:
-    world = working_world()
+    world = working_world(has_users=False)
     seq = Cluster.read(world.cluster.pk).journal_seq
     cluster, server = request(world, "+x"), server_of(world.cluster.pk)
     batch = read_batch(server, Position(cluster.revision, seq))
@@ -71,7 +71,7 @@ def test_the_feed_carries_counts_beside_the_event_log() -> None:
 
 
 def test_the_impact_report_says_whether_it_counted_or_estimated() -> None:
-    world = working_world()
+    world = working_world(has_users=False)
     act(world.cluster, "kill", "node/worker-1", by="test", now=world.clock.now)
     seq = JournalEntry.objects.get(kind="fault").seq
     world.run(1)
