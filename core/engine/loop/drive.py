@@ -171,7 +171,7 @@ class Driver:
 
     def process_batch(self, speed: float) -> float:
         """Return the virtual seconds of a batch. In an overload, the outcome depends on how soon a failed probe acts."""
-        return min(PROCESS_BATCH * speed, 1.0 if self.host.tasks.kernel.load.is_overloaded else inf)
+        return PROCESS_BATCH * (min(speed, 1.0) if self.host.tasks.kernel.load.is_overloaded else speed)
 
     def _jump(self, until: float, deadline: float | None) -> bool:
         """Move the manual clock to the next time at which a control loop has work. Return False if `until` comes first.

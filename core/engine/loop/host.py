@@ -160,7 +160,9 @@ class Host:
             self.agenda.every(REPORT_EVERY, lambda: None)  # a role without any other timer has to report too
         if NODES in roles:
             self.informers(VOLUMES).on_event(partial(delete_files, self.volumes, self.tasks, self.now))
-            self.network.late_endpoints.follow(self.agenda, self.now, PROFILES[self.cluster.profile].ingress)
+            self.network.late_endpoints.follow(
+                self.agenda, self.now, PROFILES[self.cluster.profile].ingress, self._speed
+            )
         if NODES in roles and isinstance(clock, WallClock):
             self.control_plane.on_change = checkpoints.after_changes(self.agenda, self.cluster_id)
         if CONTROL_PLANE in roles:

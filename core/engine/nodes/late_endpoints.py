@@ -13,6 +13,8 @@ from core.kube.ingresses import INGRESSES
 from core.kube.objects import Key, Obj, key_of
 from core.network.objects import SLICES, Index, Objects
 
+WORKER_LATENCY = 0.02  # wall seconds, at least, from a Pod's status to its EndpointSlice
+
 
 class LateEndpoints:
     """Implements `Objects`. `now` returns the time of the connection that is being opened."""
@@ -22,14 +24,17 @@ class LateEndpoints:
         self._unknown: deque[tuple[float, Key, Obj | None]] = deque()  # until when a slice keeps its earlier state
         self._learned = 0
 
-    def follow(self, agenda: Agenda[Reconciler], clock: Callable[[], float], seconds: float) -> None:
-        """From now on, learn of each change so many seconds late."""
+    def follow(
+        self, agenda: Agenda[Reconciler], clock: Callable[[], float], seconds: float, speed: Callable[[], float]
+    ) -> None:
+        """From now on, learn of each change so many seconds late. On a fast clock, the workers' own latency is that late."""
 
         def hold_back(event: WatchEvent) -> None:
             if self.informers(INGRESSES).objects:
                 before = event.object if event.type == "DELETED" else event.old
-                self._unknown.append((clock() + seconds, event.key, before))
-                agenda.at(clock() + seconds, self._learn)
+                until = clock() + max(seconds - WORKER_LATENCY * speed(), 0.0)
+                self._unknown.append((until, event.key, before))
+                agenda.at(until, self._learn)
 
         if seconds:
             self.informers(INGRESSES)
