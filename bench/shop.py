@@ -2,7 +2,9 @@
 
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from statistics import mean
 from typing import Any
 
 import yaml
@@ -16,7 +18,7 @@ from tests.machine import ROOT, Machine, eventually
 INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
 PATHS = {"Deployment": DEPLOYMENTS, "Service": f"{NAMESPACE}/services", "Ingress": INGRESSES}
 SETTLE, SECONDS, FAST = 5, 20, 60
-SPIKE, SPIKE_SECONDS = "0/10s,0-200/30s,200/30s,0", 150
+SPIKE, SPIKE_SECONDS, SPIKES = "0/10s,0-200/30s,200/30s,0", 150, 8
 
 
 def figures(machine: Machine) -> Iterator[tuple[str, float]]:
@@ -26,8 +28,6 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     usual = _cpu_at(machine, 1)
     yield "shop_cpu_percent", usual
     yield "shop_60x_cpu_percent", _cpu_at(machine, FAST)
-    fast, slow = _failed_percent(machine, FAST), _failed_percent(machine, 1)
-    yield "shop_speed_gap_points", abs(fast - slow)
     _set_users(machine, "18 /; 2 /checkout")
     yield "shop_200_to_20_ratio", usual / _cpu_at(machine, 1)
     _set_users(machine, "1800 /; 200 /checkout")
@@ -71,13 +71,28 @@ def _has_users(machine: Machine, cluster: str) -> bool:
     return any(requests >= 199 and not failed for _, requests, failed, _ in _counts(machine, cluster)[-3:])
 
 
-def _failed_percent(machine: Machine, speed: int) -> float:
+def speed_figures(machine: Machine) -> Iterator[tuple[str, float]]:
+    """Compare means, because at one speed the result already varies by several points with the phase of the probes."""
+    names = [f"shop-{number}" for number in range(SPIKES)]
+    machine.manage("cluster", "create", names[0], "--app", "shop")
+    eventually(partial(_has_users, machine, names[0]), 90, 1)
+    for name in names[1:]:
+        machine.manage("cluster", "fork", names[0], name)
+    with ThreadPoolExecutor(SPIKES) as pool:
+        slow = list(pool.map(partial(_failed_percent, machine, 1), names, (0.7 * each for each in range(SPIKES))))
+    fast = [_failed_percent(machine, FAST, names[0], 0) for _ in range(SPIKES)]
+    print(f"failed requests: {min(slow):.0f} to {max(slow):.0f} % at 1×, {min(fast):.0f} to {max(fast):.0f} % at 60×")
+    yield "shop_speed_gap_points", abs(mean(fast) - mean(slow))
+
+
+def _failed_percent(machine: Machine, speed: int, name: str, after: float) -> float:
     """Return the share of failed requests during a spike and the recovery."""
-    machine.control("POST", "/shop/clock/speed", speed=speed)
-    before = _counts(machine, "shop")[-1][0]
-    machine.control("POST", "/shop/faults", verb="load", target="service/default/storefront", peer=SPIKE)
-    time.sleep((SPIKE_SECONDS + 20) / speed + SETTLE)
-    rows = _counts(machine, "shop")
+    machine.control("POST", f"/{name}/clock/speed", speed=speed)
+    time.sleep(after)
+    before = _counts(machine, name)[-1][0]
+    machine.control("POST", f"/{name}/faults", verb="load", target="service/default/storefront", peer=SPIKE)
+    time.sleep((SPIKE_SECONDS + 20) / speed + 2)
+    rows = _counts(machine, name)
     start = next(second for second, requests, _, _ in rows if second > before and requests > 205)
     during = [row for row in rows if start <= row[0] < start + SPIKE_SECONDS]
     assert len(during) == SPIKE_SECONDS
