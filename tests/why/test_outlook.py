@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 from django.test import Client
 
+from core.engine.loop.host import RELIST_EVERY
 from core.dashboard.outlook import outlook_fields
 from core.engine.creation import demo
 from core.faults import act
@@ -155,3 +156,11 @@ def test_an_exercise_that_hides_a_component_gets_no_line():
     inject(world, "kill node/worker-2")
     assert outlook_fields(moment_of(world))
     assert outlook_fields(replace(moment_of(world), hidden={"scheduler": ""})) == {}
+
+
+def test_a_resync_does_not_restart_the_grace_period_of_a_node():
+    world = web_cluster()
+    world.run((-world.now - 25) % RELIST_EVERY)
+    inject(world, "kill node/worker-2")
+    world.run(get(world).json()["due"] - world.now + 1)
+    assert "The node is NotReady" in line(world)

@@ -98,9 +98,12 @@ class NodeLifecycleController(Reconciler):
         self.nodes = self.watch("nodes", self.on_node)
 
     def on_lease(self, event: WatchEvent) -> None:
-        """The kubelet lives. Nothing is enqueued: a node is looked at when its time is over."""
-        if event.key.namespace == NODE_LEASES and event.type != "DELETED":
-            self.heard[event.key.name] = event.time or self._told(event.object["spec"].get("renewTime"))
+        """Record a heartbeat. A resync or a new label is none. The node's timer finds the new time when it fires."""
+        if event.key.namespace != NODE_LEASES or event.type == "DELETED":
+            return
+        renewed = event.object["spec"].get("renewTime")
+        if event.old is None or event.old["spec"].get("renewTime") != renewed:
+            self.heard[event.key.name] = event.time or self._told(renewed)
 
     def _told(self, stamp: str | None) -> float:
         """When a Lease from the initial list counts as heard: never before this controller manager became the leader."""
