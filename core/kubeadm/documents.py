@@ -22,3 +22,14 @@ def load(text: str) -> dict[str, Any]:
     if document is not None and not isinstance(document, dict):
         raise ValueError("json: cannot unmarshal a value that is not a mapping into Go value of type struct")
     return document or {}
+
+
+def load_kind(text: str, kind: str, api_version: str = "") -> dict[str, Any]:
+    """Return the fields of a configuration file of this kind, without `kind` and `apiVersion`. Raises ValueError."""
+    document = dict(load(text))
+    found, version = document.pop("kind", ""), document.pop("apiVersion", "")
+    if not found or not version:
+        raise ValueError(f"Object '{'apiVersion' if found else 'Kind'}' is missing")
+    if found != kind or api_version not in ("", version):
+        raise ValueError(f'no kind "{found}" is registered for version "{version}" in scheme')
+    return document

@@ -83,7 +83,11 @@ def test_flags_act_or_say_that_they_do_not(world):
     (pod,) = world.all("pods", "default")
     assert pod["spec"]["containers"][0]["imagePullPolicy"] == "Always"
     log = log_on_node(world, "kube-apiserver")
-    assert "no effect in the simulator: --authorization-mode, " in log
+    assert "no effect in the simulator: --authorization-mode\n" in log
+    assert "--authorization-mode" in run(
+        world, f"kubectl describe pod -n kube-system kube-apiserver-{NODE} | grep NotSimulated"
+    )
+    assert "cluster-viz" not in log_on_node(world, "etcd")
     assert "admission plugins have no effect in the simulator: PodNodeSelector" in log
 
 

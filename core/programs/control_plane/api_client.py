@@ -16,20 +16,6 @@ from core.programs.dns_messages import is_address
 from core.programs.servers import web
 from core.programs.servers.lifecycle import publish, published, start_running
 
-ACTING = (
-    "kubeconfig",
-    "master",
-    "bind-address",
-    "secure-port",
-    "authentication-kubeconfig",
-    "authorization-kubeconfig",
-)
-FIXED = {
-    "leader-elect": "true",
-    "leader-elect-lease-duration": "15s",
-    "leader-elect-renew-deadline": "10s",
-    "leader-elect-retry-period": "2s",
-}
 IN_CLUSTER = "Neither --kubeconfig nor --master was specified.  Using the inClusterConfig.  This might not work."
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 API_ADDRESSES = frozenset({API_ADDRESS, "127.0.0.1", "localhost", *(address_of(node_name(n)) for n in range(1, 10))})

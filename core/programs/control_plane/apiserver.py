@@ -16,43 +16,23 @@ from core.kube.controlplane import (
     REJECTED_BY_KUBELETS,
     UNAUTHORIZED,
 )
-from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT, SERVICE_RANGE
-from core.kubeadm.config import DNS_DOMAIN
-from core.programs.control_plane import admission, component, credentials, etcd_client
+from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
+from core.programs.control_plane import admission, component, credentials, etcd_client, flag_files
 from core.programs.control_plane.component import HEALTH_PATHS, Condition, StartError
 from core.programs.control_plane.flags import Flags
 from core.programs.control_plane.formats import ERROR, FATAL, INFO, WARNING, klog, structured
 from core.programs.servers import web
-from core.programs.servers.lifecycle import is_running, publish, published, start_running
+from core.programs.servers.lifecycle import is_running, publish, published, report_ignored, start_running
 
 NAME = "kube-apiserver"
 ETCD_DEADLINE = 20  # seconds after the start
 NO_STORAGE = "Error creating leases: error creating storage factory: context deadline exceeded"
-MODES = ("AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node")
 REQUIRED = {
     "etcd-servers": "--etcd-servers must be specified",
     "service-account-issuer": "service-account-issuer is a required flag",
     "service-account-signing-key-file": "--service-account-signing-key-file and --service-account-issuer are required flags",
 }
 FILES = ("service-account-key-file", "requestheader-client-ca-file", "proxy-client-cert-file", "proxy-client-key-file")
-FILES_WITHOUT_EFFECT = (
-    *("admission-control-config-file", "audit-policy-file", "authentication-config", "authorization-config"),
-    *("encryption-provider-config", "kubelet-certificate-authority", "oidc-ca-file", "token-auth-file"),
-)
-ACTING = (
-    *REQUIRED,
-    *FILES,
-    *("bind-address", "secure-port", "client-ca-file", "tls-cert-file", "tls-private-key-file"),
-    *("etcd-cafile", "etcd-certfile", "etcd-keyfile", "kubelet-client-certificate", "kubelet-client-key"),
-    *("enable-admission-plugins", "disable-admission-plugins"),
-)
-FIXED = {
-    "allow-privileged": "true",
-    "authorization-mode": "Node,RBAC",
-    "enable-bootstrap-token-auth": "true",
-    "service-account-issuer": f"https://kubernetes.default.svc.{DNS_DOMAIN}",
-    "service-cluster-ip-range": SERVICE_RANGE,
-}
 TIME_IN_ERROR = re.compile(r"(?<=current time )\S+")
 
 
@@ -85,31 +65,24 @@ def _start(system: System, flags: Flags) -> None:
     for name, message in REQUIRED.items():
         if not flags.get(name):
             raise StartError(message)
-    for mode in flags.items_of("authorization-mode"):
-        if mode not in MODES:
-            raise StartError(f'authorization-mode "{mode}" is not a valid mode')
     plugins = admission.choices(flags.items_of("enable-admission-plugins"), flags.items_of("disable-admission-plugins"))
     component.say(system, "server.go:150", f"Version: {component.version_of(system)}")
     credentials.checked(system, lambda: _check_files(system, flags))
     tls = _read_tls(system, flags)
-    acting = (*(name for name in ACTING if name not in FIXED), *["advertise-address"] * _is_advertised(system, flags))
-    component.report_unused(system, flags, acting, FIXED)
-    if missing := [name for name, is_on in plugins.items() if is_on and name not in admission.SIMULATED]:
-        component.notice(system, f"these admission plugins have no effect in the simulator: {', '.join(missing)}")
+    flag_files.check(system, NAME, flags)
+    component.report_unused(system, NAME, flags, {"advertise-address": system.address})
+    missing = [name for name, is_on in plugins.items() if is_on and name not in admission.SIMULATED]
+    report_ignored(system, "admission plugins", missing)
     component.serve_securely(system, flags, API_SERVER_PORT, "kube-apiserver/connection")
     plugins = {name: is_on for name, is_on in plugins.items() if name in admission.SIMULATED}
     publish(system, tls=tls, admission=plugins, failing="etcd", started=system.time())
     start_running(system)
 
 
-def _is_advertised(system: System, flags: Flags) -> bool:
-    return flags.get("advertise-address") == system.address
-
-
 def _check_files(system: System, flags: Flags) -> None:
     prefix = "failed to parse service-account-issuer-key-file: "
     credentials.require_files(system, flags, ["service-account-signing-key-file"], prefix)
-    credentials.require_files(system, flags, (*FILES, *FILES_WITHOUT_EFFECT))
+    credentials.require_files(system, flags, FILES)
 
 
 def _read_tls(system: System, flags: Flags) -> dict[str, str]:

@@ -1,6 +1,6 @@
 """What the programs of the control plane share: starting, logging, health checks, and declaring that they serve."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, NoReturn
 
 from core.kernel.calls import System
@@ -8,9 +8,10 @@ from core.kernel.errors import HostCallError, SystemCallError
 from core.programs.control_plane import flags as command_line
 from core.programs.control_plane.flags import HELP, VERSION, FlagError, Flags
 from core.programs.control_plane.formats import ERROR, INFO, klog, structured
+from core.programs.control_plane.validation import flag_errors
 from core.programs.http import Request, Response
 from core.programs.servers import web
-from core.programs.servers.lifecycle import address_of, log, port_of, publish, published
+from core.programs.servers.lifecycle import address_of, is_running, log, port_of, publish, published, report_ignored
 
 HEALTH_PATHS = ("/healthz", "/livez", "/readyz")
 READINESS_ONLY = "linearizable_read"  # the check of etcd that /livez does not make
@@ -38,6 +39,7 @@ def read_flags(system: System, program: str) -> Flags:
     """Return the flags of a Kubernetes component, or end the process."""
     try:
         flags = command_line.parse(program, system.argv[1:])
+        errors = [] if is_running(system) else flag_errors(program, flags)
     except FlagError as error:
         log(system, f"Usage:\n  {program} [flags]\n\nError: {error}")
         system.exit(1)
@@ -46,6 +48,8 @@ def read_flags(system: System, program: str) -> Flags:
         system.exit(0)
     if HELP in flags:
         print_help(system, program)
+    if errors:
+        fail(system, errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]")
     return flags
 
 
@@ -78,10 +82,9 @@ def fail(system: System, error: object) -> NoReturn:
     system.exit(1)
 
 
-def report_unused(system: System, flags: Flags, acting: Collection[str], fixed: Mapping[str, str]) -> None:
-    """Log the flags that neither act nor have the value that is `fixed` in the simulator."""
-    if unused := flags.without_effect(acting, fixed):
-        notice(system, f"these flags have no effect in the simulator: {', '.join(unused)}")
+def report_unused(system: System, program: str, flags: Flags, fixed: Mapping[str, str] | None = None) -> None:
+    """Report the flags that have no effect. `fixed` has values that describe the simulator on this node."""
+    report_ignored(system, "flags", flags.without_effect(program, fixed or {}))
 
 
 def listen(system: System, host: str, port: int, handler: str, *, tls: bool) -> None:

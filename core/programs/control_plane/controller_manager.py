@@ -4,9 +4,7 @@ from collections.abc import Sequence
 
 from core.kernel.calls import System
 from core.kube.controlplane import CONTROLLER_MANAGER, DISABLED_LOOPS
-from core.kube.wellknown import SERVICE_RANGE
-from core.kubeadm.config import POD_SUBNET
-from core.programs.control_plane import api_client, component, credentials
+from core.programs.control_plane import api_client, component, credentials, flag_files
 from core.programs.control_plane.component import StartError
 from core.programs.control_plane.flags import Flags
 from core.programs.control_plane.formats import WARNING, structured
@@ -15,13 +13,6 @@ from core.programs.servers.lifecycle import is_running, publish, published
 NAME, PORT = "kube-controller-manager", 10257
 FILES = ("cluster-signing-cert-file", "cluster-signing-key-file", "root-ca-file", "service-account-private-key-file")
 AUTHORITIES = ("client-ca-file", "requestheader-client-ca-file")
-FIXED = api_client.FIXED | {
-    "allocate-node-cidrs": "true",
-    "cluster-cidr": POD_SUBNET,
-    "cluster-name": "kubernetes",
-    "service-cluster-ip-range": SERVICE_RANGE,
-    "use-service-account-credentials": "true",
-}
 CONTROLLERS = {
     # the name without `-controller` → the older name that the flag also accepts, and the simulator's control loop
     "bootstrap-signer": ("bootstrapsigner", "bootstrap-signer"),
@@ -106,7 +97,8 @@ def _start(system: System) -> None:
     api_client.load(system, flags, flags.get("kubeconfig", ""))
     credentials.checked(system, lambda: _check_files(system, flags))
     component.say(system, "controllermanager.go:191", structured("Starting", version=component.version_of(system)))
-    component.report_unused(system, flags, (*api_client.ACTING, *FILES, *AUTHORITIES, "controllers"), FIXED)
+    flag_files.check(system, NAME, flags)
+    component.report_unused(system, NAME, flags)
     component.serve_securely(system, flags, PORT)
     for name in disabled:
         message = structured("Warning: controller is disabled", controller=f"{name}-controller")

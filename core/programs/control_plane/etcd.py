@@ -12,11 +12,12 @@ from core.kernel.errors import HostCallError, SystemCallError
 from core.kernel.sockets import CONNECTION_FD
 from core.kube.controlplane import ETCD
 from core.metrics.exposition import CONTENT_TYPE
-from core.programs.control_plane import component, credentials
+from core.programs.control_plane import component, credentials, flag_files
 from core.programs.control_plane import flags as command_line
 from core.programs.control_plane.component import Condition, StartError
 from core.programs.control_plane.flags import HELP, VERSION, FlagError, Flags
 from core.programs.control_plane.formats import FATAL, INFO, WARNING, zap
+from core.programs.control_plane.validation import flag_errors
 from core.programs.etcdctl.startup import start_member
 from core.programs.http import Request, Response
 from core.programs.servers import web
@@ -24,13 +25,6 @@ from core.programs.servers.lifecycle import is_running, log, publish, published,
 
 HANDSHAKE = "/etcdserverpb.Watch/Watch"
 CLIENT_URLS = "http://localhost:2379"
-ACTING = (
-    *("name", "data-dir", "initial-cluster", "initial-cluster-state", "initial-advertise-peer-urls"),
-    *("advertise-client-urls", "listen-client-urls", "listen-metrics-urls", "listen-peer-urls", "quota-backend-bytes"),
-    *("cert-file", "key-file", "trusted-ca-file", "client-cert-auth"),
-    *("peer-cert-file", "peer-key-file", "peer-trusted-ca-file"),
-)
-FIXED = {"peer-client-cert-auth": "true"}
 
 
 def main(system: System) -> None:
@@ -89,6 +83,7 @@ def _metrics_or_health(system: System, request: Request) -> Response:
 def _read_flags(system: System) -> Flags:
     try:
         flags = command_line.parse(ETCD, system.argv[1:])
+        errors = [] if is_running(system) else flag_errors(ETCD, flags)
     except FlagError as error:
         log(system, f"{error}\nUsage:\n\n  etcd [flags]\n    Start an etcd server.")
         system.exit(2)
@@ -97,13 +92,17 @@ def _read_flags(system: System) -> Flags:
         system.exit(0)
     if HELP in flags:
         component.print_help(system, ETCD)
+    if errors:
+        _say(system, "etcdmain/etcd.go:75", "failed to verify flags", WARNING, error=errors[0])
+        system.exit(1)
     return flags
 
 
 def _start(system: System, flags: Flags) -> None:
     values = {"etcd-version": str(system.spec.application.get("version")), "name": flags.get("name", "default")}
     _say(system, "embed/etcd.go:323", "starting an etcd server", **values, **{"data-dir": flags.get("data-dir", "")})
-    component.report_unused(system, flags, ACTING, FIXED)
+    flag_files.check(system, ETCD, flags)
+    component.report_unused(system, ETCD, flags)
     _read_tls(system, flags)
     for name, default, handler in (
         ("listen-peer-urls", "http://localhost:2380", "component/health"),

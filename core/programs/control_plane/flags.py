@@ -1,16 +1,21 @@
 """Parses the flags of a control plane component, with the error messages of pflag, or of Go's `flag` for etcd."""
 
-import tomllib
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
-from core.kube.go.flags import BOOL, DURATION, INT, STRING, STRINGS, Flag, FlagSet, Syntax
+from core.kube.go.flags import BOOL, Flag, FlagSet, Syntax
 from core.kube.go.flags import FlagError as FlagError
 from core.kube.go.strconv import quote
+from core.kube.settings.go_types import flag_of
+from core.kube.settings.setting import Declarations, read_declarations
 
-KINDS = {"booleans": BOOL, "integers": INT, "durations": DURATION, "lists": STRINGS, "strings": STRING}
-SHORT = {"help": "h", "v": "v"}
+SHARED = {
+    "kube-apiserver": ("kubernetes", "serving"),
+    "kube-controller-manager": ("kubernetes", "serving", "api-client"),
+    "kube-scheduler": ("kubernetes", "serving", "api-client"),
+    "kube-proxy": ("kubernetes",),
+}
 HELP, VERSION = "help", "version"
 ETCD = "etcd"
 
@@ -22,16 +27,29 @@ class Flags(dict[str, str]):
         """Return the items of a comma-separated value."""
         return [item.strip(" ") for item in self.get(name, default).split(",") if item.strip(" ")]
 
-    def without_effect(self, acting: Collection[str], fixed: Mapping[str, str]) -> list[str]:
-        """Return the flags that do not act, and do not have the value that is `fixed` in the simulator."""
-        return [f"--{name}" for name, value in self.items() if name not in acting and fixed.get(name) != value]
+    def without_effect(self, program: str, fixed: Mapping[str, str]) -> list[str]:
+        """Return the flags that the simulator ignores. `fixed` has further values that describe it on this node."""
+        unused = []
+        for name, setting in settings_of(program).items():
+            if name in self:
+                if not setting.is_simulated(self[name]) and fixed.get(name) != self[name]:
+                    unused.append(f"--{name}")
+            elif None not in (setting.fixed, setting.default) and not setting.is_simulated(setting.default):
+                unused.append(f"--{name}={setting.default} (the default)")
+        return unused
+
+
+@cache
+def settings_of(program: str) -> Declarations:
+    """Return the declaration of each flag of a program."""
+    tables = read_declarations(Path(__file__).with_suffix(".toml"))
+    return {name: each for title in (*SHARED.get(program, ()), program) for name, each in tables[title].items()}
 
 
 @cache
 def flags_of(program: str) -> dict[str, Flag]:
-    """Return the declaration of each flag of a program."""
-    kinds = {name: KINDS[group] for group, names in _tables()[program].items() for name in names.split()}
-    return {name: Flag(kind, short=SHORT.get(name, "")) for name, kind in ({HELP: BOOL, VERSION: BOOL} | kinds).items()}
+    """Return how the program reads each of its flags."""
+    return {name: flag_of(setting) for name, setting in settings_of(program).items()}
 
 
 def parse(program: str, arguments: Sequence[str]) -> Flags:
@@ -45,8 +63,3 @@ def parse(program: str, arguments: Sequence[str]) -> Flags:
     if any(parsed.operands):
         raise FlagError(f'"{program}" does not take any arguments, got [{" ".join(map(quote, parsed.operands))}]')
     return Flags(parsed.values)
-
-
-@cache
-def _tables() -> dict[str, dict[str, str]]:
-    return tomllib.loads(Path(__file__).with_name("flags.toml").read_text(encoding="utf-8"))

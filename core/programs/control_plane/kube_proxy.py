@@ -35,7 +35,7 @@ def _start(system: System) -> None:
     config = credentials.checked(system, lambda: _read_config(system, flags))
     component.say(system, "server_linux.go:53", structured("Using iptables proxy"))
     component.say(system, "server.go:527", structured("Version info", version=component.version_of(system)))
-    component.report_unused(system, flags, ("config", "kubeconfig", "proxy-mode"), {"hostname-override": _node(system)})
+    component.report_unused(system, KUBE_PROXY, flags, {"hostname-override": _node(system)})
     if config["mode"] not in ("", "iptables"):
         component.notice(system, f"the mode {config['mode']} is not simulated; kube-proxy writes iptables rules")
     if config["unused"]:

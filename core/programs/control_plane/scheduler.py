@@ -4,7 +4,7 @@ from core.kernel.calls import System
 from core.kernel.encoding import from_text
 from core.kube.controlplane import SCHEDULER
 from core.kubeadm import documents
-from core.programs.control_plane import api_client, component, credentials
+from core.programs.control_plane import api_client, component, credentials, flag_files
 from core.programs.control_plane.component import StartError
 from core.programs.control_plane.formats import structured
 from core.programs.servers.lifecycle import is_running
@@ -33,7 +33,8 @@ def _start(system: System) -> None:
     api_client.load(system, flags, path)
     version = component.version_of(system)
     component.say(system, "server.go:175", structured("Starting Kubernetes Scheduler", version=version))
-    component.report_unused(system, flags, (*api_client.ACTING, "config"), api_client.FIXED)
+    flag_files.check(system, NAME, flags)
+    component.report_unused(system, NAME, flags)
     component.serve_securely(system, flags, PORT)
     api_client.start(system, NAME)
 

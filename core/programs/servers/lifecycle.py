@@ -7,7 +7,7 @@ if not is_running(system):
 signal = next_signal(system)
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any
@@ -17,6 +17,7 @@ from core.kernel.errors import Signal, SystemCallError
 from core.kernel.spec import Spec
 from core.kernel.state import CATCH
 from core.kernel.task import ANY_ADDRESS
+from core.kube.settings.setting import no_effect
 from core.programs.dns_messages import is_address
 
 RUNNING = "running"
@@ -30,6 +31,13 @@ DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
 def is_running(system: System) -> bool:
     """Return whether the server has finished starting."""
     return RUNNING in system.state
+
+
+def report_ignored(system: System, what: str, names: Collection[str]) -> None:
+    """Name the valid settings that have no effect, if there are any, in the log and in a Warning Event of the Pod."""
+    if names:
+        log(system, f"cluster-viz: {no_effect(what, names)}")
+        system.warn(no_effect(what, names))
 
 
 def publish(system: System, **values: Any) -> None:
