@@ -23,10 +23,12 @@ class TimeRecord:
     """
     client_times   the timestamps that clients wrote; an entry applies as long as its field has the stored value
     tainted        `key=value` of a Node's NoExecute taint → when it was added, if its `timeAdded` says otherwise
+    verified       the webhooks whose `clientConfig` was written since the API server verifies certificates
     """
 
     client_times: ClientTimes = field(default_factory=dict)
     tainted: dict[str, str] = field(default_factory=dict)
+    verified: tuple[str, ...] = ()
 
 
 def record_of(obj: Obj) -> TimeRecord:
@@ -37,15 +39,19 @@ def record_of(obj: Obj) -> TimeRecord:
         found = orjson.loads(obj["metadata"][FIELD])
         times = {path: (stored, written) for path, (stored, written) in found["client_times"].items()}
         stamps = [*found["tainted"].values(), *(written for _, written in times.values())]
-        return TimeRecord(times, found["tainted"]) if all(map(is_timestamp, stamps)) else TimeRecord()
+        record = TimeRecord(times, found["tainted"], tuple(found.get("verified", ())))
+        return record if all(map(is_timestamp, stamps)) else TimeRecord()
     except (ValueError, TypeError, KeyError, AttributeError):
         return TimeRecord()
 
 
 def set_record(obj: Obj, record: TimeRecord) -> None:
     """Replace the record of `obj`, in place."""
-    if record.client_times or record.tainted:
-        obj["metadata"][FIELD] = orjson.dumps(record, option=orjson.OPT_SORT_KEYS).decode()
+    if record.client_times or record.tainted or record.verified:
+        fields: Obj = {"client_times": record.client_times, "tainted": record.tainted}
+        if record.verified:
+            fields["verified"] = record.verified
+        obj["metadata"][FIELD] = orjson.dumps(fields, option=orjson.OPT_SORT_KEYS).decode()
     else:
         obj["metadata"].pop(FIELD, None)
 

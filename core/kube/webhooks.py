@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from core.kube.objects import Obj
 from core.kube.resources import ADMISSION
 
 MUTATING_WEBHOOKS = f"mutatingwebhookconfigurations.{ADMISSION}"
@@ -16,12 +17,23 @@ class Post(NamedTuple):
 
     service   `namespace/name`; empty if the configuration gives a URL
     timeout   virtual seconds
+    ca_bundle base64, as in a `clientConfig`; None if the certificate is not verified
     """
 
     url: str
     service: str
     timeout: int
     body: str
+    ca_bundle: str | None = None
+
+
+def post_to(client_config: Obj, timeout: int, body: str) -> Post:
+    """Return the request for the server that a `clientConfig` names and trusts."""
+    url, key = client_config.get("url"), ""
+    if service := client_config.get("service"):
+        url = f"https://{service['name']}.{service['namespace']}.svc:{service.get('port', 443)}{service.get('path') or '/'}"
+        key = f"{service['namespace']}/{service['name']}"
+    return Post(f"{url}?timeout={timeout}s", key, timeout, body, client_config.get("caBundle") or "")
 
 
 class Outcome(NamedTuple):

@@ -17,6 +17,7 @@ from cryptography import x509
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.asymmetric.types import PublicKeyTypes
 from cryptography.hazmat.primitives.serialization import (
     Encoding,
     NoEncryption,
@@ -39,6 +40,7 @@ USAGES: dict[Usage, x509.ObjectIdentifier] = {
 }
 CERTIFICATE_BLOCK = re.compile(r"-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]*-----END CERTIFICATE-----")
 KEY_BLOCK = re.compile(r"-----BEGIN (?:EC )?PRIVATE KEY-----[A-Za-z0-9+/=\s]{1,600}-----END (?:EC )?PRIVATE KEY-----")
+CHAIN_MAX = 4  # intermediate certificates that a peer may send
 PEM_MAX = 1 << 14  # characters of a file that are searched for certificates and keys
 MALFORMED = (
     ValueError,
@@ -148,7 +150,7 @@ def check_pair(certificate: str, key: str) -> Certificate:
             " PEM inputs may have been switched"
         )
     parsed = parse(certificate)
-    if parse_key(key).public_key() != parsed.x509.public_key():
+    if _public_key_of(key) != parsed.x509.public_key():
         raise PkiError("tls: private key does not match public key")
     return parsed
 
@@ -159,10 +161,8 @@ def verify(pem: str, authorities: str, now: float, usage: Usage | None = None, h
     check_dates(certificate, now)
     if host:
         _check_host(certificate, host)
-    issuer = issuer_of(certificate, parse_all(authorities) if authorities else [])
-    if issuer is None:
-        raise PkiError(UNKNOWN_AUTHORITY)
-    check_dates(issuer, now)
+    for issuer in _chain(parse_all(pem), parse_all(authorities) if authorities else []):
+        check_dates(issuer, now)
     if usage and certificate.profile.usages and usage not in certificate.profile.usages:
         raise PkiError("x509: certificate specifies an incompatible key usage")
     return certificate
@@ -197,10 +197,34 @@ def is_address(host: str) -> bool:
     return True
 
 
+def _chain(sent: list[Certificate], roots: list[Certificate]) -> list[Certificate]:
+    """Return the path from the first certificate, through the others, to one of `roots`. Raises PkiError."""
+    chain = sent[:1]
+    while chain[-1] not in roots:
+        intermediates = [each for each in sent[: CHAIN_MAX + 1] if each not in chain]
+        if (issuer := issuer_of(chain[-1], roots + intermediates)) is None:
+            raise PkiError(UNKNOWN_AUTHORITY)
+        chain.append(issuer)
+    return chain
+
+
+def _public_key_of(pem: str) -> PublicKeyTypes:
+    """Accept a key of any algorithm. It never signs anything, so the slow validation of RSA keys is skipped."""
+    try:
+        return parse_key(pem).public_key()
+    except PkiError as error:
+        try:
+            return load_pem_private_key(pem[:PEM_MAX].encode(), None, unsafe_skip_rsa_key_validation=True).public_key()
+        except MALFORMED:
+            raise error from None
+
+
 def _check_host(certificate: Certificate, host: str) -> None:
     valid = [each for each in certificate.profile.hosts if is_address(each) == is_address(host)]
-    if host in valid:
+    if {host.lower(), f"*.{host.lower().partition('.')[2]}"} & {each.lower() for each in valid}:
         return
+    if not certificate.profile.hosts and certificate.profile.common_name == host and not is_address(host):
+        raise PkiError("x509: certificate relies on legacy Common Name field, use SANs instead")
     if valid:
         raise PkiError(f"x509: certificate is valid for {', '.join(valid)}, not {host}")
     if is_address(host):

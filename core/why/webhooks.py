@@ -11,6 +11,7 @@ from core.why.subjects import address_of
 from core.why.view import View
 
 FAILED = re.compile(CALL_FAILED.format(webhook='([^"]+)', why=""))
+UNTRUSTED = re.compile("failed to verify certificate|unable to load root certificates")
 
 
 def failing_webhook(view: View, message: str) -> tuple[tuple[Clause, ...], str]:
@@ -21,7 +22,10 @@ def failing_webhook(view: View, message: str) -> tuple[tuple[Clause, ...], str]:
         for configuration in view.objects.all(resource):
             for webhook in configuration.get("webhooks") or ():
                 if webhook["name"] == found[1] and webhook.get("failurePolicy") != "Ignore":
-                    return (_clause(resource, configuration, found[1]),), _service_of(webhook)
+                    clause = _clause(resource, configuration, found[1])
+                    if UNTRUSTED.search(message):
+                        return (clause, _untrusted(resource, configuration)), ""
+                    return (clause,), _service_of(webhook)
     return (), ""
 
 
@@ -40,6 +44,11 @@ def _clause(resource: str, configuration: Obj, webhook: str) -> Clause:
         kind=configuration["kind"],
         name=configuration["metadata"]["name"],
     )
+    return fails(text, address_of(resource, key_of(configuration)), "webhooks")
+
+
+def _untrusted(resource: str, configuration: Obj) -> Clause:
+    text = tr("The API server cannot verify the server's certificate with the webhook's caBundle")
     return fails(text, address_of(resource, key_of(configuration)), "webhooks")
 
 

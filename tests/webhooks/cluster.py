@@ -1,5 +1,6 @@
 """A cluster with a webhook server in the namespace `hooks`, and builders for configurations."""
 
+import base64
 from typing import Any
 
 from core.apiserver.section.batcher import Batcher
@@ -7,8 +8,10 @@ from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import ADMIN, Request
 from core.kube.webhooks import VALIDATING_WEBHOOKS
+from core.kubeadm import pki
 from tests.world import World, played_once
 
+CA_BUNDLE = base64.b64encode(pki.new_authority("any", "", 0).certificate.encode()).decode()
 AGNHOST = {"image": "registry.k8s.io/e2e-test-images/agnhost:2.53", "args": ["webhook", "--port=8443"]}
 
 
@@ -20,10 +23,10 @@ def with_server(layout: str = "managed") -> World:
     return world
 
 
-def serve(world: World, name: str, container: Obj) -> None:
+def serve(world: World, name: str, container: Obj, **pod: Any) -> None:
     """Run a Deployment that listens on port 8443, behind a Service with port 443."""
     metadata, labels = {"namespace": "hooks", "name": name}, {"app": name}
-    spec = {"containers": [{"name": "server", **container}], "terminationGracePeriodSeconds": 1}
+    spec = {"containers": [{"name": "server", **container}], "terminationGracePeriodSeconds": 1, **pod}
     template = {"metadata": {"labels": labels}, "spec": spec}
     workload = {"selector": {"matchLabels": labels}, "template": template}
     world.create("deployments.apps", {"metadata": metadata, "spec": workload})
@@ -39,7 +42,7 @@ def hook(path: str, name: str = "a", resource: str = "configmaps", service: str 
         "admissionReviewVersions": ["v1"],
         "sideEffects": "None",
         "rules": [rule],
-        "clientConfig": {"service": {"namespace": "hooks", "name": service, "path": path}},
+        "clientConfig": {"service": {"namespace": "hooks", "name": service, "path": path}, "caBundle": CA_BUNDLE},
         **more,
     }
 

@@ -79,9 +79,8 @@ def test_a_denial_has_the_status_of_the_response(status, ending, code):
     assert (error.message, error.code) == (f'admission webhook "a" denied the request{ending}', code)
 
 
-@pytest.mark.parametrize("client", [{"url": "https://a"}, {"url": "https://a", "caBundle": "YQ=="}])
-def test_a_configuration_gets_a_warning_that_tls_is_simulated(client):
-    (warning,) = effectless.said(VALIDATING_WEBHOOKS, {"webhooks": [hook("", clientConfig=client)]}, None)
+def test_a_configuration_gets_a_warning_that_tls_is_simulated():
+    (warning,) = effectless.said(VALIDATING_WEBHOOKS, {"webhooks": [hook("")]}, None)
     assert "TLS is simulated" in warning
 
 

@@ -28,8 +28,7 @@ class Silent(NamedTuple):
 
 
 NO_CONTROLLER = noted("no controller in this cluster acts on it")
-NO_TLS = noted("TLS is simulated, so no certificate is verified and a webhook may speak plain HTTP")
-NO_CA_BUNDLE = noted("TLS is simulated: a real API server would need a caBundle to trust this webhook's certificate")
+SIMULATED_TLS = noted("TLS is simulated: a webhook server that loads no certificate matches every valid caBundle")
 NO_CONNECT = noted("exec, attach, port-forward and proxy requests do not pass admission")
 NO_FILES = noted("the contents of this volume type are not simulated")
 NO_MOUNTS = noted("simulated containers do not create mounts")
@@ -111,7 +110,6 @@ OTHERS = (
     Silent("services", ("spec", "trafficDistribution"), noted("topology-aware routing is not simulated")),
     Silent("jobs.batch", ("spec", "scheduling"), noted("gang scheduling is not simulated")),
     Silent("cronjobs.batch", ("spec", "jobTemplate", "spec", "scheduling"), noted("gang scheduling is not simulated")),
-    *(Silent(resource, ("webhooks", "*", "clientConfig", "caBundle"), NO_TLS) for resource in WEBHOOK_CONFIGURATIONS),
     Silent("nodes", ("spec", "configSource"), noted("kubelet configuration is not simulated")),
     Silent("nodes", ("spec", "podPreemptionPolicy"), NO_CONTROLLER),
 )
@@ -151,13 +149,13 @@ def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
             sentences.append(FIELD.format(path=shown(row.path), why=row.why))
     if resource.endswith(ADMISSION) and _matches_connect(new) and not _matches_connect(old):
         sentences.append(FIELD.format(path="the operation CONNECT", why=NO_CONNECT))
-    if resource in WEBHOOK_CONFIGURATIONS and _lacks_ca_bundle(new) and not _lacks_ca_bundle(old):
-        sentences.append(NO_CA_BUNDLE)
+    if resource in WEBHOOK_CONFIGURATIONS and _has_ca_bundle(new) and not _has_ca_bundle(old):
+        sentences.append(SIMULATED_TLS)
     return sentences
 
 
-def _lacks_ca_bundle(configuration: Obj | None) -> bool:
-    return any("caBundle" not in client for client in _found(configuration, ("webhooks", "*", "clientConfig")))
+def _has_ca_bundle(configuration: Obj | None) -> bool:
+    return any("caBundle" in client for client in _found(configuration, ("webhooks", "*", "clientConfig")))
 
 
 def _matches_connect(obj: Obj | None) -> bool:

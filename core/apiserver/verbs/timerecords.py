@@ -10,6 +10,7 @@ from core.kube.resources import Resource
 from core.kube.taints import no_execute_taints, taint_name
 from core.kube.timerecord import record_of, set_record
 from core.kube.times import micro_timestamp, timestamp
+from core.kube.webhooks import WEBHOOK_CONFIGURATIONS
 
 
 def update_record(row: Resource, request: Request, old: Obj | None, new: Obj, now: float) -> None:
@@ -18,6 +19,18 @@ def update_record(row: Resource, request: Request, old: Obj | None, new: Obj, no
         _record_client_times(row, request.client_times, new)
     if row.name == "nodes":
         _record_taints(old, new, now)
+    elif row.name in WEBHOOK_CONFIGURATIONS:
+        _record_verified(old, new)
+
+
+def _record_verified(old: Obj | None, new: Obj) -> None:
+    """A webhook that an earlier release stored needs no `caBundle` until its `clientConfig` changes."""
+    record = record_of(new)
+    before = {each["name"]: each.get("clientConfig") for each in (old or {}).get("webhooks") or ()}
+    after = {each.get("name", ""): each.get("clientConfig") for each in new.get("webhooks") or ()}
+    verified = tuple(name for name in after if name in record.verified or after[name] != before.get(name))
+    if verified != record.verified:
+        set_record(new, replace(record, verified=verified))
 
 
 def _record_client_times(row: Resource, sent: Mapping[str, tuple[str, str]], new: Obj) -> None:

@@ -1,6 +1,7 @@
 """One HTTP exchange between the API server and a webhook's Pod, on a connection of the simulated kernel.
 
-TLS is only a mark on the connection. It is set if the server listens for TLS, and no certificate is verified.
+TLS is only a mark on the connection. It is set if the server listens for TLS. In place of a handshake, the API server
+verifies the certificate that the server's process has loaded.
 """
 
 from urllib.parse import urlsplit
@@ -13,12 +14,17 @@ from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.interfaces import TCP, Route
 from core.kernel.scheduler import Kernel
+from core.kernel.state import Listener
+from core.kernel.task import Task
 from core.kube.errors import MALFORMED_RESPONSE
 from core.kube.webhooks import DEADLINE_EXCEEDED, Outcome, Post
+from core.kubeadm import ca_bundle
 from core.programs import http
+from core.programs.servers import certificates
 
 RESPONSE_MAX = 3 << 20  # bytes
 TOO_LARGE = f"cluster-viz: a webhook's response can have {RESPONSE_MAX >> 20} MiB"
+STAND_IN = "stand-in/connection"
 HEADERS = (
     ("User-Agent", "kube-apiserver-admission"),
     ("Accept", "application/json, */*"),
@@ -35,6 +41,9 @@ class WebhookConnection:
         self._deadline = self._opened + post.timeout * SECOND
         self._stream: outside.Stream | None = None  # stays None if the packets are dropped
         self._received = self._error = ""
+        if ca_bundle.is_malformed(post.ca_bundle or ""):
+            self._error = ca_bundle.NOT_PEM
+            return
         try:
             address, route = find_route(network, post, kernel.outside.random())
             self._connect(route, now)
@@ -85,10 +94,25 @@ class WebhookConnection:
             kernel.enter(pod, now)
             found = sockets.find_listener(kernel, pod, TCP, route.address, route.port)
             tls = tls if found is not None and found[1].tls else None
+            if found is not None and route.error is None:
+                self._error = _trust_error(self._post, *found, now)
+        elif route.error is None and self._post.ca_bundle is not None:  # a built-in server
+            self._error = ca_bundle.trust_error(self._post.ca_bundle, "", url.hostname or "", now)
+        if self._error:
+            return
         self._stream = outside.connect(kernel, route, tls=tls)
         target, host = from_text(f"{url.path or '/'}?{url.query}"), from_text(url.netloc)
         request = http.Request("POST", target, (("Host", host), *HEADERS), from_text(self._post.body))
         self._stream.write(request.encode())
+
+
+def _trust_error(post: Post, task: Task, listener: Listener, now: float) -> str:
+    """A stand-in fails the call in any case, and its response names the simulator as the reason."""
+    if post.ca_bundle is None or listener.handler == STAND_IN:
+        return ""
+    host = urlsplit(post.url).hostname or ""
+    certificate = certificates.presented(task.processes[listener.pid].state, listener.port, host)
+    return ca_bundle.trust_error(post.ca_bundle, certificate, host, now)
 
 
 def _parse(data: str, seconds: float, *, at_end: bool) -> Outcome | None:

@@ -13,7 +13,8 @@ import orjson
 from core.apimachinery.decode import JSON_ENDS
 from core.kube.errors import ApiError, MethodNotAllowed, NotFound
 from core.kube.objects import Obj
-from core.kube.webhooks import Outcome, Post
+from core.kube.webhooks import Outcome, Post, post_to
+from core.kubeadm.ca_bundle import NOT_PEM
 
 GROUP, KIND, VERSIONS = "admission.k8s.io", "AdmissionReview", ("v1", "v1beta1")
 TEXT_MAX = 2048  # characters of an error page that a message repeats
@@ -75,16 +76,13 @@ def uid_of(*identity: Any) -> str:
 def post_for(webhook: Obj, request: Obj, uid: str) -> Post:
     """Return what to send to a webhook for an AdmissionRequest."""
     review = {"kind": KIND, "apiVersion": _version(webhook), "request": {"uid": uid, **request}}
-    client, timeout = webhook["clientConfig"], webhook.get("timeoutSeconds") or 10
-    url, key = client.get("url"), ""
-    if service := client.get("service"):
-        url = f"https://{service['name']}.{service['namespace']}.svc:{service.get('port', 443)}{service.get('path') or '/'}"
-        key = f"{service['namespace']}/{service['name']}"
-    return Post(f"{url}?timeout={timeout}s", key, timeout, orjson.dumps(review).decode())
+    return post_to(webhook["clientConfig"], webhook.get("timeoutSeconds") or 10, orjson.dumps(review).decode())
 
 
 def response_of(webhook: Obj, post: Post, uid: str, outcome: Outcome, *, may_patch: bool) -> Response:
     """Check what a call came to. Raises CallFailed."""
+    if outcome.error == NOT_PEM:
+        raise CallFailed(f"could not get REST client: {NOT_PEM}")
     if outcome.error:
         raise CallFailed(f'failed to call webhook: Post "{post.url}": {outcome.error}')
     try:

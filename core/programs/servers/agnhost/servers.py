@@ -9,7 +9,7 @@ from core.kernel.encoding import to_bytes
 from core.kernel.errors import Signal
 from core.kernel.interfaces import TCP, UDP
 from core.kube.go.flags import Syntax
-from core.programs.servers import golang, standin, web
+from core.programs.servers import certificates, golang, standin, web
 from core.programs.servers.lifecycle import is_running, next_signal, port_of, publish, published, start_running
 
 FLAGS: dict[str, golang.Flags] = {
@@ -76,8 +76,7 @@ def _start(system: System, name: str, flags: golang.Flags) -> None:
         for kind, port in (found.groups() for found in map(SERVED_PORT.fullmatch, system.env) if found):
             golang.listen(system, port, *((RAW, UDP) if kind == "UDP_" else (HTTP, TCP)), tls=kind == "TLS_")
     elif name == "webhook":
-        golang.listen(system, flags["port"], HTTP, tls=True)
-        golang.say(system, "cluster-viz: TLS is simulated, so this server reads no certificate or key")
+        _listen_with_tls(system, flags)
     else:
         for port in [flags[each] for each in ("port", "http-port") if each in flags] or [8080]:
             golang.listen(system, port, HTTP)
@@ -91,6 +90,14 @@ def _start(system: System, name: str, flags: golang.Flags) -> None:
     if flags.get("replicaof"):
         _register(system, flags)
     start_running(system, (Signal.TERM, Signal.INT, Signal.USR1))
+
+
+def _listen_with_tls(system: System, flags: golang.Flags) -> None:
+    if not flags["tls-cert-file"]:
+        golang.say(system, "cluster-viz: without --tls-cert-file, this server matches every valid caBundle")
+    elif error := certificates.load_key_pair(system, flags["tls-cert-file"], flags["tls-private-key-file"]):
+        golang.fatal(system, error)
+    golang.listen(system, flags["port"], HTTP, tls=True)
 
 
 def _register(system: System, flags: golang.Flags) -> None:

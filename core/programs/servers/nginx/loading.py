@@ -3,8 +3,10 @@
 The result is JSON, which the server keeps until it reloads. A file that equals the image's is kept as None.
 """
 
+from contextlib import suppress
 from fnmatch import fnmatchcase
 from functools import partial
+from itertools import islice
 from posixpath import dirname, join
 from typing import Any
 
@@ -15,9 +17,11 @@ from core.kernel.state import DEVICE, LOG
 from core.programs.accounts import read_accounts
 from core.programs.patterns import PERL, PatternError, compile_pattern
 from core.programs.resolver import resolve
+from core.programs.servers.certificates import chain_in
 from core.programs.servers.nginx.config import Config, Sources, build, include_path
 from core.programs.servers.nginx.syntax import ConfigError, parse, walk
 
+CERTIFICATES_MAX = 8
 Loaded = dict[str, Any]
 
 PREFIX, DEFAULT_PID = "/etc/nginx", "/run/nginx.pid"
@@ -85,6 +89,21 @@ def check(system: System, loaded: Loaded, config: Config) -> Loaded:
         if not addresses[host]:
             raise ConfigError(f'host not found in upstream "{word}"', directive)
     return {"addresses": addresses}
+
+
+def certificates(system: System, loaded: Loaded, config: Config) -> dict[str, str]:
+    """Return the certificate of each TLS port's default server, and of each server name that has another one."""
+    paths: dict[str, str] = {}
+    for (_, port), socket in config.sockets.items():
+        for server in socket.servers if socket.is_tls else ():
+            path = server.value("ssl_certificate")
+            if paths.setdefault(str(port), path) != path:
+                paths |= {f"{port} {name}": path for each in server.inherited("server_name") for name in each.args}
+    chains = {}
+    for key, path in islice(paths.items(), CERTIFICATES_MAX):
+        with suppress(SystemCallError):  # the path has a variable
+            chains[key] = chain_in(system.read_file(include_path(loaded["main"], path)))
+    return chains
 
 
 def prepare(system: System, config: Config) -> Loaded:

@@ -6,13 +6,13 @@ from posixpath import join
 from core.kernel.calls import System
 from core.kernel.errors import Signal, SystemCallError
 from core.programs.options import Options, parse
+from core.programs.servers import certificates
 from core.programs.servers.lifecycle import (
     format_time,
     is_running,
     log,
     next_signal,
     number_of,
-    publish,
     published,
     start_running,
 )
@@ -117,7 +117,7 @@ def _load(system: System, path: str, command_line: str) -> tuple[Loaded, Config]
 
 
 def _start(system: System, loaded: Loaded, config: Config) -> int | None:
-    publish(system, loaded=loaded)
+    system.update(lambda: _activate(system, loaded, config))
     for attempt in range(BIND_ATTEMPTS + 1):
         if attempt == BIND_ATTEMPTS:
             raise ConfigError("still could not bind()")
@@ -141,6 +141,13 @@ def _start(system: System, loaded: Loaded, config: Config) -> int | None:
     system.set_title(f"nginx: master process {' '.join(system.argv)}")
     start_running(system, CAUGHT)
     return None
+
+
+def _activate(system: System, loaded: Loaded, config: Config) -> None:
+    system.server["loaded"] = loaded
+    system.server.pop(certificates.STATE_KEY, None)
+    if chains := loading.certificates(system, loaded, config):
+        system.server[certificates.STATE_KEY] = chains
 
 
 def _addresses(config: Config) -> dict[tuple[str, int], bool]:
@@ -178,7 +185,7 @@ def _reload(system: System) -> None:
             system.stop_listening()
             _bind(system, old)
         else:
-            system.server["loaded"] = loaded
+            _activate(system, loaded, config)
         return problem
 
     if problem := system.update(switch):

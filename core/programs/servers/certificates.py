@@ -1,0 +1,39 @@
+"""The certificates that a server has loaded, and presents to the API server."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from core.kernel.calls import System
+from core.kubeadm import pki
+from core.programs.control_plane import credentials
+from core.programs.control_plane.component import StartError
+from core.programs.servers.lifecycle import publish
+
+STATE_KEY = "certificates"
+"""In a server's state: `PORT NAME`, `PORT` or an empty string, for every port → a chain in PEM."""
+
+
+def load_key_pair(system: System, certificate_path: str, key_path: str) -> str:
+    """Present a certificate on every port of this process. Return the error of `tls.LoadX509KeyPair`, if any."""
+
+    def load() -> str:
+        pem = credentials.read(system, certificate_path)
+        pki.check_pair(pem, credentials.read(system, key_path))
+        return chain_in(pem)
+
+    try:
+        publish(system, **{STATE_KEY: {"": credentials.checked(system, load)}})
+    except StartError as error:
+        return str(error)
+    return ""
+
+
+def chain_in(text: str) -> str:
+    """Return the certificates of a file, without a private key that it may also hold."""
+    return "\n".join(pki.CERTIFICATE_BLOCK.findall(text[: pki.PEM_MAX]))
+
+
+def presented(state: Mapping[str, Any], port: int, server_name: str) -> str:
+    """Return the chain that a server presents, or an empty string if it has loaded none."""
+    chains = state.get(STATE_KEY) or {}
+    return str(chains.get(f"{port} {server_name}") or chains.get(str(port)) or chains.get("", ""))
