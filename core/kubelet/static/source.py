@@ -85,13 +85,17 @@ class StaticPods:
                 yield path, file
 
     def _add(self, path: str, file: Inode) -> str:
-        """Add a file's Pod, or return the log line that says why not. Of two Pods with one name, the first counts."""
+        """Add a file's Pod, or return the log line that says why not. Of two Pods with one name, the last counts."""
         try:
             pod = read_manifest(path, file, self.files.node)
         except BadManifest as error:
             return _unprocessed(path, str(error))
-        if self.wanted.setdefault(key := str(key_of(pod)), pod) is not pod:
-            return klog("I", "config.go:383", "Pod failed validation due to duplicate pod name, ignoring", pod=key)
+        key = str(key_of(pod))
+        replaced = self.wanted.get(key)
+        self.wanted[key] = pod
+        if replaced is not None:
+            message = "cluster-viz: this file replaces an earlier manifest of the same Pod"
+            return klog("W", "file.go:133", message, path=path, pod=key)
         return ""
 
 
