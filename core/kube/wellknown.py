@@ -46,3 +46,5 @@ IS_DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 
 API_SERVER_ADDRESS, API_SERVER_PORT = "10.0.0.10", 6443
 """The endpoint of the Service `kubernetes`."""
+
+NODE_RESOLV_CONF = "nameserver 172.18.0.1\n"  # the gateway of the nodes' network

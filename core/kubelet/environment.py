@@ -15,6 +15,7 @@ from core.kube.quantities import count
 from core.kubelet.eviction.thresholds import allocatable
 from core.runtime.machine import capacity
 from core.runtime.service_links import service_variables
+from core.runtime.systemd.records import DEFAULT_SETTINGS, Settings
 
 Find = Callable[[str, str], Obj | None]  # (resource, name) → the object in the pod's namespace
 
@@ -32,7 +33,13 @@ def given_variables(host: str, links: str) -> Mapping[str, str]:
 
 
 def own_variables(
-    pod: Obj, container: Obj, find: Find, given: Mapping[str, str], ip: str, host_ip: str
+    pod: Obj,
+    container: Obj,
+    find: Find,
+    given: Mapping[str, str],
+    ip: str,
+    host_ip: str,
+    settings: Settings = DEFAULT_SETTINGS,
 ) -> dict[str, str]:
     """The variables of `env` and `envFrom`, which can refer to the `given` ones. Raises ConfigError."""
     result: dict[str, str] = {}
@@ -43,7 +50,7 @@ def own_variables(
                 result |= {source.get("prefix", "") + name: value for name, value in values.items()}
     for variable in container.get("env") or ():
         if "valueFrom" in variable:
-            value = _value_from(variable["valueFrom"], pod, container, find, ip, host_ip)
+            value = _value_from(variable["valueFrom"], pod, container, find, ip, host_ip, settings)
             if value is None:
                 continue
         else:
@@ -82,11 +89,13 @@ def hostname(pod: Obj) -> str:
     return str(pod["spec"].get("hostname") or pod["metadata"]["name"])[:63]
 
 
-def _value_from(source: Obj, pod: Obj, container: Obj, find: Find, ip: str, host_ip: str) -> str | None:
+def _value_from(
+    source: Obj, pod: Obj, container: Obj, find: Find, ip: str, host_ip: str, settings: Settings
+) -> str | None:
     if "fieldRef" in source:
         return field_value(pod, source["fieldRef"]["fieldPath"], ip, host_ip)
     if "resourceFieldRef" in source:
-        return resource_value(pod, container, source["resourceFieldRef"])
+        return resource_value(pod, container, source["resourceFieldRef"], settings)
     for kind, resource, noun in (("configMapKeyRef", "configmaps", "ConfigMap"), ("secretKeyRef", "secrets", "Secret")):
         if kind in source:
             reference = source[kind]
@@ -123,7 +132,7 @@ def field_value(pod: Obj, path: str, ip: str, host_ip: str) -> str:
     )
 
 
-def resource_value(pod: Obj, container: Obj, reference: Obj) -> str:
+def resource_value(pod: Obj, container: Obj, reference: Obj, settings: Settings = DEFAULT_SETTINGS) -> str:
     """A request or limit of `container`, or of the container that `reference` names, in the units of its divisor.
 
     An unset limit is the pod's limit, or else the node's allocatable amount. Raises ConfigError.
@@ -135,7 +144,7 @@ def resource_value(pod: Obj, container: Obj, reference: Obj) -> str:
     kind, _, name = reference["resource"].partition(".")
     sources = [(container.get("resources") or {}).get(kind) or {}]
     if kind == "limits":
-        sources += [(pod["spec"].get("resources") or {}).get(kind) or {}, allocatable(capacity(node_of(pod)))]
+        sources += [(pod["spec"].get("resources") or {}).get(kind) or {}, allocatable(capacity(node_of(pod)), settings)]
     amount = next(filter(None, (count(name, str(source.get(name, "0"))) for source in sources)), 0)
     divisor = count(name, str(reference.get("divisor") or "0")) or (1000 if name == "cpu" else 1)
     return str(-(-amount // divisor))

@@ -156,6 +156,8 @@ class NodeHeartbeat(Reconciler):
         """Say that the kubelet starts; what it found on a new node, or that the node was rebooted since it was `known`."""
         self.announced = True
         self._say("Starting")
+        for notice in self.disk.settings.notices:
+            self.events.warning(self.reference, "NotSimulated", notice)
         boot = node_info(self.node, self.disk.boot)["bootID"]
         before = ((known.get("status") or {}).get("nodeInfo") or {}).get("bootID")
         if not before:

@@ -19,7 +19,7 @@ from core.kube.storage import DISK_DRIVER
 from core.kube.taints import NO_SCHEDULE, UNINITIALIZED
 from core.kube.times import timestamp
 from core.kube.wellknown import BETA_ARCH, BETA_OS, HOSTNAME, NODE_LEASES, OS
-from core.kubelet.eviction.thresholds import allocatable
+from core.kubelet.eviction.thresholds import EVERY, allocatable
 from core.runtime.disk import Disk
 from core.runtime.machine import capacity
 from core.runtime.records import Pressures
@@ -57,7 +57,6 @@ PRESSED = {
     "DiskPressure": ("KubeletHasDiskPressure", "kubelet has disk pressure", "NodeHasDiskPressure"),
     "PIDPressure": ("KubeletHasInsufficientPID", "kubelet has insufficient PID available", "NodeHasInsufficientPID"),
 }
-TRANSITION = 300.0  # seconds for which a pressure is reported after it was seen last; evictionPressureTransitionPeriod
 READY = ("KubeletReady", "kubelet is posting ready status")
 NETWORK_DOWN = (
     "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady "
@@ -156,7 +155,7 @@ def node_status(name: str, disk: Disk, old: Obj, now: float, *, ready: bool) -> 
     return {
         "addresses": old.get("addresses") or [{"type": "Hostname", "address": name}],
         "capacity": has,
-        "allocatable": allocatable(has),
+        "allocatable": allocatable(has, disk.settings),
         "conditions": list(told.values()),
         "daemonEndpoints": {"kubeletEndpoint": {"Port": 10250}},
         "nodeInfo": node_info(name, disk.boot, disk.settings.version),
@@ -173,7 +172,8 @@ def node_capacity(disk: Disk) -> dict[str, str]:
 def pressures_of(disk: Disk, now: float) -> list[str]:
     """The conditions that hold: what the eviction manager saw lately."""
     noted = disk.note(Pressures)
-    return [kind for kind, at in noted.seen.items() if now - at < TRANSITION] if noted else []
+    lasts = max(disk.settings.pressure_transition, EVERY + 1)  # at least until the eviction manager looks again
+    return [kind for kind, at in noted.seen.items() if now - at < lasts] if noted else []
 
 
 def node_info(name: str, boot: int, version: str = VERSION) -> dict[str, str]:

@@ -36,7 +36,7 @@ from core.kubelet.pod.perform import Performer
 from core.kubelet.pod.plan import has_work, plan
 from core.kubelet.pod.rules.end import end_of
 from core.kubelet.pod.status import pod_status, rejected_status
-from core.kubelet.pod_network import check_cni, missing_network
+from core.kubelet.pod_network import check_cni, check_resolv_conf, missing_network, needs_sandbox
 from core.kubelet.static.mirror import MirrorPods
 from core.kubelet.static.source import StaticPods
 from core.kubelet.volumemanager import VolumeManager
@@ -85,7 +85,7 @@ class PodWorkers(Reconciler):
         super().__init__(context)
         self.disk = context.disk
         self.runtime = Runtime(self.disk, context.profile, self._note, context.volumes, context.tasks)
-        self.allocatable = allocatable(node_capacity(self.disk))
+        self.allocatable = allocatable(node_capacity(self.disk), self.disk.settings)
         self.occupancy = Occupancy()
         self.volumes = VolumeManager(self.node, self.client, self.events, self.informers)
         self.causes: dict[str, int] = {}  # by Pod, the last revision that another component wrote
@@ -217,7 +217,8 @@ class PodWorkers(Reconciler):
         """Take up changes of the static Pods' manifests and of the CNI configuration."""
         wait = self.static.settles_in(self.now) if self.phase is Phase.RUNNING else 0.0
         changed = [] if wait else self.static.scan(self.now)
-        if check_cni(self.disk, self.files, self.now, is_reload=self.phase is Phase.RUNNING):
+        is_repaired = check_resolv_conf(self.disk, self.files)
+        if check_cni(self.disk, self.files, self.now, is_reload=self.phase is Phase.RUNNING) or is_repaired:
             changed += [*(str(key_of(pod)) for pod in self._living()), *self.static.wanted]
         for key in changed:
             self.enqueue(key)
@@ -226,6 +227,10 @@ class PodWorkers(Reconciler):
     def _wait_for_network(self, pod: Obj) -> Result | None:
         if why := missing_network(pod, self.disk, self.addresses.range):
             self.events.warning(pod, "NetworkNotReady", f"network is not ready: {NETWORK_DOWN}")
+            return Result(note=why)
+        if self.disk.resolv_conf is None and needs_sandbox(pod, self.disk):
+            why = f"Failed to create pod sandbox: open {self.disk.settings.resolv_conf}: no such file or directory"
+            self.events.warning(pod, "FailedCreatePodSandBox", why)
             return Result(note=why)
         return None
 

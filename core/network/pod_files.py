@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 
 from core.kube.objects import Obj
-from core.network.addresses import CLUSTER_DNS, NODE_DNS
+from core.kube.wellknown import NODE_RESOLV_CONF
+from core.network.addresses import CLUSTER_DNS
 from core.network.dns import DOMAIN, NDOTS, search_domains
 
 LABEL_MAX, NAMESERVERS_MAX = 63, 3
@@ -37,25 +38,20 @@ def hosts_file(pod: Obj, address: str) -> str:
     return text
 
 
-def resolv_conf(pod: Obj, cluster_dns: Sequence[str] = (CLUSTER_DNS,), domain: str = DOMAIN) -> str:
+def resolv_conf(
+    pod: Obj, cluster_dns: Sequence[str] = (CLUSTER_DNS,), domain: str = DOMAIN, of_node: str = NODE_RESOLV_CONF
+) -> str:
     """Return /etc/resolv.conf, from the Pod's `dnsPolicy` and `dnsConfig`, and from the kubelet's settings.
 
-    A kubelet with an empty `clusterDNS` falls back to the policy Default.
+    A kubelet with an empty `clusterDNS` falls back to the policy Default. `of_node` is the file in its `resolvConf`.
     """
     spec = pod["spec"]
     policy, config = spec.get("dnsPolicy") or "ClusterFirst", spec.get("dnsConfig") or {}
-    servers: list[str] = []
-    searches: list[str] = []
-    options: dict[str, str | None] = {}
+    servers, searches, options = _parsed("" if policy == "None" else of_node)
     is_cluster_first = policy == "ClusterFirstWithHostNet" or (policy == "ClusterFirst" and not spec.get("hostNetwork"))
     if is_cluster_first and cluster_dns:
-        servers, searches = (
-            list(cluster_dns),
-            list(search_domains(pod["metadata"]["namespace"], domain) if domain else ()),
-        )
-        options["ndots"] = str(NDOTS)
-    elif policy != "None":
-        servers = [NODE_DNS]
+        servers, options = list(cluster_dns), {"ndots": str(NDOTS)}
+        searches[:0] = search_domains(pod["metadata"]["namespace"], domain) if domain else ()
     servers = list(dict.fromkeys([*servers, *(config.get("nameservers") or ())]))[:NAMESERVERS_MAX]
     searches = list(dict.fromkeys([*searches, *(config.get("searches") or ())]))
     options |= {each.get("name", ""): each.get("value") for each in config.get("options") or ()}
@@ -64,6 +60,21 @@ def resolv_conf(pod: Obj, cluster_dns: Sequence[str] = (CLUSTER_DNS,), domain: s
     if options:
         lines.append("options " + " ".join(f"{name}:{value}" if value else name for name, value in options.items()))
     return "".join(f"{line}\n" for line in lines)
+
+
+def _parsed(text: str) -> tuple[list[str], list[str], dict[str, str | None]]:
+    """Return the name servers, the search domains and the options of a resolv.conf."""
+    servers: list[str] = []
+    searches: list[str] = []
+    options: dict[str, str | None] = {}
+    for keyword, *words in filter(None, map(str.split, text.splitlines())):
+        if keyword == "nameserver":
+            servers += words[:1]
+        elif keyword == "search":
+            searches = [word.removesuffix(".") for word in words if word != "."]
+        elif keyword == "options":
+            options.update(word.partition(":")[::2] for word in words)
+    return servers, searches, options
 
 
 def _names(pod: Obj) -> tuple[str, str]:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, Generic, Protocol, TypeVar
 
+from core.kube.wellknown import NODE_RESOLV_CONF
 from core.runtime.records import (
     Balancing,
     Container,
@@ -145,6 +146,7 @@ class Disk:
     serving   whether the container runtime's daemon runs; while it does not, containers go on but nobody can be told to
               start or stop one
     has_cni   whether the runtime has a CNI configuration, as the kubelet last saw
+    resolv_conf  the text of the file in the kubelet's `resolvConf`, as it last saw; None if the file is missing
     changed   what was put or deleted since it was saved last
     read_log_chunks   returns a container's saved chunks by key; logs are not kept in memory
     read_component_log   returns the lines that a control plane container's work has logged since a time, with their times
@@ -154,6 +156,7 @@ class Disk:
     boot: int = 1
     serving: bool = True
     has_cni: bool = True
+    resolv_conf: str | None = NODE_RESOLV_CONF
     changed: Changes = field(default_factory=dict)
     read_log_chunks: Callable[[str], dict[str, LogChunk]] = lambda container_id: {}
     read_component_log: Callable[[Container, float], list[tuple[float, str]]] = lambda container, since: []

@@ -4,6 +4,7 @@ from functools import cache, lru_cache
 from hashlib import sha256
 
 from core.kernel.inodes import DEVICE, DIRECTORY, EXECUTABLE, FILE, PLAIN_DIRECTORY, SYMLINK, Inode, Tree, with_parents
+from core.kube.wellknown import NODE_RESOLV_CONF
 from core.kubeadm import containerd, files, kubeconfig, paths, pki
 from core.runtime.systemd.records import CONTAINERD, KUBELET, MANAGED_ENDPOINT, SOCKET, WANTS
 
@@ -84,6 +85,8 @@ def _common_tree() -> Tree:
         "/etc/localtime": "TZif2",
         "/etc/os-release": OS_RELEASE,
         "/etc/passwd": "root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
+        "/etc/resolv.conf": NODE_RESOLV_CONF,
+        "/run/systemd/resolve/resolv.conf": NODE_RESOLV_CONF,
         "/var/log/README": README,
     }
     tree = {path: Inode(FILE, text) for path, text in texts.items()}

@@ -65,6 +65,7 @@ class Eviction:
 
     message: str
     is_disruption: bool = False
+    grace: int = 0  # the most seconds that a soft threshold gives the Pod to stop
 
 
 @dataclass(frozen=True, slots=True)
@@ -339,6 +340,7 @@ class Pressures:
     """When the kubelet saw last that the node is short of something, by the condition that says so."""
 
     seen: dict[str, float]
+    since: dict[str, float] = field(default_factory=dict)  # when each soft threshold was first met, by signal
     key: ClassVar[str] = "pressures"
 
 

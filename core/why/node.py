@@ -13,9 +13,9 @@ from core.kube.objects import Obj, condition, is_deleting
 from core.kube.pods import is_finished, node_of
 from core.kube.resources import LEASES
 from core.kube.wellknown import NODE_LEASES
-from core.kubelet.node import TRANSITION
 from core.language import marked, tr, trc, trn
 from core.language.durations import span
+from core.runtime.systemd.records import DEFAULT_SETTINGS
 from core.why import impairments
 from core.why.answer import Answer, Clause, Next, answer, fails, holds, waits
 from core.why.last_fault import last_fault
@@ -54,7 +54,9 @@ def why(view: View, node: Thing) -> Answer | None:
     if silence is not None:
         return silent(view, node, silence)
     symptom = SILENT if readiness(node.obj) == "True" else NOT_READY
-    return refused_kubelet(view, name, symptom) or impaired(view, node) or with_eviction(view, node, troubled(node))
+    return (
+        refused_kubelet(view, name, symptom) or impaired(view, node) or with_eviction(view, node, troubled(view, node))
+    )
 
 
 def impaired(view: View, node: Thing) -> Answer | None:
@@ -145,7 +147,7 @@ def with_eviction(view: View, node: Thing, found: Answer | None) -> Answer | Non
     return replace(found, next=tuple(step for step in moving(view, node) if step.after is not None))
 
 
-def troubled(node: Thing) -> Answer | None:
+def troubled(view: View, node: Thing) -> Answer | None:
     """What its kubelet says itself."""
     ready, complaints = condition(node.obj, "Ready"), [kind for kind in pressures(node.obj) if kind in SHORT]
     if ready is None:
@@ -159,7 +161,8 @@ def troubled(node: Thing) -> Answer | None:
         text = tr("The node is low on {what}", what=first)
         for short in more:
             text = tr("{complaint}. It is also low on {what}", complaint=text, what=short)
-        ends = tr("the condition and its taint are cleared {span} after the pressure ends", span=span(TRANSITION))
+        lasts = (DEFAULT_SETTINGS if view.is_past else view.disk(node.key.name).settings).pressure_transition
+        ends = tr("the condition and its taint are cleared {span} after the pressure ends", span=span(lasts))
         where = node.address, f"status.conditions[{complaints[0]}]"
         return answer(PRESSED, fails(text, *where), then=Next(ends, None, node.address))
     if (node.obj.get("spec") or {}).get("unschedulable"):

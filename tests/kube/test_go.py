@@ -73,7 +73,7 @@ def test_a_duration_is_an_int64():
 
 
 def test_the_kubelet_follows_pflag():
-    assert read_options(["--max_pods", "0x10", "-v2", "--"], None).values == {"maxPods": 16}
+    assert read_options(["--max_pods", "0x10", "-v2", "--"], None).values == {"maxPods": 16, "logging.verbosity": 2}
     with pytest.raises(OptionError, match="unknown command false"):
         read_options(["--fail-swap-on", "false"], None)
     with pytest.raises(OptionError, match="unknown shorthand flag: 'm' in -max-pods=1"):

@@ -1,7 +1,5 @@
 """The kubelet and containerd as systemd units that read their node's files."""
 
-import re
-
 import pytest
 
 from core.engine.lifecycle import checkpoint
@@ -132,7 +130,9 @@ def test_settings_act_or_say_that_they_do_not(world):
     assert world.get("nodes", "", NODE)["status"]["allocatable"]["pods"] == "7"
     (container,) = world.host.disks[NODE].containers
     assert "nameserver 10.96.0.53\n" in container.config.resolv_conf
-    assert re.findall(r"cluster-viz: (\S+) has no effect", log(world)) == ["failSwapOn", "--v"]
+    notice = "these kubelet settings have no effect in the simulator: failSwapOn, --v"
+    assert notice in world.host.systemd.status(NODE, "kubelet").text
+    assert [each["message"] for each in world.all("events") if each["reason"] == "NotSimulated"] == [notice]
 
 
 @pytest.mark.parametrize(

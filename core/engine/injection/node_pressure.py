@@ -29,7 +29,9 @@ def carry_out(
         if taken.keys() == resources:
             continue
         stats = node_stats(disk, volumes, now)
-        amounts = {name: taken[name] if name in taken else excess_of(stats, name) for name in sorted(resources)}
+        amounts = {
+            name: taken[name] if name in taken else excess_of(stats, name, disk.settings) for name in sorted(resources)
+        }
         if amounts:
             disk.notes.put(Taken(amounts))
         elif noted:

@@ -1,8 +1,8 @@
 """The eviction manager: looks at what is used on the node, reports pressure, and ends a pod when nothing else helps.
 
 An eviction is noted on the pod's sandbox, so that a kubelet killed in the middle goes on with it; the pod's worker does
-the rest (`core/kubelet/pod/rules/end.py`). Reference: kubelet `eviction/eviction_manager.go`. Simplified: there are no
-soft thresholds, and after an eviction the real one looks again as soon as the pod is gone.
+the rest (`core/kubelet/pod/rules/end.py`). Reference: kubelet `eviction/eviction_manager.go`. Simplified: after
+an eviction the real one looks again as soon as the pod is gone.
 """
 
 from collections.abc import Callable, Iterator
@@ -16,14 +16,13 @@ from core.kubelet.admission import CRITICAL
 from core.kubelet.eviction import reasons, reclaiming
 from core.kubelet.eviction.outofmemory import victim_of
 from core.kubelet.eviction.ranking import Candidate, ranked
-from core.kubelet.eviction.thresholds import INODES, STORAGE, Met, first_of, met_by
+from core.kubelet.eviction.thresholds import EVERY, INODES, PODS_MEMORY, STORAGE, Met, first_of, met_by, observe
 from core.kubelet.stats import NEVER, NodeStats, at_worst, node_stats
 from core.runtime.cri import Runtime
 from core.runtime.oci import pid_of
 from core.runtime.records import Eviction, Pressures, Said, State
 from core.runtime.specs import process_of
 
-EVERY = 10.0  # seconds; the kubelet's monitoring interval
 REST = (3600.0, 600.0, 60.0)  # seconds for which it need not look, if it is sure
 PRECISION = 0.05  # seconds; of the moment at which memory runs out
 EVICTED = "Evicted"
@@ -47,10 +46,9 @@ class EvictionManager:
         self._catch_up_logs(now)
         stats = self._stats(now)
         candidates = list(self._candidates(stats, now))
-        if not stats.memory.available:
+        if not self._has_memory(stats):
             return self._kill_one(candidates, stats, now)
-        met = met_by(stats)
-        self._note(met, now)
+        met = self._note(met_by(stats, self.disk.settings), now)
         greedy = [
             (each.pod, why) for each in candidates if not is_static(each.pod) and (why := reasons.for_itself(each))
         ]
@@ -69,12 +67,17 @@ class EvictionManager:
         for longer in REST:
             if self._is_calm(now, now + wait + longer):
                 return wait + longer
-        return wait if self._stats(now + wait).memory.available else self._full_in(now, wait)
+        return wait if self._has_memory(self._stats(now + wait)) else self._full_in(now, wait)
 
     def _is_calm(self, now: float, until: float) -> bool:
         """Whether nothing that runs now can have led to anything by then."""
         worst = at_worst(self.disk, self.volumes, until)
-        if met_by(worst) or reclaiming.to_be_freed(worst.disk):
+        settings = self.disk.settings
+        if (
+            met_by(worst, settings)
+            or reclaiming.to_be_freed(worst.disk, *settings.image_gc)
+            or not self._has_memory(worst)
+        ):
             return False
         return not any(map(reasons.for_itself, self._candidates(worst, now)))
 
@@ -87,12 +90,17 @@ class EvictionManager:
     def _stats(self, now: float) -> NodeStats:
         return node_stats(self.disk, self.volumes, now)
 
+    def _has_memory(self, stats: NodeStats) -> bool:
+        """Report whether both the machine and the cgroup of all Pods have memory left."""
+        pods = observe(PODS_MEMORY, stats, self.disk.settings)
+        return stats.memory.available > 0 and pods.used <= pods.capacity
+
     def _full_in(self, now: float, most: float) -> float:
         """Seconds until no memory is left, which is so `most` seconds from now."""
         least = 0.0
         while most - least > PRECISION:
             middle = (least + most) / 2
-            least, most = (middle, most) if self._stats(now + middle).memory.available else (least, middle)
+            least, most = (middle, most) if self._has_memory(self._stats(now + middle)) else (least, middle)
         return most
 
     def _candidates(self, stats: NodeStats, now: float) -> Iterator[Candidate]:
@@ -106,16 +114,18 @@ class EvictionManager:
             used = {each.name: stats.containers[each.id] for each in running if each.pod_uid == uid}
             yield Candidate(pod, used, {name: size for name, size in stats.volumes.items() if f"/{uid}/" in name})
 
-    def _note(self, met: list[Met], now: float) -> None:
-        """When each pressure was seen last: the node reports it for some time after that."""
-        known = self.disk.note(Pressures)
-        if met:
-            seen = {each.threshold.condition: now for each in met}
-            self.disk.notes.put(Pressures((known.seen if known else {}) | seen))
+    def _note(self, met: list[Met], now: float) -> list[Met]:
+        """Record the pressures, which the node reports for some time. Return the thresholds whose grace period is over."""
+        known = self.disk.note(Pressures) or Pressures({})
+        soft = [each.threshold.signal for each in met if each.threshold.grace is not None]
+        since = {signal: known.since.get(signal, now) for signal in soft}
+        if met or known.since:
+            self.disk.notes.put(Pressures(known.seen | {each.threshold.condition: now for each in met}, since))
+        return [each for each in met if now - since.get(each.threshold.signal, now) >= (each.threshold.grace or 0)]
 
     def _collect_images(self, stats: NodeStats, now: float) -> None:
         """Long before anybody has to go, images that nobody uses do, down to the low threshold."""
-        if wanted := reclaiming.to_be_freed(stats.disk):
+        if wanted := reclaiming.to_be_freed(stats.disk, *self.disk.settings.image_gc):
             reclaiming.remove_unused_images(self.runtime, now, wanted)
 
     def _reclaim(self, met: Met, candidates: list[Candidate], now: float) -> list[Obj]:
@@ -124,9 +134,10 @@ class EvictionManager:
         self.events.warning(self.node, "EvictionThresholdMet", RECLAIMING.format(resource=resource))
         if resource in (STORAGE, INODES) and self._has_cleaned(now):
             return []
+        grace = 0 if met.threshold.grace is None else self.disk.settings.eviction_pod_grace
         for each in ranked(candidates, resource):
             if each.priority < CRITICAL and not is_static(each.pod):
-                self._evict(each.pod, Eviction(reasons.for_others(met, each), is_disruption=True), now)
+                self._evict(each.pod, Eviction(reasons.for_others(met, each), is_disruption=True, grace=grace), now)
                 return [each.pod]
         return []
 
@@ -135,7 +146,7 @@ class EvictionManager:
         living = {pod["metadata"]["uid"] for pod in self.pods()}
         reclaiming.remove_dead_containers(self.runtime, living, now)
         reclaiming.remove_unused_images(self.runtime, now)
-        return not met_by(self._stats(now))
+        return not met_by(self._stats(now), self.disk.settings)
 
     def _evict(self, pod: Obj, eviction: Eviction, now: float) -> None:
         """From now on the pod's worker ends it."""
@@ -151,5 +162,6 @@ class EvictionManager:
         pod, victim = found
         self.runtime.kill_container(victim, now, OOM_KILLED)
         program = (process_of(victim).args or ("",))[0].rpartition("/")[2]
-        self.events.warning(self.node, "SystemOOM", SYSTEM_OOM.format(process=program, pid=pid_of(victim.id)))
+        if not stats.memory.available:
+            self.events.warning(self.node, "SystemOOM", SYSTEM_OOM.format(process=program, pid=pid_of(victim.id)))
         return [pod]

@@ -11,7 +11,6 @@ from core.kubelet.stats import Amount
 from core.runtime.cri import Runtime
 from core.runtime.records import State
 
-HIGH, LOW = 85, 80  # percent of the disk: imageGCHighThresholdPercent, imageGCLowThresholdPercent
 AGE_LEAST = 120.0  # seconds; imageMinimumGCAge
 
 
@@ -32,7 +31,7 @@ def remove_unused_images(runtime: Runtime, now: float, least: int = 0) -> None:
             freed += image.size
 
 
-def to_be_freed(disk: Amount) -> int:
+def to_be_freed(disk: Amount, low: int, high: int) -> int:
     """Bytes that are too many: nothing below the high threshold, then all above the low one."""
     percent = 100 - disk.available * 100 // disk.capacity
-    return disk.used - disk.capacity * LOW // 100 if percent >= HIGH else 0
+    return disk.used - disk.capacity * low // 100 if percent >= high and high < 100 else 0

@@ -39,7 +39,7 @@ def config_of(look: Look, slot: Slot) -> Config:
     host, links = look.node if host_network else hostname(pod), links_of(linked_services(pod, look.services()))
     given, ip = given_variables(host, links), look.sandbox.ip if look.sandbox is not None else ""
     try:
-        env = own_variables(pod, spec, look.find, given, ip, internal_ip(look.node))
+        env = own_variables(pod, spec, look.find, given, ip, internal_ip(look.node), look.settings)
     except ConfigError as error:
         raise Refused(str(error)) from None
     variables = {**given, **env}
@@ -69,10 +69,18 @@ def config_of(look: Look, slot: Slot) -> Config:
         pid_target=_pid_target(look, spec),
         volume_mounts=mounts_of(look, spec, variables),
         hosts=hosts_file(pod, ip),
-        resolv_conf=resolv_conf(pod, look.settings.cluster_dns, look.settings.cluster_domain),
+        resolv_conf=_resolv_conf(look),
         oom_score_adj=adjustment(pod, slot.name, counts_of(look.node)["memory"]),
         **_changeable(look, slot, image),
     )
+
+
+def _resolv_conf(look: Look) -> str:
+    """The file belongs to the sandbox, so a container that restarts gets the same one."""
+    for slot in look.slots:
+        if slot.record is not None and look.is_current(slot.record) and slot.record.config.resolv_conf:
+            return slot.record.config.resolv_conf
+    return resolv_conf(look.pod, look.settings.cluster_dns, look.settings.cluster_domain, look.resolv_conf)
 
 
 def updated(config: Config, look: Look, slot: Slot) -> Config:

@@ -158,7 +158,10 @@ def _writable(look: Look, source: Obj, name: str, path: str) -> VolumeMount | No
 def _memory_for(look: Look, empty_dir: Obj) -> int:
     """Return the smallest of the volume's limit, the Pod's and the node's (calculateEmptyDirMemorySize)."""
     spec = look.pod["spec"]
-    limits = [whole(allocatable(capacity(look.node))["memory"]), whole(empty_dir.get("sizeLimit") or "0")]
+    limits = [
+        whole(allocatable(capacity(look.node), look.settings)["memory"]),
+        whole(empty_dir.get("sizeLimit") or "0"),
+    ]
     if all(limits_of(each).memory_limit is not None for each in containers_of(spec)):
         limits.append(whole(resources_of(spec, "limits")["memory"]))
     return min(filter(None, limits))

@@ -24,6 +24,7 @@ from core.kube.times import parse_timestamp
 from core.kubelet.environment import ConfigError, field_value, resource_value
 from core.kubelet.pod.look import Find, Look
 from core.kubelet.pod.refusals import security_of
+from core.runtime.systemd.records import DEFAULT_SETTINGS, Settings
 from core.runtime.trees import with_group
 from core.runtime.volume_mounts import PROJECTIONS
 from core.runtime.volume_mounts import key_of as volume_key
@@ -105,7 +106,9 @@ def key_in(uid: str, volume: Obj) -> str:
     return volume_key(uid, volume["name"], in_memory=set(ON_DISK).isdisjoint(volume))
 
 
-def files_of(pod: Obj, volume: Obj, find: Find, tokens: Mapping[str, str]) -> Files | None:
+def files_of(
+    pod: Obj, volume: Obj, find: Find, tokens: Mapping[str, str], settings: Settings = DEFAULT_SETTINGS
+) -> Files | None:
     """What belongs into the volume now; None while something is missing. `tokens`: by `volume/path`."""
     files = Files()
     usual, group = volume[kind_of(volume)].get("defaultMode", DEFAULT_MODE), _group(pod)
@@ -117,7 +120,7 @@ def files_of(pod: Obj, volume: Obj, find: Find, tokens: Mapping[str, str]) -> Fi
             owner, mode = user or 0, None if user is None and group is None else OWNER_ONLY
             found = None if token is None else {source.asked["path"]: (token, mode)}
         elif source.kind == "downwardAPI":
-            found = _downward_files(pod, source)
+            found = _downward_files(pod, source, settings)
         else:
             found = _chosen(source, find) if source.resource else None
         if found is None:
@@ -211,20 +214,21 @@ def _chosen(source: Source, find: Find) -> Found | None:
     return {item["path"]: (data[item["key"]], item.get("mode")) for item in items if item["key"] in data}
 
 
-def _downward_files(pod: Obj, source: Source) -> Found | None:
+def _downward_files(pod: Obj, source: Source, settings: Settings) -> Found | None:
     """The files of a downward API source; None if one names a container that the pod does not have."""
     try:
         return {
-            item["path"]: (from_text(_field(pod, item)), item.get("mode")) for item in source.asked.get("items") or ()
+            item["path"]: (from_text(_field(pod, item, settings)), item.get("mode"))
+            for item in source.asked.get("items") or ()
         }
     except ConfigError:
         return None
 
 
-def _field(pod: Obj, item: Obj) -> str:
+def _field(pod: Obj, item: Obj, settings: Settings) -> str:
     """One file's text. Labels and annotations come a line each."""
     if "resourceFieldRef" in item:
-        return resource_value(pod, {}, item["resourceFieldRef"])
+        return resource_value(pod, {}, item["resourceFieldRef"], settings)
     path = item["fieldRef"]["fieldPath"]
     if path in ("metadata.labels", "metadata.annotations"):
         values = pod["metadata"].get(path.partition(".")[2]) or {}

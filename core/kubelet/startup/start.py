@@ -1,13 +1,16 @@
 """Starts the kubelet, or fails with the message of the real one. Reference: `cmd/kubelet/app/server.go`."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from core.apimachinery import formats
 from core.kernel.version import CONTAINERD_VERSION
+from core.kube.settings.setting import no_effect
 from core.kubeadm import packages, paths, pki
 from core.kubelet.startup.credentials import ApiServer, BadKubeconfig, api_error, load_kubeconfig
 from core.kubelet.startup.options import CLIENT_CA, OptionError, Options, read_options
+from core.kubelet.startup.resources import with_resources
+from core.kubelet.startup.validation import validate
 from core.runtime.machine import capacity
 from core.runtime.node_files import FileTree
 from core.runtime.systemd.journal import klog
@@ -15,10 +18,9 @@ from core.runtime.systemd.manager import Started
 from core.runtime.systemd.records import Settings, socket_of
 from core.runtime.systemd.unit_files import StartFailed
 
-UNUSED_MAX, NAMESERVERS_MAX = 20, 3
+NAMESERVERS_MAX = 3
 PODS_MAX = 250  # a node's Pod CIDR has no more addresses
 STANDALONE = "Standalone mode, no API client"
-INVALID = "failed to validate kubelet configuration, error: invalid configuration: {why}"
 NO_RUNTIME = (
     'failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "{endpoint}": '
     "rpc error: {why}"
@@ -42,7 +44,8 @@ def start_kubelet(
     """Return the node's settings with the kubelet's, and its first log lines. Raises StartFailed."""
     try:
         options = read_options(arguments, files)
-        settings = _settings(options, before, node, files)
+        validate(options, files)
+        settings = with_resources(_settings(options, before, node, files), options, node)
         settings = _connect(options, settings, node, files, server, now)
         _check_client_ca(options, files)
         if why := runtime_error(settings, has_runtime=has_runtime):
@@ -53,9 +56,9 @@ def start_kubelet(
     except OptionError as error:
         raise StartFailed(_failed(str(error))) from None
     lines = [klog("I", "server.go:529", "Kubelet version", kubeletVersion=settings.version)]
-    lines += (_simulated(f"{name} has no effect in the simulator") for name in options.unused[:UNUSED_MAX])
-    if options.values.get("maxPods", 0) > PODS_MAX:
-        lines.append(_simulated(f"maxPods is limited to {PODS_MAX} in the simulator"))
+    if options.strict_error:
+        message = "Using lenient decoding as strict decoding failed"
+        lines.append(klog("W", "codec.go:100", message, err=options.strict_error))
     if options.values.get("cgroupDriver", "systemd") != "systemd":
         message = "Using cgroup driver setting received from the CRI runtime"
         lines.append(klog("I", "server.go:1423", message, cgroupDriver="systemd"))
@@ -65,7 +68,9 @@ def start_kubelet(
         lines.append(klog("I", "kubelet.go:387", "Adding static pod path", path=settings.static_pod_path))
     runtime = {"containerRuntime": "containerd", "version": f"v{CONTAINERD_VERSION}"}
     lines.append(klog("I", "kuberuntime_manager.go:291", "Container runtime initialized", **runtime))
-    return Started(settings, [*lines, klog("I", "server.go:1262", "Started kubelet")])
+    return Started(
+        settings, [*lines, klog("I", "server.go:1262", "Started kubelet"), *map(_simulated, settings.notices)]
+    )
 
 
 def runtime_error(settings: Settings, *, has_runtime: bool) -> str:
@@ -77,11 +82,8 @@ def runtime_error(settings: Settings, *, has_runtime: bool) -> str:
 
 def _settings(options: Options, before: Settings, node: str, files: FileTree) -> Settings:
     values = options.values
-    if (max_pods := min(values.get("maxPods", 0), PODS_MAX)) < 0:
-        raise OptionError(INVALID.format(why=f"maxPods (--max-pods) {max_pods} must not be a negative number"))
-    if (driver := values.get("cgroupDriver", "systemd")) not in ("systemd", "cgroupfs"):
-        raise OptionError(f'failed to run Kubelet: unsupported cgroup driver "{driver}"')
-    labels = tuple(filter(None, values.get("node-labels", "").split(",")))
+    max_pods = min(values.get("maxPods", 0), PODS_MAX)
+    labels = tuple(values.get("node-labels", ()))
     for name, _, value in (label.partition("=") for label in labels):
         if why := formats.qualified_name(name) or formats.label_value(value):
             raise OptionError(f"failed to validate kubelet flags: invalid node labels: '{name}' - {why}")
@@ -97,7 +99,17 @@ def _settings(options: Options, before: Settings, node: str, files: FileTree) ->
         runtime_endpoint=options.endpoint,
         version=str(packages.version_of("kubelet", files.read(paths.DPKG_STATUS))),
         labels=labels,
+        resolv_conf=options["resolvConf"],
+        notices=tuple(_notices(options)),
     )
+
+
+def _notices(options: Options) -> Iterator[str]:
+    pids = [f"{name}.pid" for name in ("kubeReserved", "systemReserved") if "pid" in (options[name] or ())]
+    if unused := options.unused + pids:
+        yield no_effect("kubelet settings", unused)
+    if options.values.get("maxPods", 0) > PODS_MAX:
+        yield f"maxPods is limited to {PODS_MAX} in the simulator"
 
 
 def _connect(

@@ -1,23 +1,21 @@
 """kube-proxy: reads its configuration, and runs the node's kube-proxy component while its kubeconfig is usable."""
 
-from typing import Any
-
 from core.kernel.calls import System
 from core.kernel.encoding import from_text, to_text
 from core.kube.controlplane import KUBE_PROXY
-from core.kubeadm import documents, kubeconfig
+from core.kube.settings.fields import Fields
+from core.kubeadm import kubeconfig
 from core.kubeadm.addons import ACCOUNT
-from core.kubeadm.config import POD_SUBNET
 from core.programs.control_plane import api_client, component, credentials
 from core.programs.control_plane.component import Condition, StartError
+from core.programs.control_plane.config_files import KUBECONFIG, read_config, unused_fields
 from core.programs.control_plane.flags import Flags
-from core.programs.control_plane.formats import ERROR, klog, structured
-from core.programs.servers.lifecycle import is_running, publish, published, start_running
+from core.programs.control_plane.formats import ERROR, WARNING, klog, structured
+from core.programs.servers.lifecycle import is_running, publish, published, report_ignored, start_running
 
 HEALTH_PORT = 10256
 KIND = "KubeProxyConfiguration"
 MODES = ("", "iptables", "ipvs", "nftables")
-ACTING_FIELDS, FIXED_FIELDS = ("apiVersion", "kind", "clientConnection", "mode"), {"clusterCIDR": POD_SUBNET}
 
 
 def main(system: System) -> None:
@@ -37,9 +35,13 @@ def _start(system: System) -> None:
     component.say(system, "server.go:527", structured("Version info", version=component.version_of(system)))
     component.report_unused(system, KUBE_PROXY, flags, {"hostname-override": _node(system)})
     if config["mode"] not in ("", "iptables"):
-        component.notice(system, f"the mode {config['mode']} is not simulated; kube-proxy writes iptables rules")
-    if config["unused"]:
-        component.notice(system, f"these fields have no effect in the simulator: {config['unused']}")
+        component.notice(
+            system, message := f"the mode {config['mode']} is not simulated; kube-proxy writes iptables rules"
+        )
+        system.warn(message)
+    if config["strict_error"]:
+        component.say(system, "options.go:505", f"Using lenient decoding: {config['strict_error']}", WARNING)
+    report_ignored(system, "fields", config["unused"].split())
     component.listen(system, "0.0.0.0", HEALTH_PORT, "component/health", tls=False)
     publish(system, api=config["server"])
     start_running(system)
@@ -50,41 +52,34 @@ def _node(system: System) -> str:
 
 
 def _read_config(system: System, flags: Flags) -> dict[str, str]:
-    document = _read_document(system, flags["config"]) if flags.get("config") else {}
-    mode = str(document.get("mode") or "") if document else flags.get("proxy-mode", "")
+    fields = _read_fields(system, flags)
+    mode, path = fields.values.get("mode", ""), fields.values.get(KUBECONFIG)
     if mode not in MODES:
         error = (
             f'KubeProxyConfiguration.Mode.ProxyMode: Invalid value: "{mode}": must be iptables, ipvs, nftables or blank'
         )
         raise StartError(f"failed validate: {error} (blank means the best-available proxy [currently iptables])")
-    connection = document.get("clientConnection")
-    path = (
-        str(connection.get("kubeconfig") or "")
-        if isinstance(connection, dict)
-        else to_text(flags.get("kubeconfig", ""))
-    )
 
     def read(file: str) -> str | None:
         if file.startswith(ACCOUNT):  # not read, because that would issue a token
             return ""
         return credentials.read(system, from_text(file)) if system.kind_of(from_text(file)) else None
 
-    unused = (name for name, value in document.items() if value and FIXED_FIELDS.get(name) != value)
     return {
         "mode": mode,
         "server": from_text(kubeconfig.load(path, read).server) if path else "",
-        "unused": from_text(", ".join(name for name in unused if name not in ACTING_FIELDS)),
+        "unused": " ".join(unused_fields(fields, KIND)),
+        "strict_error": fields.strict_error,
     }
 
 
-def _read_document(system: System, path: str) -> dict[str, Any]:
+def _read_fields(system: System, flags: Flags) -> Fields:
+    if not flags.get("config"):
+        return Fields({"mode": to_text(flags.get("proxy-mode", "")), KUBECONFIG: to_text(flags.get("kubeconfig", ""))})
     try:
-        document = documents.load(credentials.read(system, path))
+        return read_config(credentials.read(system, flags["config"]), KIND)
     except (StartError, ValueError) as error:
         raise StartError(f"failed complete: {error}") from None
-    if document.get("kind") != KIND:
-        raise StartError(f'failed complete: no kind "{document.get("kind", "")}" is registered')
-    return document
 
 
 def _examine(system: System) -> Condition:

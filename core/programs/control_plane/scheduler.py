@@ -3,11 +3,11 @@
 from core.kernel.calls import System
 from core.kernel.encoding import from_text
 from core.kube.controlplane import SCHEDULER
-from core.kubeadm import documents
 from core.programs.control_plane import api_client, component, credentials, flag_files
 from core.programs.control_plane.component import StartError
+from core.programs.control_plane.config_files import KUBECONFIG, read_config, unused_fields
 from core.programs.control_plane.formats import structured
-from core.programs.servers.lifecycle import is_running
+from core.programs.servers.lifecycle import is_running, report_ignored
 
 NAME, PORT = "kube-scheduler", 10259
 CONFIG_KIND = "KubeSchedulerConfiguration"
@@ -28,8 +28,9 @@ def _start(system: System) -> None:
     flags = component.read_flags(system, NAME)
     path = flags.get("kubeconfig", "")
     if config := flags.get("config"):  # the file replaces --kubeconfig
-        path = credentials.checked(system, lambda: _kubeconfig_in(credentials.read(system, config)))
-        component.notice(system, f"only clientConnection.kubeconfig in {config} has an effect in the simulator")
+        found = credentials.checked(system, lambda: _read_config(credentials.read(system, config)))
+        path = found["kubeconfig"]
+        report_ignored(system, "fields", found["unused"].split())
     api_client.load(system, flags, path)
     version = component.version_of(system)
     component.say(system, "server.go:175", structured("Starting Kubernetes Scheduler", version=version))
@@ -39,14 +40,14 @@ def _start(system: System) -> None:
     api_client.start(system, NAME)
 
 
-def _kubeconfig_in(text: str) -> str:
+def _read_config(text: str) -> dict[str, str]:
     try:
-        config = documents.load(text)
+        fields = read_config(text, CONFIG_KIND)
     except ValueError as error:
         raise StartError(str(error)) from None
-    if config.get("kind") != CONFIG_KIND:
-        raise StartError(
-            f'no kind "{config.get("kind", "")}" is registered for version "{config.get("apiVersion", "")}"'
-        )
-    connection = config.get("clientConnection")
-    return from_text(str(connection.get("kubeconfig") or "")) if isinstance(connection, dict) else ""
+    if fields.strict_error:
+        raise StartError(fields.strict_error)
+    return {
+        "kubeconfig": from_text(fields.values.get(KUBECONFIG, "")),
+        "unused": " ".join(unused_fields(fields, CONFIG_KIND)),
+    }

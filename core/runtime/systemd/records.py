@@ -1,6 +1,6 @@
 """What a node stores about its systemd units: their state, the settings that they started with, and their journal."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, ClassVar, Self
 
 from core.kube.definitions import VERSION
@@ -29,6 +29,9 @@ class Settings:
     api_error   why the kubelet's requests to the API server fail, given its kubeconfig; empty if they do not
     labels      for the Node, if the kubelet has to register it
     socket      on which containerd listens;  has_cri  whether it serves the CRI there
+    reserved    for the system and the kubelet, in millicores and bytes;  limits_pods  whether Pods cannot use it
+    eviction_hard, eviction_soft   a quantity or a percentage, by signal; None: the defaults
+    image_gc    the low and the high threshold, in percent;  notices  about settings that are not simulated
     """
 
     static_pod_path: str = paths.MANIFESTS
@@ -43,6 +46,16 @@ class Settings:
     socket: str = SOCKET
     has_cri: bool = True
     cni_directory: str = "/etc/cni/net.d"
+    resolv_conf: str = "/etc/resolv.conf"
+    reserved: dict[str, int] = field(default_factory=dict)
+    limits_pods: bool = True
+    eviction_hard: dict[str, str] | None = None
+    eviction_soft: dict[str, str] = field(default_factory=dict)
+    eviction_soft_grace: dict[str, float] = field(default_factory=dict)
+    eviction_pod_grace: int = 0
+    pressure_transition: float = 300.0
+    image_gc: tuple[int, int] = (80, 85)
+    notices: tuple[str, ...] = ()
     key: ClassVar[str] = "settings"
 
     @property

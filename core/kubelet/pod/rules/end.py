@@ -33,7 +33,8 @@ def end_of(look: Look) -> End | None:
         grace = look.pod["metadata"].get("deletionGracePeriodSeconds", look.grace)
         return End(float(grace), noted("the Pod is being deleted"))
     if look.sandbox is not None and look.sandbox.evicted is not None:
-        return End(EVICTION_GRACE, noted("the kubelet is evicting the Pod"), ("Evicted", look.sandbox.evicted.message))
+        grace = max(EVICTION_GRACE, min(look.sandbox.evicted.grace, look.grace))
+        return End(grace, noted("the kubelet is evicting the Pod"), ("Evicted", look.sandbox.evicted.message))
     if (expires := expires_at(look)) is not None and expires <= look.now:
         return End(look.grace, noted("the Pod exceeded activeDeadlineSeconds"), (EXPIRED, EXPIRED_MESSAGE))
     if _is_through(look):

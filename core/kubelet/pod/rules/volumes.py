@@ -72,7 +72,7 @@ def write(look: Look) -> Iterator[Action]:
     """The volumes whose files the kubelet makes: at first, and when they are to be others now."""
     for volume in written_for(look.pod):
         key = key_in(look.uid, volume)
-        content, files = look.content(key), files_of(look.pod, volume, look.find, look.tokens)
+        content, files = look.content(key), files_of(look.pod, volume, look.find, look.tokens, look.settings)
         if content is None or files is None or content.is_fixed:
             continue
         has = files_in(content.files)
@@ -142,7 +142,7 @@ def _fits(look: Look, volume: Obj) -> bool:
     content = look.content(key_in(look.uid, volume))
     if content is None or files_in(content.files) is not None:
         return True
-    return look.has_room(size_of(files_of(look.pod, volume, look.find, look.tokens) or {}))
+    return look.has_room(size_of(files_of(look.pod, volume, look.find, look.tokens, look.settings) or {}))
 
 
 def retry_delay(failures: int) -> float:
