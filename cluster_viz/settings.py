@@ -13,6 +13,7 @@ from typing import Any
 
 from cluster_viz import environment, instances, paths, public
 from cluster_viz.broker import broker_url
+from cluster_viz.fetching import parse_allowlist
 from cluster_viz.secrets import secret_key
 from core.language import speech
 
@@ -110,6 +111,8 @@ DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.dashboard.hooks)
 KUBECTL = os.environ.get("CLUSTER_VIZ_KUBECTL", shutil.which("kubectl") or "")
 # The Helm of the page's terminal (core.kubectl.helm). Without one, the `helm` command says how to get it.
 HELM = os.environ.get("CLUSTER_VIZ_HELM", shutil.which("helm") or "")
+# The URL prefixes that a learner's browser fetches for the terminal, each with its target (core.kits.allowlist).
+FETCH = parse_allowlist(os.environ.get("CLUSTER_VIZ_FETCH", "default"))
 
 # Idle wall-clock seconds after which any cluster is suspended. If unset, only the clusters of a class are suspended.
 SLEEP_AFTER = environment.seconds_of("CLUSTER_VIZ_SLEEP", "minutes")

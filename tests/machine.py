@@ -61,6 +61,7 @@ class Machine:
             "CLUSTER_VIZ_PORT": str(self.port),
             "CLUSTER_VIZ_API_PORT": str(self.api_port),
             "CLUSTER_VIZ_INSTANCES": str(Path(self.folder.name) / "instances"),
+            "CLUSTER_VIZ_FETCH": "",  # so that no browser of a test requests a real host
             **ONE_OF_EACH,
             **(environment or {}),
         }

@@ -15,6 +15,7 @@ atexit.register(shutil.rmtree, FOLDER, ignore_errors=True)
 for name in ("CLUSTER_VIZ_HOST", "CLUSTER_VIZ_PORT", "CLUSTER_VIZ_API_PORT"):
     os.environ.pop(name, None)
 os.environ["CLUSTER_VIZ_DATA"] = FOLDER
+os.environ["CLUSTER_VIZ_FETCH"] = ""  # so that no browser of a test requests a real host
 os.environ["CLUSTER_VIZ_INSTANCES"] = os.path.join(FOLDER, "instances")
 
 from cluster_viz.settings import *  # noqa: E402, F403

@@ -12,6 +12,6 @@
 `core.labs.runs.activities` starts and scores the runs, and
 `core.dashboard.guards` keeps each student inside their own clusters.
 
-May import: `dashboard`, `engine`, `journal`, `labs`, `language`, `models`, `processes`, `runtime`, `workstation`.
+May import: `dashboard`, `engine`, `journal`, `kits`, `labs`, `language`, `models`, `processes`, `runtime`, `workstation`.
 Start with: `roster.py`.
 """

@@ -8,6 +8,7 @@ from django.db.models import Max
 from core.classroom import courses
 from core.classroom.orphans import delete_orphans
 from core.engine.clock import WallClock
+from core.kits.attachment import delete_unused_kits
 from core.models import Course, Student
 
 FAR = 100 * 365 * 86_400.0  # wall seconds that are as good as for ever
@@ -30,8 +31,9 @@ def kept_until(course: Course) -> datetime | None:
 
 
 def forget_the_old() -> None:
-    """Delete the classes whose time is over, with all that is kept of their students, and any orphaned cluster."""
+    """Delete the classes whose time is over, with all that is kept of their students, and any unused cluster or kit."""
     delete_orphans()
     for course in Course.objects.all():
         if (until := kept_until(course)) and until.timestamp() < WallClock().wall():
             courses.delete(course)
+    delete_unused_kits()

@@ -18,9 +18,14 @@ ZIP_ERRORS = (zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError, V
 def user_files(archive: zipfile.ZipFile) -> Iterator[tuple[str, zipfile.ZipInfo]]:
     """Yield each file with its path, which has forward slashes. Skip hidden files and those that a system adds."""
     for info in archive.infolist():
-        path = _decode_name(info).replace("\\", "/")
+        path = member_path(info)
         if not path.endswith("/") and not any(map(_is_ignored, path.split("/"))):
             yield path, info
+
+
+def member_path(info: zipfile.ZipInfo) -> str:
+    """Return the path of a member, with forward slashes."""
+    return _decode_name(info).replace("\\", "/")
 
 
 def _decode_name(info: zipfile.ZipInfo) -> str:

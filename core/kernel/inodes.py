@@ -12,6 +12,15 @@ BLOCK = 4096
 INODE_BYTES = 100  # that a stored inode takes without its path and content
 
 
+class SharedData(str):
+    """Content that is stored once for many file systems, and counts against none of their limits.
+
+    A write derives a plain string from it, which does count.
+    """
+
+    __slots__ = ()
+
+
 @dataclass(frozen=True, slots=True)
 class Inode:
     """What is at a path.
@@ -29,6 +38,11 @@ class Inode:
     mtime: float = 0.0
     zeros: int = 0
     opaque: bool = False
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether it takes no space in its file system."""
+        return isinstance(self.data, SharedData)
 
     @property
     def size(self) -> int:

@@ -117,6 +117,7 @@ class Certificate(NamedTuple):
     issuers: Sequence[str] = ()
     names: Sequence[str] = ()
     is_self_signed: bool = False
+    is_public: bool = False  # every client trusts its issuer
 
 
 class Exchange(NamedTuple):

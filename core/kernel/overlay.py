@@ -13,6 +13,7 @@ from core.kernel.inodes import (
     PLAIN_DIRECTORY,
     WHITEOUT,
     Inode,
+    SharedData,
     Tree,
     child_of,
     names_in,
@@ -113,15 +114,17 @@ class Overlay:
         mount = self.mount_of(path)
         tree, capacity = (mount.tree(), mount.capacity) if mount else (self.upper, self.spec.capacity)
         self.steps += 2 * len(tree)
-        return sum(inode.disk_bytes for inode in tree.values() if inode.kind != DIRECTORY), capacity
+        return sum(inode.disk_bytes for inode in _unshared(tree) if inode.kind != DIRECTORY), capacity
 
     def put(self, path: str, inode: Inode) -> None:
         """Store an inode. A file of the image is copied up. Raises SystemCallError if there is no room."""
         mount = self.mount_of(path)
         tree, key = (mount.tree(), _inside(mount, path)) if mount else (self.upper, path)
         before = tree.get(key)
-        when_full = mount.when_full if mount else ""
-        if before is None and len(tree) >= (mount.inodes_max if mount else INODES_MAX):
+        if before is not None and before.is_shared and not inode.is_shared:
+            before = None
+        when_full, inodes_max = (mount.when_full, mount.inodes_max) if mount else ("", INODES_MAX)
+        if before is None and len(tree) >= inodes_max and len(_unshared(tree)) >= inodes_max:
             raise SystemCallError(Errno.ENOSPC, when_full or TOO_MANY_FILES)
         old = before or Inode(WHITEOUT)
         if inode.kind != DIRECTORY and (inode.size > old.size or len(inode.data) > len(old.data)):
@@ -170,7 +173,7 @@ class Overlay:
         self.delete(source)
 
     def _check_room(self, path: str, tree: Tree, before: Inode | None, after: Inode, when_full: str) -> None:
-        others = [inode for inode in tree.values() if inode is not before]
+        others = [inode for inode in _unshared(tree) if inode is not before]
         if sum(len(inode.data) for inode in others) + len(after.data) > CONTENT_MAX:
             raise SystemCallError(Errno.ENOSPC, when_full or TOO_MUCH_CONTENT)
         used, capacity = self.usage(path)
@@ -185,6 +188,10 @@ class Overlay:
             if above is not None and (above.opaque or above.kind != DIRECTORY):
                 return True
         return False
+
+
+def _unshared(tree: Tree) -> list[Inode]:
+    return [inode for inode in tree.values() if not isinstance(inode.data, SharedData)]
 
 
 def _inside(mount: Mount, path: str) -> str:

@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Protocol
 
 from core.kube.streams import Connection
+from core.kubectl.downloads import Downloads
 from core.models import Cluster
 
 Connect = Callable[[], Awaitable[Connection]]
@@ -22,6 +23,7 @@ class Process(Protocol):
     args: Sequence[str]  # without the program's name
     env: Mapping[str, str]
     cwd: str
+    downloads: Downloads
     is_stdin_terminal: bool
     is_stdout_terminal: bool
 
@@ -42,6 +44,9 @@ class Process(Protocol):
 
     async def write_file(self, path: str, content: bytes) -> None:
         """Create or replace a file, and create its missing directories."""
+
+    async def remove_file(self, path: str) -> None:
+        """Delete a file."""
 
     async def make_directory(self, path: str) -> None:
         """Create a directory and its parents, unless it exists."""

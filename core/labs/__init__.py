@@ -22,6 +22,6 @@ They share these parts, each of which imports only those below it:
     cel_context             the variables of `expressions`, without the instructor's actions
 
 May import: `apimachinery`, `apiserver`, `client`, `dashboard`, `engine`, `faults`, `glossary`, `impairments`, `journal`,
-`kernel`, `kube`, `kubectl`, `language`, `models`, `network`, `processes`, `readmodel`, `runtime`, `workstation`.
+`kernel`, `kits`, `kube`, `kubectl`, `language`, `models`, `network`, `processes`, `readmodel`, `runtime`, `workstation`.
 Start with: `kinds.py`.
 """

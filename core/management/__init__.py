@@ -2,6 +2,6 @@
 
 Each file in `commands/` parses its arguments, calls the packages below, and prints the result. `make run` runs `up`.
 
-May import: `apiserver`, `classroom`, `cost`, `dashboard`, `engine`, `faults`, `hosting`, `impairments`, `journal`, `labs`,
-`language`, `models`, `processes`, `readmodel`, `why`. Start with: `commands/up.py`.
+May import: `apiserver`, `classroom`, `cost`, `dashboard`, `engine`, `faults`, `hosting`, `impairments`, `journal`,
+`kits`, `labs`, `language`, `models`, `processes`, `readmodel`, `why`. Start with: `commands/up.py`.
 """

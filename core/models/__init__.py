@@ -8,7 +8,7 @@
 - `Sandbox`, `Container`, `Image` and `VolumeContent` are node state that the API server cannot see.
 - `SavedCheckpoint`, `Programme` and `Prediction` are checkpoints, chaos experiments and predictions.
 - `WebhookCall` carries a call of an admission webhook to the worker that runs the nodes.
-- `Home` and `HomeFile` are a learner's files in the terminal.
+- `Home` and `HomeFile` are a learner's files in the terminal. `StoredKit` holds the files of a course.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -51,6 +51,7 @@ from core.models.faults import (
 from core.models.fields import adapt_text
 from core.models.homes import Home, HomeFile, StudentHome
 from core.models.journal import JournalEntry
+from core.models.kits import StoredKit
 from core.models.labs import ExperimentRun, LabRun, Showing
 from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
@@ -114,6 +115,7 @@ __all__ = [
     "ServerLoad",
     "Showing",
     "State",
+    "StoredKit",
     "Student",
     "StudentHome",
     "ViewLink",

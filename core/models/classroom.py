@@ -21,6 +21,7 @@ class Course(models.Model):
     is_roster_only = models.BooleanField(default=False, help_text="nobody can join by choosing a name")
     images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
     has_known_images_only = models.BooleanField(default=False, help_text="its labs cannot pull unknown images")
+    kit = models.ForeignKey("StoredKit", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     current = models.ForeignKey(
         "Classroom",
         null=True,

@@ -32,12 +32,22 @@ class StudentHome(models.Model):
 
 
 class HomeFile(models.Model):
-    """A file, directory or symbolic link. Writers lock the `Home` row, which keeps paths unique."""
+    """A file, directory or symbolic link. Writers lock the `Home` row, which keeps paths unique.
+
+    A directory from a kit also stands for all that the kit has in it, except for the paths with rows of their own.
+    """
 
     home = models.ForeignKey(Home, on_delete=models.CASCADE, related_name="files")
     path = models.TextField(help_text="starts with / at the home directory; one character for each byte")
     kind = models.CharField(max_length=16)
     content = models.BinaryField(help_text="of a file, or the target of a link")
+    kit = models.ForeignKey(
+        "StoredKit",
+        null=True,
+        on_delete=models.PROTECT,
+        related_name="+",
+        help_text="if set, the content is a path in this kit",
+    )
     zeros = models.PositiveIntegerField(help_text="NUL bytes that follow the content")
     mode = models.PositiveSmallIntegerField()
     modified = models.FloatField(help_text="wall-clock seconds")

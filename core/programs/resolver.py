@@ -65,6 +65,8 @@ def find_host(system: System, name: str) -> Host | None:
         return listed[0]._replace(addresses=[each.addresses[0] for each in listed])
     if wanted == "localhost":
         return Host(wanted, (), ["127.0.0.1"])
+    if public := system.public_address(wanted):
+        return Host(wanted, (), [public])
     config = read_config(system)
     responses = _ask_in_turn(system, config, [("A", each) for each in config.names_tried(name)])
     for response in responses:

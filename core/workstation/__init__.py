@@ -6,8 +6,9 @@ It uses the kernel and the programs of the containers, but runs in the web proce
 - `terminal.py` is one shell. `screen.py` filters its output, and `completion.py` and `history.py` help to type.
 - `process.py` lets Python coroutines such as kubectl act as processes. `programs.py` lists them.
 - `network.py` relays connections to the cluster. `home.py` stores the home directory.
+- `kit_files.py` mounts the course kit, `git` clones it, and `web_hosts.py` serves its URLs to curl and wget.
 - `virtual_shell.py` runs the commands of scripts without a terminal, in the virtual time of `virtual_loop.py`.
 
-May import: `apiserver`, `engine`, `kernel`, `kube`, `kubectl`, `kubelet`, `language`, `models`, `network`, `processes`,
-`programs`, `runtime`. Start with: `terminal.py`.
+May import: `apiserver`, `engine`, `kernel`, `kits`, `kube`, `kubectl`, `kubelet`, `language`, `models`, `network`,
+`processes`, `programs`, `runtime`. Start with: `terminal.py`.
 """

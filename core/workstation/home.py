@@ -2,6 +2,8 @@
 
 Changes are stored before the terminal shows what follows them. A learner can have several copies, one for each open
 cluster, so each copy reloads before a command if another has changed the directory.
+
+A clone of a course kit is one row. Only a path that differs from the kit has another: a whiteout, if it was deleted.
 """
 
 from base64 import b64encode
@@ -12,15 +14,19 @@ from django.db import transaction
 from django.db.models import F
 
 from core.kernel.encoding import from_bytes, from_text, to_bytes, to_text
-from core.kernel.inodes import DIRECTORY, FILE, Inode, Tree, parent_of
+from core.kernel.inodes import DIRECTORY, FILE, WHITEOUT, Inode, Tree, child_of, parent_of
 from core.kernel.spec import Mount
+from core.kits.kit import Kit
+from core.kits.storage import load
 from core.language import marked, tr
 from core.models import Enrollment, Home, HomeFile, StudentHome
 from core.runtime.layers import BUILT_AT
 from core.workstation.image import HOME, UID
+from core.workstation.kit_files import KitData, children_of, tree_of
 from core.workstation.limits import HOME_BYTES, HOME_FILES
 
 FULL = marked("your home directory can hold {size} MiB in {count} files; to free space, delete files with rm")
+PATHS_PER_QUERY = 900
 OWN_DIRECTORY = Inode(DIRECTORY, mode=0o755, uid=UID, gid=UID, mtime=BUILT_AT)
 
 
@@ -50,7 +56,7 @@ def home_of_student(student: Enrollment, others: Sequence[Enrollment] = ()) -> i
 
 def files_of_student(student: Enrollment) -> dict[str, str]:
     """Return the content of a student's files in Base64, by path, for the export of personal data."""
-    rows = HomeFile.objects.filter(home__students__student=student, kind=FILE).order_by("path")
+    rows = HomeFile.objects.filter(home__students__student=student, kind=FILE, kit=None).order_by("path")
     return {f"~{to_text(row.path)}": b64encode(bytes(row.content) + bytes(row.zeros)).decode() for row in rows}
 
 
@@ -62,6 +68,7 @@ class HomeDirectory:
         self._tree: Tree = {"/": OWN_DIRECTORY}
         self._stored = dict(self._tree)
         self._revision: int | None = None
+        self._kits: dict[str, Kit] = {}  # keeps them loaded, so that other copies share their inodes
         self.has_changes = False
 
     def mount(self) -> Mount:
@@ -83,7 +90,9 @@ class HomeDirectory:
         revision = Home.objects.values_list("revision", flat=True).get(pk=self.id)
         if revision == self._revision:
             return
-        tree = {"/": OWN_DIRECTORY} | {row.path: _inode_of(row) for row in HomeFile.objects.filter(home=self.id)}
+        rows = list(HomeFile.objects.filter(home=self.id))
+        self._kits = {row.kit_id: load(row.kit_id) for row in rows if row.kit_id}
+        tree = _with_kit_files({"/": OWN_DIRECTORY} | {row.path: self._inode_of(row) for row in rows})
         for path in list(tree):  # one copy can delete a directory while another adds a file to it
             while path != "/" and (path := parent_of(path)) not in tree:
                 tree[path] = OWN_DIRECTORY
@@ -93,21 +102,49 @@ class HomeDirectory:
         """Store the files that have changed."""
         if not self.has_changes:
             return
-        paths = [path for path in self._tree | self._stored if self._tree.get(path) is not self._stored.get(path)]
+        paths = self._changed_paths()
         with transaction.atomic():
             home = Home.objects.filter(pk=self.id)
             home.update(revision=F("revision") + 1)
             revision = home.values_list("revision", flat=True).get()
-            HomeFile.objects.filter(home=self.id, path__in=paths).delete()
-            HomeFile.objects.bulk_create(self._row_of(path) for path in paths if path in self._tree)
+            for start in range(0, len(paths), PATHS_PER_QUERY):
+                HomeFile.objects.filter(home=self.id, path__in=paths[start : start + PATHS_PER_QUERY]).delete()
+            HomeFile.objects.bulk_create(self._row_of(path) for path in paths if self._needs_row(path))
         self._revision = revision if self._revision == revision - 1 else None
         self._stored, self.has_changes = dict(self._tree), False
 
+    def _changed_paths(self) -> list[str]:
+        """A change to a cloned directory also changes which of its children need rows."""
+        paths = {path for path in self._tree | self._stored if self._tree.get(path) is not self._stored.get(path)}
+        for path in list(paths):
+            for tree in (self._tree, self._stored):
+                paths.update(child_of(path, name) for name in children_of(tree.get(path)))
+        return sorted(paths)
+
+    def _needs_row(self, path: str) -> bool:
+        from_kit = children_of(self._tree.get(parent_of(path))).get(path.rpartition("/")[2])
+        return self._tree.get(path) is not from_kit
+
     def _row_of(self, path: str) -> HomeFile:
-        inode = self._tree[path]
+        inode = self._tree.get(path) or Inode(WHITEOUT)
+        kit, content = (inode.data.digest, inode.data.path) if isinstance(inode.data, KitData) else (None, inode.data)
         fields = {"kind": inode.kind, "zeros": inode.zeros, "mode": inode.mode, "modified": inode.mtime}
-        return HomeFile(home_id=self.id, path=path, content=to_bytes(inode.data), **fields)
+        return HomeFile(home_id=self.id, path=path, kit_id=kit, content=to_bytes(content), **fields)
+
+    def _inode_of(self, row: HomeFile) -> Inode:
+        data = from_bytes(bytes(row.content))
+        if row.kit_id:
+            data = tree_of(self._kits[row.kit_id])[data].data
+        return Inode(row.kind, data, row.mode, UID, UID, row.modified, row.zeros)
 
 
-def _inode_of(row: HomeFile) -> Inode:
-    return Inode(row.kind, from_bytes(bytes(row.content)), row.mode, UID, UID, row.modified, row.zeros)
+def _with_kit_files(stored: Tree) -> Tree:
+    """Add the files that cloned directories stand for, and apply the whiteouts."""
+    tree, pending = dict(stored), list(stored)
+    while pending:
+        directory = pending.pop()
+        for name, inode in children_of(tree[directory]).items():
+            if (path := child_of(directory, name)) not in tree:
+                tree[path] = inode
+                pending.append(path)
+    return {path: inode for path, inode in tree.items() if inode.kind != WHITEOUT}

@@ -24,7 +24,7 @@ alias ll='ls -l'
 """
 
 
-def spec_of(home: Mount, clients: Iterable[str], nodes: Iterable[str]) -> Spec:
+def spec_of(home: Mount, clients: Iterable[str], nodes: Iterable[str], mounts: Iterable[Mount] = ()) -> Spec:
     """Describe a workstation to the kernel. `nodes` are the names for /etc/hosts."""
     hosts = f"127.0.0.1\tlocalhost {HOSTNAME}\n" + "".join(f"{internal_ip(name)}\t{name}\n" for name in nodes)
     base, tools = _layers(tuple(clients))
@@ -36,7 +36,11 @@ def spec_of(home: Mount, clients: Iterable[str], nodes: Iterable[str]) -> Spec:
         hostname=HOSTNAME,
         env={"PATH": DEFAULT_PATH, "HOME": HOME, "USER": USER, "HOSTNAME": HOSTNAME, "SHELL": "/bin/bash"},
         layers=(base, tools, Layer("hosts", build([{"files": {"/etc/hosts": hosts}}], base.tree))),
-        mounts=(home, Mount("/dev/fd", "kernel", lambda: descriptors, "proc", "proc", read_only=True, capacity=0)),
+        mounts=(
+            home,
+            *mounts,
+            Mount("/dev/fd", "kernel", lambda: descriptors, "proc", "proc", read_only=True, capacity=0),
+        ),
         capacity=4 << 20,
         cwd=HOME,
         uid=UID,

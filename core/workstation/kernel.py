@@ -33,6 +33,7 @@ T = TypeVar("T")
 NO_NAMES = (
     "the workstation is outside the cluster: it resolves the names of nodes, but not those of Services or Ingresses"
 )
+WEB_HOST = "192.0.2.80"  # the address of every host that the workstation can download from
 ONLY_TCP = "the workstation reaches the cluster only over TCP"
 TOO_MANY_PROCESSES = f"a workstation can run {PROCESSES_MAX} processes"
 
@@ -58,6 +59,7 @@ class NewConnection(NamedTuple):
     key: str
     connection: Outgoing
     stream: outside.Stream
+    process: Process
 
 
 class WorkstationSystem(System):
@@ -124,6 +126,10 @@ class WorkstationSystem(System):
             raise
         return fd
 
+    def public_address(self, name: str) -> str:
+        """Resolve the hosts of the course kit, and those that the browser may fetch from."""
+        return self.once(lambda: WEB_HOST if self.kernel.has_web_host(name) else "", "resolve")
+
     def handshake(self, fd: int) -> Certificate | None:
         """Return the certificate that the cluster has reported."""
 
@@ -140,7 +146,7 @@ class WorkstationSystem(System):
         key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
         stream = outside.Stream(self.kernel, OpenFile(SOCKET))
         streams.join(self.task, key, self.kernel.outside, stream.key)
-        self.kernel.new_connections.append(NewConnection(key, connection, stream))
+        self.kernel.new_connections.append(NewConnection(key, connection, stream, self.process))
         self.kernel.note_change(self.task)  # so that a loop of requests is never sampled
         return self._install(key, fd)
 
@@ -195,6 +201,7 @@ class WorkstationKernel(Kernel):
         super().__init__(self._find_program, NoSupervisor())
         self.prompts: dict[str, Prompt] = {}
         self.forwarded: dict[int, Connect] = {}
+        self.has_web_host: Callable[[str], bool] = lambda name: False
         self.new_clients: list[Process] = []
         self.new_connections: list[NewConnection] = []
         self._wall_clock = 0

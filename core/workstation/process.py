@@ -16,10 +16,12 @@ from core.kernel.calls.network import FIRST_PORT
 from core.kernel.calls.replay import Blocked
 from core.kernel.encoding import from_bytes, from_text, to_bytes, to_text
 from core.kernel.errors import Errno, Signal, SystemCallError
+from core.kernel.filesystem import FileSystem
 from core.kernel.interfaces import TCP
 from core.kernel.limits import PIPE_CAPACITY, STRING_MAX
 from core.kernel.state import IGNORE, Process
 from core.kube.streams import Open
+from core.kubectl.downloads import Downloads
 from core.kubectl.process import Connect
 from core.kubectl.process import Process as Client
 from core.models import Cluster
@@ -48,6 +50,7 @@ class Host(NamedTuple):
     starts: TokenBucket
     open_stream: Open
     run_for_node: Callable[["Program"], Coroutine[Any, Any, None]]
+    downloads: Downloads = Downloads()
 
 
 class Attachment(NamedTuple):
@@ -89,6 +92,7 @@ class ClientProcess:
     def __init__(self, host: Host, process: Process, attachment: Attachment) -> None:
         self.host, self.attachment, self._process = host, attachment, process
         self.cluster, self.login = host.cluster, host.login
+        self.downloads = host.downloads
         system = self._system()
         self.name = process.program.removeprefix(CLIENT)
         self.args: Sequence[str] = [to_text(word) for word in process.argv[1:]]
@@ -122,6 +126,12 @@ class ClientProcess:
     async def perform(self, operation: str, *arguments: Any) -> Any:
         """Run one of `core.programs.node.forwarding.OPERATIONS`, and return its result."""
         return await self.call(lambda system: OPERATIONS[operation](system, *arguments))
+
+    async def with_files(self, function: Callable[[FileSystem], T]) -> T:
+        """Call a function with the files as the process sees them. Raises OSError."""
+        return await self.call(
+            lambda system: system.once(lambda: function(system.task.files_of(system.process, system.kernel.now)))
+        )
 
     async def read(self) -> bytes:
         """Wait for standard input. Return b"" at its end, or if it is closed."""
@@ -175,6 +185,10 @@ class ClientProcess:
         finally:
             if not self.has_ended:
                 await self.call(lambda system: system.close(fd))
+
+    async def remove_file(self, path: str) -> None:
+        """Delete a file."""
+        await self.perform("remove", from_text(path))
 
     async def make_directory(self, path: str) -> None:
         """Create a directory and its parents, unless it exists."""

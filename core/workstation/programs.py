@@ -16,6 +16,7 @@ from core.language import marked, tr
 from core.models.refusals import refusal
 from core.workstation import history
 from core.workstation.editor import edit
+from core.workstation.git.main import git
 from core.workstation.limits import CLIENT_WAIT_SECONDS, CLIENTS_MAX, CLIENTS_PER_SECOND, HOME_BYTES, HOME_FILES
 from core.workstation.process import ClientProcess, Program
 from core.workstation.ssh.client import ssh
@@ -150,6 +151,7 @@ async def _explain(message: str, process: ClientProcess) -> int:
 PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     **dict.fromkeys(("kubectl", "k"), partial(_limited, kubectl)),
     "helm": partial(_limited, helm),
+    "git": partial(_paced, git),
     **dict.fromkeys(("vi", "vim", "nano"), edit),
     "builtin": _builtin,
     "complete": _complete,

@@ -10,16 +10,19 @@ from typing import Any
 
 from django.db import DatabaseError, close_old_connections
 
+from core.kits.attachment import current_kit
+from core.kubectl.downloads import Downloads
 from core.kubectl.threads import in_thread
 from core.language import language, marked, speaking, tr
 from core.models import Cluster, Component, Home
 from core.processes.streams.attributed import open_stream_as
-from core.workstation import network
+from core.workstation import network, web_hosts
 from core.workstation.buckets import TokenBucket
 from core.workstation.command_log import record_command
 from core.workstation.home import HomeDirectory
 from core.workstation.image import spec_of
-from core.workstation.kernel import WorkstationKernel
+from core.workstation.kernel import WEB_HOST, NewConnection, WorkstationKernel
+from core.workstation.kit_files import kit_mount
 from core.workstation.limits import CLEANUP_SECONDS, CLIENTS_BURST, CLIENTS_MAX, TERMINALS_MAX
 from core.workstation.process import Attachment, ClientProcess, Host
 from core.workstation.programs import PROGRAMS, run_client
@@ -45,10 +48,23 @@ class Workstation:
         self.attachments: dict[Tty, Attachment] = {}
         self.client_starts = TokenBucket(CLIENTS_BURST)
         self._home = HomeDirectory(home_id)
-        self._kernel = WorkstationKernel(spec_of(self._home.mount(), PROGRAMS, nodes))
+        self.downloads = Downloads(cluster)
+        kit = kit_mount(lambda: self.downloads.kit)
+        self._kernel = WorkstationKernel(spec_of(self._home.mount(), PROGRAMS, nodes, [kit]))
+        self._kernel.has_web_host = self.downloads.has_host
         self.runner = Runner(self._kernel, self._end_slice, self._dispatch)
         slots, open_stream = asyncio.Semaphore(CLIENTS_MAX), partial(open_stream_as, cluster, login)
-        self._host = Host(cluster, login, self._kernel, self.runner, slots, self.client_starts, open_stream, run_client)
+        self._host = Host(
+            cluster,
+            login,
+            self._kernel,
+            self.runner,
+            slots,
+            self.client_starts,
+            open_stream,
+            run_client,
+            self.downloads,
+        )
         self._clients: dict[ClientProcess, asyncio.Task[None]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
         self._terminals = 0  # including those that are starting
@@ -57,10 +73,11 @@ class Workstation:
     @classmethod
     async def attach(cls, cluster: Cluster, login: str, home_id: int) -> tuple["Workstation", Tty]:
         """Start a shell, and the workstation if it does not run yet. Raises TooManyTerminals or Stopped."""
-        nodes = await in_thread(lambda: _node_names(cluster))
+        nodes, kit = await in_thread(lambda: (_node_names(cluster), current_kit(cluster)))
         found = _workstations.get((home_id, cluster.pk))
         if found is None or found.runner.is_stopped:
             found = _workstations[home_id, cluster.pk] = cls(cluster, login, home_id, nodes)
+        found.downloads.kit = kit
         return found, await found._start_shell()
 
     async def detach(self, tty: Tty) -> None:
@@ -154,7 +171,12 @@ class Workstation:
             elif process.status is None:  # ~/.bashrc has started it, and the terminal is about to be attached
                 kernel.new_clients.append(process)
         while kernel.new_connections:
-            self._start(network.relay(self._host.open_stream, kernel, self.runner, kernel.new_connections.pop(0)))
+            self._start(self._connect(kernel.new_connections.pop(0)))
+
+    def _connect(self, new: NewConnection) -> Coroutine[Any, Any, None]:
+        if new.connection.remote.startswith(f"{WEB_HOST}:"):
+            return web_hosts.serve(self.downloads, self._kernel, self.runner, new)
+        return network.relay(self._host.open_stream, self._kernel, self.runner, new)
 
     def _start(self, coroutine: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         self._tasks.add(task := asyncio.create_task(coroutine))

@@ -47,6 +47,7 @@ from core.models import (
     SavedCheckpoint,
     ServerLoad,
     Showing,
+    StoredKit,
     Student,
     StudentHome,
     ViewLink,
@@ -143,7 +144,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
     assert (
         ours
         == set(MODELS)
-        == set(apps.get_app_config(CoreConfig.name).get_models()) - {Home, HomeFile, StudentHome, Vote}
+        == set(apps.get_app_config(CoreConfig.name).get_models()) - {Home, HomeFile, StoredKit, StudentHome, Vote}
     )
 
 

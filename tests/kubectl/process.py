@@ -6,6 +6,7 @@ import os
 import posixpath
 from collections.abc import Mapping, Sequence
 
+from core.kubectl.downloads import Downloads
 from core.kubectl.process import Connect
 from core.models import Cluster
 
@@ -37,6 +38,7 @@ class FakeProcess:
         self.is_stdin_terminal = self.is_stdout_terminal = stdin is None
         self.directories = {cwd}  # those that exist even if they are empty
         self.is_raw = False
+        self.downloads = Downloads()
         self.stdout = self.stderr = b""
         self.edited: list[str] = []
         self.listeners: dict[int, Connect] = {}

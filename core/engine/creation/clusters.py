@@ -66,19 +66,19 @@ def create(
     clock: Clock | None = None,
     has_kubeconfig: bool = True,
     known_images_only: bool = False,
+    configmaps: Iterable[Obj] = (),
 ) -> Cluster:
     """A new cluster with its etcd members, components and first objects. Raises BadCluster.
 
     without   add-ons to leave out (`core.kube.addons`)
     start     virtual time it begins at (seconds since the Unix epoch); default: the wall clock
     known_images_only  an image that is neither in the catalog nor described cannot be pulled
+    configmaps  more ConfigMaps that it starts with
     """
     check(name, members, workers, profile, seed, layout)
-    for addon in without:
-        if addon not in ADDONS:
-            raise BadCluster(BAD_ADDON.format(addon=addon[:NAME_MAX], names=", ".join(ADDONS)))
+    _check_addons(without)
     shared = shared_configmaps(SERVER, read_descriptions(settings.IMAGES), known_images_only=known_images_only)
-    images = [("configmaps", configmap) for configmap in shared]
+    images = [("configmaps", configmap) for configmap in (*shared, *configmaps)]
     wall = time.time()
     begins = wall if start is None else start
     with turn(), transaction.atomic():  # a worker that saw only some of the first objects would create the others too
@@ -113,6 +113,12 @@ def create(
     if has_kubeconfig:
         kubeconfigs.keep_quietly(cluster)
     return cluster
+
+
+def _check_addons(without: Collection[str]) -> None:
+    for addon in without:
+        if addon not in ADDONS:
+            raise BadCluster(BAD_ADDON.format(addon=addon[:NAME_MAX], names=", ".join(ADDONS)))
 
 
 def _init_with_kubeadm(

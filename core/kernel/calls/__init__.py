@@ -17,3 +17,7 @@ from core.kernel.calls.serving import ServingCalls
 
 class System(FileCalls, ContentCalls, ProcessCalls, NetworkCalls, ServingCalls, FlowCalls, HostCalls):
     """One run of a process, from its last commit until it blocks or ends."""
+
+    def public_address(self, name: str) -> str:
+        """Return the address of a host on the internet that the simulator stands in for, or nothing."""
+        return ""

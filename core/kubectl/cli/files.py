@@ -4,6 +4,8 @@ import os
 import posixpath
 import re
 from collections.abc import AsyncIterator
+from http import HTTPStatus
+from http.client import responses
 
 from core.engine.files import BadText, decode_text
 from core.kubectl.cli.invocation import Failed
@@ -45,6 +47,19 @@ class Files:
             raise failure("open", path, error) from None
         self.charge(len(content))
         return content
+
+    async def download(self, url: str) -> bytes:
+        """Return the content of a URL."""
+        status, content = await self.process.downloads.get(url)
+        if status != HTTPStatus.OK:
+            reported = f"{status} {responses.get(status, '')}, status code={status}"
+            raise Failed(f'error: unable to read URL "{url}", server reported {reported}')
+        self.charge(len(content))
+        return content
+
+    async def read_or_download(self, source: str) -> bytes:
+        """Return the content of a file or a URL."""
+        return await (self.download(source) if URL.match(source) else self.read(source))
 
     async def read_text(self, path: str) -> str:
         """Return a text file as `as_text` does."""

@@ -8,7 +8,7 @@ import re
 from dataclasses import replace
 
 from core.kubectl.cli.arguments import Command, Manifest
-from core.kubectl.cli.files import Files, as_text
+from core.kubectl.cli.files import URL, Files, as_text
 from core.kubectl.cli.invocation import Failed
 from core.kubectl.cli.line import Refused
 from core.kubectl.manifest.documents import size_error
@@ -66,9 +66,11 @@ def with_manifests(command: Command, manifests: list[Manifest]) -> Command:
 
 
 async def read_manifests(files: Files, path: str, is_recursive: bool) -> list[Manifest]:
-    """Read standard input, a file, or the manifests in a directory."""
+    """Read standard input, a URL, a file, or the manifests in a directory."""
     if path == "-":
         return [Manifest(STDIN, as_text(STDIN, await files.read_input()))]
+    if URL.match(path):
+        return [Manifest(path, as_text(path, await files.download(path)))]
     if not path or not await files.exists(path):
         raise Failed(NO_PATH.format(path=path))
     if await files.names(path) is None:

@@ -1,7 +1,8 @@
 """The Helm commands and flags that the terminal accepts, in the notation of `cli/allowlist.py`.
 
 Some flags look harmless and are left out on purpose. `--name-template` and `--enable-dns` give templates the functions
-`env` and `getHostByName`, and `--dependency-update` fetches `file://` and remote dependencies.
+`env` and `getHostByName`. cluster-viz itself acts on the flags in SOURCE and on `--dependency-update`, and never
+passes them on.
 """
 
 from core.kubectl.cli.allowlist import NO_HOST_FILES, NO_PROGRAMS, ONE_CLUSTER
@@ -14,9 +15,13 @@ VALUES = "values/f= set= set-string= set-json= set-literal= set-file= skip-schem
 BARE = "bare"
 CHANGES = "dry-run?bare wait?bare timeout= no-hooks "
 APPLIES = CHANGES + "wait-for-jobs force force-replace force-conflicts server-side?true "
+SOURCE = "repo= version= devel "
 INSTALLS = (
-    VALUES + APPLIES + "create-namespace description= labels/l= atomic rollback-on-failure skip-crds take-ownership"
-    " disable-openapi-validation "
+    SOURCE
+    + VALUES
+    + APPLIES
+    + "create-namespace description= labels/l= atomic rollback-on-failure skip-crds take-ownership"
+    " disable-openapi-validation dependency-update "
 )
 REPORTS = "output/o= hide-notes hide-secret render-subchart-notes "
 VERBS = {
@@ -35,22 +40,34 @@ VERBS = {
     "get": "output/o= revision= all/a",
     "test": "filter= logs timeout=",
     "uninstall": CHANGES + "cascade= description= ignore-not-found keep-history",
-    "package": "destination/d= version= app-version=",
-    "show": "",
+    "package": "destination/d= version= app-version= dependency-update/u",
+    "show": SOURCE,
+    "repo": "force-update output/o=",
+    "search": "versions/l version= devel output/o=",
+    "pull": SOURCE + "destination/d= untar untardir=",
+    "dependency": "skip-refresh",
     "version": "short",
     "completion": "",
 }
-ALIASES = {"ls": "list", "hist": "history", "inspect": "show", **dict.fromkeys(("delete", "del", "un"), "uninstall")}
+ALIASES = {
+    "ls": "list",
+    "hist": "history",
+    "inspect": "show",
+    "fetch": "pull",
+    **dict.fromkeys(("dep", "dependencies"), "dependency"),
+    **dict.fromkeys(("delete", "del", "un"), "uninstall"),
+}
 PARTS = {
     "get": ("all", "hooks", "manifest", "metadata", "notes", "values"),
     "show": ("all", "chart", "crds", "readme", "values"),
+    "repo": ("add", "list", "ls", "remove", "rm", "update", "up"),
+    "search": ("repo",),
+    "dependency": ("build", "list", "ls", "update", "up"),
 }
 
-NO_REPOSITORIES = marked("the workstation has no internet access, so Helm works only on charts in your home directory")
-NO_DEPENDENCIES = marked("copy each dependency into the chart's charts/ directory instead")
+NO_REPOSITORIES = marked("the workstation has no internet access, so Helm has only the repositories of a course kit")
 WHY_NOT = {
-    **dict.fromkeys(("repo", "search", "pull", "fetch", "push", "registry", "version", "enable-dns"), NO_REPOSITORIES),
-    **dict.fromkeys(("dependency", "dep", "dependency-update"), NO_DEPENDENCIES),
+    **dict.fromkeys(("hub", "push", "registry", "username", "password", "enable-dns"), NO_REPOSITORIES),
     **dict.fromkeys(("plugin", "post-renderer"), NO_PROGRAMS),
     **dict.fromkeys(("env", "starter", "output-dir", "keyring", "verify", "sign"), NO_HOST_FILES),
     **dict.fromkeys(("kube-apiserver", "kube-token", "kube-ca-file"), ONE_CLUSTER),

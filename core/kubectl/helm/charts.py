@@ -22,7 +22,6 @@ from core.kube.nesting import DEPTH_MAX
 from core.kubectl.cli.files import BYTES_MAX, URL, Files, as_text
 from core.kubectl.cli.invocation import Failed
 from core.kubectl.cli.line import Refused
-from core.kubectl.helm.allowlist import NO_REPOSITORIES
 from core.kubectl.threads import compute
 from core.language import marked, tr
 
@@ -36,7 +35,7 @@ GZIP = 16 + zlib.MAX_WBITS
 METADATA_MAX = 64 * 1024  # bytes of Chart.yaml
 
 NO_METADATA = "error: {path}: Chart.yaml file is missing"
-NOT_FOUND = marked('the chart "{path}" does not exist: {reason}')
+NOT_FOUND = marked('the chart "{path}" does not exist')
 BAD_ARCHIVE = marked("{path} is not a chart archive with only regular files in one directory")
 BAD_NAME = marked("{path}: the {field} must consist of letters, digits and the characters . _ + -")
 BAD_METADATA = marked("{path} must be a YAML object of at most {most} KiB")
@@ -47,7 +46,7 @@ EXTERNAL = marked('{path}: "{keyword}" must not refer to another document')
 async def read_chart(files: Files, path: str) -> Chart:
     """Return the checked files of a chart's directory or archive. Raises Failed, Refused."""
     if not path or URL.match(path) or not await files.exists(path):
-        raise Refused(tr(NOT_FOUND, path=path, reason=tr(NO_REPOSITORIES)))
+        raise Refused(tr(NOT_FOUND, path=path))
     if await files.names(path) is None:
         chart = await compute(partial(unpack, files, path, await files.read(path)))
     elif await files.exists(f"{path}/Chart.yaml"):

@@ -15,6 +15,8 @@ from core.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, repor
 from core.kubectl.cli.sandbox import Sandbox, open_sandbox
 from core.kubectl.helm.allowlist import ALIASES, BARE, HELM, PARTS, VERBS
 from core.kubectl.helm.charts import BAD_NAME, NAME
+from core.kubectl.helm.dependencies import dependency, pull
+from core.kubectl.helm.repositories import repo, search
 from core.kubectl.helm.staging import Staging
 from core.kubectl.process import Process
 from core.language import marked, tr
@@ -22,6 +24,8 @@ from core.language import marked, tr
 VERSION_MIN = (3, 18, 5)  # earlier versions have known flaws in reading charts
 NOT_FOUND = 127  # the exit status of a shell for a missing program
 WAITING = ("install", "upgrade", "rollback", "test", "uninstall")
+BUILT_IN = {"repo": repo, "search": search, "pull": pull, "dependency": dependency}
+"""The verbs with which the real Helm would use the network."""
 
 NO_HELM = marked(
     "helm: command not found. This server has no Helm: its administrator can install Helm on the PATH, "
@@ -29,7 +33,7 @@ NO_HELM = marked(
 )
 TOO_OLD = marked("the terminal requires Helm {version} or later on the server")
 NO_DASHES = marked("helm does not support -- in this terminal")
-HELP = marked("""Helm works here on the charts in your home directory, without repositories or plugins. Commands:
+HELP = marked("""Helm works here on the charts in your home directory and in the course kit, without plugins. Commands:
 
 {verbs}
 
@@ -54,6 +58,9 @@ async def run(process: Process) -> int:
         await process.write((tr(COMPLETION) if command.verb else tr(HELP, verbs=", ".join(VERBS))).encode())
         return 0
     files = Files(process)
+    if command.verb in BUILT_IN and not command.has("help"):
+        await process.write((await BUILT_IN[command.verb](files, command)).encode())
+        return 0
     command = await with_context(files, command, "kube-context")
     async with open_sandbox(process, command.default_namespace) as sandbox:
         await within(SECONDS, check_version(sandbox))
@@ -74,7 +81,7 @@ def parse_helm(args: Sequence[str]) -> Command:
         raise Refused(tr(NO_DASHES))
     if command.verb in PARTS:
         HELM.check_subcommand(command, PARTS[command.verb])
-    if "version" in command.flags and not NAME.fullmatch(command.value("version")):
+    if command.verb == "package" and "version" in command.flags and not NAME.fullmatch(command.value("version")):
         raise Refused(tr(BAD_NAME, path="--version", field="version"))
     if command.has("help"):
         return Command(command.verb, command.names[: command.verb in PARTS], {"help": ("true",)})

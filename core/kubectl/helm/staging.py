@@ -7,10 +7,12 @@ from functools import partial
 from pathlib import Path
 
 from core.kubectl.cli.arguments import Command
-from core.kubectl.cli.files import Files, as_text
+from core.kubectl.cli.files import URL, Files, as_text
 from core.kubectl.cli.line import Refused
 from core.kubectl.cli.sandbox import Sandbox
 from core.kubectl.helm.charts import BAD_NAME, NAME, Chart, read_chart
+from core.kubectl.helm.dependencies import update
+from core.kubectl.helm.references import find_chart
 from core.kubectl.threads import compute
 from core.language import marked, tr
 
@@ -36,6 +38,9 @@ class Staging:
         }
         if command.verb == "package":
             flags["destination"] = [self.result_directory(self.files.absolute(command.value("destination")))]
+        else:
+            flags |= {"repo": [], "version": [], "devel": []}
+        flags["dependency-update"] = []
         return replace(command.with_flags(flags), names=await self.names(command))
 
     async def names(self, command: Command) -> tuple[str, ...]:
@@ -44,14 +49,14 @@ class Staging:
         if command.verb == "create":
             return tuple(map(self.new_chart, names))
         if command.verb in ("lint", "package"):
-            return tuple([await self.chart(path) for path in names or ["."] * (command.verb == "lint")])
+            return tuple([await self.chart(command, path) for path in names or ["."] * (command.verb == "lint")])
         if command.verb in ("install", "upgrade", "template", "show") and len(names) > (command.verb == "show"):
-            return *names[:-1], await self.chart(names[-1])
+            return *names[:-1], await self.chart(command, names[-1])
         return names
 
     async def values(self, path: str) -> str:
         """Copy a file of `--values`."""
-        content = await (self.files.read_input() if path == "-" else self.files.read(path))
+        content = await (self.files.read_input() if path == "-" else self.files.read_or_download(path))
         return await compute(partial(self.sandbox.stage, path, as_text(path, content).encode()))
 
     async def value_file(self, pair: str) -> str:
@@ -62,9 +67,12 @@ class Staging:
         content = await self.files.read(path)
         return f"{key}={await compute(partial(self.sandbox.stage, path, content))}"
 
-    async def chart(self, path: str) -> str:
+    async def chart(self, command: Command, path: str) -> str:
         """Copy a chart. Its directory keeps a plain name, from which `--generate-name` derives the release's."""
-        chart = await read_chart(self.files, path)
+        if command.has("dependency-update") and not URL.match(path) and await self.files.exists(f"{path}/Chart.yaml"):
+            await self.files.process.write_error((await update(Files(self.files.process), path)).encode())
+        is_local = command.verb in ("lint", "package")
+        chart = await (read_chart(self.files, path) if is_local else find_chart(self.files, command, path))
         name = posixpath.basename(self.files.absolute(path)).partition(".")[0]
         directory = self.sandbox.new_name(path, f"/{name if NAME.fullmatch(name) else 'chart'}")
         await compute(partial(write_chart, self.sandbox.home / directory, chart))

@@ -18,6 +18,9 @@ from core.engine.lifecycle.addresses import web_url
 from core.engine.lifecycle.kubeconfigs import export_line
 from core.engine.loop import control
 from core.journal.actors import author
+from core.kits.attachment import kit_configmaps
+from core.kits.kit import read_kit
+from core.kits.storage import store
 from core.language import ENGLISH, LANGUAGES, speaking
 from core.management.commands._command import NAME_HELP, ClusterCommand, named, outside_drill, save
 from core.models import Cluster
@@ -67,6 +70,7 @@ def add_create_options(create: ArgumentParser) -> None:
         action="store_true",
         help="fail the pull of every image that is neither in the catalog nor described",
     )
+    create.add_argument("--kit", type=Path, metavar="PATH", help="attach a course kit: a folder or a zip")
     create.add_argument(
         "--seed", type=int, default=0, metavar="N", help="seed for the cluster's random choices (default: 0)"
     )
@@ -155,6 +159,9 @@ class Command(ClusterCommand):
         objects = gallery.start_named(options["app"]).objects if options["app"] else ()
         if "ingress" in without and any(each["kind"] == "Ingress" for each in objects):
             raise CommandError(f"the application {options['app']} needs the add-on ingress")
+        kit = read_kit(options["kit"]) if options["kit"] else None
+        if kit and kit.folder.left_out:
+            self.stdout.write(kit.folder.notice)
         cluster = clusters.create(
             options["name"],
             members=options["members"],
@@ -164,6 +171,7 @@ class Command(ClusterCommand):
             layout=options["layout"],
             without=without,
             known_images_only=options["known_images_only"],
+            configmaps=kit_configmaps(store(kit)) if kit else (),
         )
         gallery.install(cluster, objects)
         members = "control plane nodes" if cluster.is_kubeadm else "etcd members"

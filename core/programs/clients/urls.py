@@ -88,6 +88,8 @@ def head_lines(response: Response) -> list[str]:
 
 def verify(system: System, certificate: Certificate, host: str, trusted: str) -> str:
     """Return why a client that trusts the PEM text `trusted` rejects a certificate, or nothing."""
+    if certificate.is_public:
+        return ""
     if trusted and not certificate.issuers:
         system.once(lambda: system.write_notice("the certificates of servers in Pods are not verified"), "notice")
         return ""

@@ -102,6 +102,7 @@ OPERATIONS: dict[str, Callable[..., Json]] = {
     "read_file": lambda system, path: system.read_file(path),
     "list": lambda system, path: system.listdir(path),
     "stat": lambda system, path: list(system.stat(path)[:2]),
+    "remove": lambda system, path: system.unlink(path),
     "locate": locate,
     "make_directories": make_directories,
     "replace": replace_content,

@@ -1,7 +1,7 @@
 """The ConfigMaps that hold descriptions. Pure.
 
-`image.NAME` describes one image for its namespace. In `kube-public`, `images.SOURCE` holds those that a lab, a class or the
-server gave the whole cluster, so that its forks and exports have them too.
+`image.NAME` describes one image for its namespace. In `kube-public`, `images.SOURCE` holds those that a lab, a class, a kit
+or the server gave the whole cluster, so that its forks and exports have them too.
 """
 
 import re
@@ -11,7 +11,7 @@ from core.kube.objects import Obj
 from core.runtime.descriptions.parser import KEY, PREFIX, SIZE_MAX, configmap_name, parse
 
 SHARED_NAMESPACE = "kube-public"
-LAB, CLASS, SERVER = SOURCES = ("images.lab", "images.class", "images.server")
+LAB, CLASS, KIT, SERVER = SOURCES = ("images.lab", "images.class", "images.kit", "images.server")
 """The shared ConfigMaps, of which an earlier one wins."""
 POLICY_KEY, REFUSE = "unknown-images", "refuse"
 SUFFIX = ".toml"
@@ -55,9 +55,16 @@ def check_description(name: str, text: str, others: Mapping[str, str]) -> None:
     parse(text)
 
 
-def shared_configmaps(source: str, descriptions: Mapping[str, str], *, known_images_only: bool = False) -> list[Obj]:
+def shared_configmaps(
+    source: str,
+    descriptions: Mapping[str, str],
+    *,
+    known_images_only: bool = False,
+    more: Mapping[str, str] | None = None,
+) -> list[Obj]:
     """Return the ConfigMap of a source, if it has any content. `descriptions` are by the last part of the image's name."""
     data = {configmap_name(name) + SUFFIX: text or "\n" for name, text in descriptions.items()}
+    data.update(more or {})
     if known_images_only:
         data[POLICY_KEY] = REFUSE
     metadata = {"name": source, "namespace": SHARED_NAMESPACE}

@@ -45,6 +45,7 @@ class NodeProcess:
         self.parent, self.node = parent, node
         self.host, self.attachment = parent.host, parent.attachment
         self.cluster, self.login = parent.cluster, parent.login
+        self.downloads = parent.downloads
         self.name = self.cwd = ""
         self.args: Sequence[str] = ()
         self.env: Mapping[str, str] = {}
@@ -121,6 +122,10 @@ class NodeProcess:
             raise OSError(errno.EFBIG, os.strerror(errno.EFBIG))
         await self.make_directory(path.rpartition("/")[0])
         await self.perform("replace", from_text(path), from_bytes(content), NEW_FILE)
+
+    async def remove_file(self, path: str) -> None:
+        """Delete a file."""
+        await self.perform("remove", from_text(path))
 
     async def make_directory(self, path: str) -> None:
         """Create a directory and its parents, unless it exists."""

@@ -7,6 +7,8 @@ from functools import partial
 from typing import Any
 
 from core.apimachinery.decode import decode_body
+from core.kits.addresses import WEB
+from core.kits.kit import MOUNT
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kubectl.cli.files import NO_URLS, Files, as_text
@@ -52,7 +54,10 @@ class Kustomization:
 
 async def load(files: Files, directory: str, parents: tuple[str, ...] = ()) -> Kustomization:
     """Raises Failed, Refused."""
-    refuse_remote(directory)
+    if REMOTE.match(directory):
+        if (mounted := await kit_directory(files, directory)) is None:
+            raise files.process.downloads.refusal(directory)
+        directory = mounted
     directory = files.absolute(directory)
     for visited in parents:
         if is_below(visited, directory):
@@ -105,12 +110,17 @@ class Resolver:
 
     async def resource(self, path: str) -> Source | Kustomization:
         """Read a manifest or another kustomization."""
+        if REMOTE.match(path):
+            is_file = WEB.match(path) and await kit_directory(self.files, path) is None
+            return await (self.text(path) if is_file else load(self.files, path, self.chain))
         if await self.files.names(self.locate(path)) is None:
             return await self.text(path)
         return await load(self.files, self.locate(path), self.chain)
 
     async def file(self, path: str) -> Source:
-        """Read a file, which must be in or below the directory, as Kustomize requires."""
+        """Read a URL or a file, which must be in or below the directory, as Kustomize requires."""
+        if WEB.match(path):
+            return Source(path, await self.files.download(path))
         path = self.locate(path)
         if not is_below(path, self.directory):
             raise Failed(OUTSIDE.format(path=path, directory=self.directory))
@@ -136,6 +146,13 @@ class Resolver:
         if not KEY.fullmatch(key):
             raise Failed(BAD_KEY.format(key=key))
         return Source(found.path, found.content, key)
+
+
+async def kit_directory(files: Files, remote: str) -> str | None:
+    """Return where the workstation has the course kit's copy of a remote directory, or None."""
+    kit = await files.process.downloads.refresh_kit()
+    directory = kit.directory_of(remote) if kit else None
+    return None if directory is None else f"{MOUNT}/{directory}"
 
 
 def refuse_remote(path: str) -> None:

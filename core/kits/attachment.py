@@ -1,0 +1,76 @@
+"""Gives a kit to a class or a cluster, and deletes the kits that nothing uses.
+
+A cluster names its kit in the ConfigMap that also holds the kit's image descriptions, so forks and checkpoints keep both.
+A student's cluster follows its class.
+"""
+
+from contextlib import suppress
+
+import orjson
+from django.db.models import ProtectedError, Q, QuerySet
+
+from core.apiserver.server import ApiServer
+from core.engine.clock import WallClock
+from core.kits.kit import Kit
+from core.kits.storage import load
+from core.kube.errors import ApiError
+from core.kube.objects import Obj
+from core.kube.requests import APISERVER, Request
+from core.models import Cluster, ClusterObject, Course, HomeFile, StoredKit, Student
+from core.models.turns import turn
+from core.runtime.descriptions.configmaps import KIT, SHARED_NAMESPACE, shared_configmaps
+
+DIGEST_KEY = "kit"
+GRACE_SECONDS = 3600.0  # for which an unused kit stays, because an open terminal may still have it
+
+
+def kit_configmaps(digest: str | None) -> list[Obj]:
+    """Return the ConfigMap that gives a cluster a stored kit, or nothing without a digest."""
+    if not digest:
+        return []
+    images = StoredKit.objects.values_list("images", flat=True).get(pk=digest)
+    return shared_configmaps(KIT, images, more={DIGEST_KEY: digest})
+
+
+def attach_to_cluster(cluster: Cluster, digest: str | None) -> None:
+    """Replace or remove the kit of a cluster. Raises ApiError."""
+    requests = [
+        Request("create", "configmaps", SHARED_NAMESPACE, body=body, user=APISERVER) for body in kit_configmaps(digest)
+    ]
+    if _configmaps().filter(cluster=cluster).exists():
+        requests.insert(0, Request("delete", "configmaps", SHARED_NAMESPACE, KIT, user=APISERVER))
+    for response in ApiServer(cluster.pk, WallClock().now).execute(requests):
+        if isinstance(response, ApiError):
+            raise response
+
+
+def current_kit(cluster: Cluster) -> Kit | None:
+    """Return a cluster's kit. If the class has changed its kit, also update the cluster's image descriptions."""
+    digest = next(iter(_digests(_configmaps().filter(cluster=cluster))), None)
+    students = Student.objects.filter(Q(cluster=cluster) | Q(other_clusters=cluster))
+    for of_class in students.values_list("classroom__course__kit", flat=True)[:1]:
+        if of_class != digest:
+            with suppress(ApiError):  # without a quorum, the files still work
+                attach_to_cluster(cluster, of_class)
+        digest = of_class
+    return load(digest) if digest and StoredKit.objects.filter(pk=digest).exists() else None
+
+
+def delete_unused_kits() -> None:
+    """Delete the kits to which no class, cluster or home directory refers."""
+    unused = StoredKit.objects.filter(used__lt=WallClock().wall() - GRACE_SECONDS).only("pk")
+    for model in (Course, HomeFile):
+        unused = unused.exclude(pk__in=model.objects.filter(kit__isnull=False).values("kit"))
+    if unused.exists():
+        with suppress(ProtectedError), turn():
+            unused.exclude(pk__in=_digests(_configmaps())).delete()
+
+
+def _configmaps() -> QuerySet[ClusterObject]:
+    return ClusterObject.objects.filter(resource="configmaps", namespace=SHARED_NAMESPACE, name=KIT)
+
+
+def _digests(configmaps: QuerySet[ClusterObject]) -> set[str]:
+    values = configmaps.values_list("value", flat=True)
+    digests = ((orjson.loads(value).get("data") or {}).get(DIGEST_KEY, "") for value in values)
+    return {digest for digest in digests if digest.isalnum()}

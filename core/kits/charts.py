@@ -1,0 +1,90 @@
+"""Lists the charts of the Helm repositories in a kit. A repository is a directory with charts or their archives."""
+
+import io
+import posixpath
+import tarfile
+import zlib
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import Any, NamedTuple
+from weakref import WeakKeyDictionary
+
+import yaml
+
+from core.engine.files import decode_text
+from core.kits.addresses import address_of
+from core.kits.folders import ARCHIVES, parents_of
+from core.kits.kit import Kit
+from core.kits.versions import satisfies, sort_key
+
+METADATA = "Chart.yaml"
+METADATA_MAX, UNPACKED_MAX = 64 << 10, 8 << 20  # bytes
+
+
+class ChartVersion(NamedTuple):
+    """`path` is the chart's directory or archive in the kit."""
+
+    name: str
+    version: str
+    app_version: str
+    description: str
+    path: str
+
+
+_charts: WeakKeyDictionary[Kit, list[ChartVersion]] = WeakKeyDictionary()
+
+
+def all_charts(kit: Kit) -> list[ChartVersion]:
+    """Return the kit's charts without their subcharts, newest version first."""
+    if kit not in _charts:
+        found = filter(None, (_chart_at(kit, path) for path in kit.files if path.endswith((METADATA, *ARCHIVES))))
+        _charts[kit] = sorted(found, key=lambda chart: sort_key(chart.version), reverse=True)
+    return _charts[kit]
+
+
+def repository_charts(kit: Kit | None, url: str) -> list[ChartVersion] | None:
+    """Return the charts of a repository, or None if the kit does not list it."""
+    if kit is None or (directory := kit.config.helm.get(address_of(url))) is None:
+        return None
+    return [chart for chart in all_charts(kit) if directory in ("", chart.path, *parents_of(chart.path))]
+
+
+def select(charts: Iterable[ChartVersion], name: str, constraint: str) -> ChartVersion | None:
+    """Return the first chart with that name whose version satisfies the constraint."""
+    return next((chart for chart in charts if chart.name == name and satisfies(chart.version, constraint)), None)
+
+
+def read_metadata(content: bytes) -> dict[str, Any]:
+    """Return a YAML object, or an empty one if it is invalid. Scalars stay strings, so that 1.10 is not 1.1."""
+    with suppress(yaml.YAMLError, ValueError, RecursionError):
+        if len(content) <= METADATA_MAX and isinstance(found := yaml.load(decode_text(content), yaml.BaseLoader), dict):
+            return found
+    return {}
+
+
+def text_field(fields: dict[str, Any], name: str) -> str:
+    """Return a field if it is a string, and otherwise nothing."""
+    value = fields.get(name)
+    return value if isinstance(value, str) else ""
+
+
+def _chart_at(kit: Kit, path: str) -> ChartVersion | None:
+    is_directory = posixpath.basename(path) == METADATA
+    root = posixpath.dirname(path) if is_directory else path
+    if any(parent.removesuffix("charts") + METADATA in kit.files for parent in parents_of(root)):
+        return None
+    metadata = read_metadata(kit.files[path] if is_directory else _metadata_in(kit.files[path]))
+    name, version, app_version, description = (
+        text_field(metadata, key) for key in ("name", "version", "appVersion", "description")
+    )
+    return ChartVersion(name, version, app_version, description, root) if name and version else None
+
+
+def _metadata_in(content: bytes) -> bytes:
+    with suppress(tarfile.TarError, zlib.error, ValueError, OverflowError, RecursionError):
+        data = zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(content, UNPACKED_MAX)
+        with tarfile.open(fileobj=io.BytesIO(data), mode="r:") as archive:
+            for member in archive:
+                if member.name.removeprefix("./").partition("/")[2] == METADATA:
+                    return data[member.offset_data : member.offset_data + member.size]
+    return b""
