@@ -5,7 +5,7 @@
     _http._tcp.web.shop.svc.cluster.local   a named port (SRV)
     10-244-1-2.shop.pod.cluster.local       any address, as with `pods insecure`
 
-Other names go to the name server of the nodes' network, which knows only the nodes.
+Other names go to the name server of the nodes' network, which knows only the nodes, nip.io and sslip.io.
 """
 
 from collections.abc import Iterable, Iterator
@@ -16,7 +16,16 @@ from core.kube.objects import Obj, key_of
 from core.kube.services import has_virtual_ip
 from core.network.addresses import CLUSTER_DNS
 from core.network.objects import SLICES, Objects, services_by_address, slices_by_service
-from core.programs.dns_messages import NOERROR, NXDOMAIN, REVERSE_ZONE, SERVFAIL, Record, Response, is_address
+from core.programs.dns_messages import (
+    NOERROR,
+    NXDOMAIN,
+    REVERSE_ZONE,
+    SERVFAIL,
+    Record,
+    Response,
+    embedded_address,
+    is_address,
+)
 
 DOMAIN = "cluster.local"
 NDOTS = 5
@@ -71,6 +80,8 @@ def answer_upstream(objects: Objects, type: str, name: str) -> Response:
     """Return the response of the name server of the nodes' network."""
     if (node := objects.get("nodes", "", name)) is not None and address_of(node):
         return Response(NOERROR, (Record(name, "A", address_of(node)),) * (type == "A"))
+    if address := embedded_address(name):
+        return Response(NOERROR, (Record(name, "A", address),) * (type == "A"))
     if "." in name and name.rpartition(".")[2] in PUBLIC_DOMAINS:
         return Response(SERVFAIL, needs_internet=True)
     return Response(NXDOMAIN)

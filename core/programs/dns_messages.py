@@ -3,6 +3,7 @@
 A message is one line of text instead of the binary format. A question is `TYPE NAME`, and a response is a JSON array.
 """
 
+import re
 from typing import NamedTuple
 
 import orjson
@@ -11,6 +12,7 @@ PORT = 53
 NOERROR, NXDOMAIN, SERVFAIL, FORMERR = "NOERROR", "NXDOMAIN", "SERVFAIL", "FORMERR"
 QUESTIONS_MAX = 40  # that a server answers at once; a search list has at most 32 domains
 REVERSE_ZONE = "in-addr.arpa"
+WILDCARD_NAME = re.compile(r"(?:^|[.-])([0-9]{1,3}([.-])[0-9]{1,3}\2[0-9]{1,3}\2[0-9]{1,3})\.(?:nip|sslip)\.io$")
 
 
 class Record(NamedTuple):
@@ -73,3 +75,10 @@ def is_address(text: str) -> bool:
     """Return whether `text` is an IPv4 address in its usual form."""
     parts = text.split(".") if text.isascii() and len(text) < 16 else []
     return len(parts) == 4 and all(each.isdecimal() and int(each) < 256 and str(int(each)) == each for each in parts)
+
+
+def embedded_address(name: str) -> str:
+    """Return the address in a name such as `shop.10.0.0.1.nip.io`, as that public service does, or nothing."""
+    found = WILDCARD_NAME.search(name)
+    address = found[1].replace("-", ".") if found else ""
+    return address if is_address(address) else ""

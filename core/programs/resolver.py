@@ -12,11 +12,13 @@ from core.programs.dns_messages import (
     PORT,
     Response,
     decode_response,
+    embedded_address,
     encode_question,
     is_address,
     reverse_name,
 )
 
+STUB_SERVER = "127.0.0.53"  # of the workstation, which has no DNS traffic
 FILE_MAX = 32 << 10  # bytes of /etc/hosts and /etc/resolv.conf that are read
 NAME_MAX, SERVERS_MAX, SEARCHES_MAX = 253, 3, 32
 OPTION_LIMITS = {"ndots": 15, "timeout": 30, "attempts": 5}
@@ -68,6 +70,8 @@ def find_host(system: System, name: str) -> Host | None:
     if public := system.public_address(wanted):
         return Host(wanted, (), [public])
     config = read_config(system)
+    if STUB_SERVER in config.servers and (address := embedded_address(wanted)):
+        return Host(wanted, (), [address])
     responses = _ask_in_turn(system, config, [("A", each) for each in config.names_tried(name)])
     for response in responses:
         if addresses := response.data("A"):

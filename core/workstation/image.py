@@ -1,6 +1,7 @@
 """The workstation's files: Debian, as in a container, with the client programs and the home directory."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import cache
 
 from core.kernel.inodes import DEVICE, PLAIN_DIRECTORY, GeneratedTree, Inode, Layer
@@ -8,6 +9,7 @@ from core.kernel.processes import DEFAULT_PATH
 from core.kernel.spec import DEBIAN, Mount, Spec
 from core.kubelet.node import internal_ip
 from core.programs.accounts import GROUP, PASSWD
+from core.programs.resolver import STUB_SERVER
 from core.programs.shell.flavors import names
 from core.runtime.devices import DEVICE_FILES
 from core.runtime.layers import base_layer, build, release_of
@@ -15,7 +17,8 @@ from core.workstation.addons import addon_files
 
 USER, UID, HOSTNAME = "learner", 1000, "workstation"
 HOME = f"/home/{USER}"
-NAME_SERVER = "127.0.0.53"
+NAME_SERVER = STUB_SERVER
+SUDO = "node/sudo"
 TOOLS = names("ab curl envsubst hexdump jq killall less nc pgrep pkill ps telnet tree watch wget xxd")
 REPLACED_BUILTINS = names("builtin complete help history")
 CLIENT = "client/"  # starts the kernel's name of each program in `programs.py`
@@ -35,7 +38,7 @@ def spec_of(home: Mount, clients: Iterable[str], nodes: Iterable[str], mounts: I
         family=DEBIAN,
         hostname=HOSTNAME,
         env={"PATH": DEFAULT_PATH, "HOME": HOME, "USER": USER, "HOSTNAME": HOSTNAME, "SHELL": "/bin/bash"},
-        layers=(base, tools, Layer("hosts", build([{"files": {"/etc/hosts": hosts}}], base.tree))),
+        layers=(base, tools, _hosts_layer(hosts, base)),
         mounts=(
             home,
             *mounts,
@@ -46,6 +49,7 @@ def spec_of(home: Mount, clients: Iterable[str], nodes: Iterable[str], mounts: I
         uid=UID,
         gid=UID,
         groups=(UID,),
+        capabilities=frozenset({"CAP_CHOWN", "CAP_DAC_OVERRIDE", "CAP_FOWNER", "CAP_KILL"}),
         replaced_builtins=REPLACED_BUILTINS,
     )
 
@@ -55,6 +59,7 @@ def _layers(clients: tuple[str, ...]) -> tuple[Layer, Layer]:
     base = base_layer("debian", release_of("debian", ()))
     executables = {f"/usr/bin/{name}": name for name in TOOLS}
     executables |= {f"/usr/local/bin/{name}": CLIENT + name for name in clients}
+    executables["/usr/bin/sudo"] = SUDO
     files = {
         PASSWD: f"{base.tree[PASSWD].data}{USER}:x:{UID}:{UID}::{HOME}:/bin/bash\n",
         GROUP: f"{base.tree[GROUP].data}{USER}:x:{UID}:\n",
@@ -65,6 +70,12 @@ def _layers(clients: tuple[str, ...]) -> tuple[Layer, Layer]:
     }
     files |= addon_files()
     return base, Layer(HOSTNAME, build([{"executables": executables, "files": files}], base.tree) | DEVICE_FILES)
+
+
+def _hosts_layer(hosts: str, base: Layer) -> Layer:
+    """The learner owns the file, so that the page's editor can save it."""
+    tree = build([{"files": {"/etc/hosts": hosts}}], base.tree)
+    return Layer("hosts", tree | {"/etc/hosts": replace(tree["/etc/hosts"], uid=UID)})
 
 
 def _descriptor(path: str) -> Inode | None:

@@ -25,13 +25,14 @@ from core.kernel.task import Pod, Task
 from core.kubectl.process import Connect
 from core.network.addresses import OUTSIDE_CLIENT
 from core.programs.registry import find_program
-from core.workstation.image import CLIENT, HOSTNAME, NAME_SERVER
+from core.workstation.image import CLIENT, HOSTNAME, NAME_SERVER, SUDO
 from core.workstation.limits import PROCESSES_MAX, RUN_UNITS_MAX, SLICE_UNITS
 from core.workstation.screen import CLEAR_SCREEN
 
 T = TypeVar("T")
 NO_NAMES = (
-    "the workstation is outside the cluster: it resolves the names of nodes, but not those of Services or Ingresses"
+    "the workstation is outside the cluster: it resolves the names of nodes, but not those of Services. "
+    "For the host of an Ingress, add a line to /etc/hosts, or use a nip.io name."
 )
 WEB_HOST = "192.0.2.80"  # the address of every host that the workstation can download from
 ONLY_TCP = "the workstation reaches the cluster only over TCP"
@@ -101,6 +102,17 @@ class WorkstationSystem(System):
             self._write(STDOUT, data, may_block=False)
 
         self.once(clear, "write")
+
+    def set_identity(self, uid: int, gid: int) -> None:
+        """Let sudo become any user, as its setuid bit does."""
+
+        def change() -> None:
+            self.process.uid, self.process.gid = uid, gid
+
+        if self.process.program == SUDO:
+            self.once(change, "setuid")
+        else:
+            super().set_identity(uid, gid)
 
     def connect(
         self,

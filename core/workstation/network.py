@@ -12,7 +12,7 @@ from core.kernel.encoding import from_bytes, from_text, to_bytes
 from core.kernel.errors import Errno
 from core.kube.errors import ApiError
 from core.kube.streams import Connection, DialResult, End, ExternalDial, Open
-from core.network.addresses import is_in_cluster, is_within
+from core.network.addresses import MINIKUBE_ADDRESS, is_in_cluster, is_within
 from core.workstation.kernel import NewConnection, WorkstationKernel
 from core.workstation.runner import Runner
 
@@ -77,7 +77,7 @@ async def _open(
 def _explain_timeout(address: str) -> DialResult | None:
     if is_within(address, INTERNAL_RANGE):
         return DialResult(Errno.ENETUNREACH, INTERNAL)
-    return None if is_in_cluster(address) else DialResult(Errno.ENETUNREACH, NO_INTERNET)
+    return None if is_in_cluster(address) or address == MINIKUBE_ADDRESS else DialResult(Errno.ENETUNREACH, NO_INTERNET)
 
 
 async def _upload(runner: Runner, near: outside.Stream, far: Connection) -> None:

@@ -18,6 +18,7 @@ from core.workstation import history
 from core.workstation.editor import edit
 from core.workstation.git.main import git
 from core.workstation.limits import CLIENT_WAIT_SECONDS, CLIENTS_MAX, CLIENTS_PER_SECOND, HOME_BYTES, HOME_FILES
+from core.workstation.minikube.main import ALREADY_RUNNING, minikube
 from core.workstation.process import ClientProcess, Program
 from core.workstation.ssh.client import ssh
 from core.workstation.ssh.kubectl import node_kubectl
@@ -43,10 +44,7 @@ ON_CONTROL_PLANE = marked(
     "this tool is on the nodes of a cluster with the kubeadm layout. To log in, use: ssh control-plane-1"
 )
 ON_NODE = marked("this tool is on the nodes. To log in to one, use: ssh NODE")
-NO_SECOND_CLUSTER = marked("your cluster is already running, and kubectl is set up for it. Try: kubectl get nodes")
-NO_PACKAGES = marked(
-    "you cannot become root or install packages on the workstation. To be root on a node, use: ssh NODE"
-)
+NO_PACKAGES = marked("you cannot install packages on the workstation. To list its tools, use: help")
 
 
 async def run_client(process: Program) -> None:
@@ -162,8 +160,9 @@ PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     **dict.fromkeys(("crictl", "journalctl", "systemctl"), partial(_explain, ON_NODE)),
     "ssh": partial(_paced, ssh),
     "scp": partial(_paced, scp),
-    **dict.fromkeys(("minikube", "kind"), partial(_explain, NO_SECOND_CLUSTER)),
-    **dict.fromkeys(("sudo", "apt", "apt-get"), partial(_explain, NO_PACKAGES)),
+    "minikube": partial(_limited, minikube),
+    **dict.fromkeys(("kind", "k3d"), partial(_explain, ALREADY_RUNNING)),
+    **dict.fromkeys(("apt", "apt-get"), partial(_explain, NO_PACKAGES)),
 }
 FOR_NODES: dict[str, Callable[[Any], Awaitable[int]]] = {
     **dict.fromkeys(("kubectl", "k"), partial(_limited, node_kubectl)),

@@ -46,7 +46,6 @@ TRANSCRIPT = [  # what is typed, a pattern for all of its output, and its exit s
     ("history 2", r" +\d+  help \| head -1\n +\d+  history 2\n", 0),
     ("docker ps", r"docker: .*kubectl run.*\n", 127),
     ("etcdctl get /", r"etcdctl: .*ssh control-plane-1\n", 127),
-    ("sudo ls", r"sudo: .*ssh NODE\n", 127),
     ("which helm", r"/usr/local/bin/helm\n", 0),
 ]
 

@@ -16,10 +16,12 @@ from core.kernel.errors import Errno, SystemCallError
 from core.kernel.interfaces import Route
 from core.kernel.task import Task
 from core.kube.errors import ApiError, BadRequest, TooManyRequests, not_found
+from core.kube.ingresses import CONTROLLER_ADDRESS
 from core.kube.pods import runtime_uid
 from core.kube.streams import NO_HOST, Attach, Channel, Dial, DialResult, Exec, ExternalDial, Login, PortForward, Target
 from core.kubelet.node import internal_ip
 from core.kubelet.serving import PORT
+from core.network.addresses import MINIKUBE_ADDRESS
 from core.programs.kubelet.runc import exec_error
 from core.runtime.records import Container, State
 from core.runtime.tasks import Tasks
@@ -140,13 +142,20 @@ class Opener:
 
     def _dial_from_outside(self, target: ExternalDial) -> Stream:
         kernel = self.tasks.kernel
-        route = self.network.route_from_outside(target.address, target.port, kernel.outside.random())
+        route = self.network.route_from_outside(self._destination(target), target.port, kernel.outside.random())
         try:
             socket = self._connect(route, target.tls)
         except SystemCallError as error:
             return FailedDial(DialResult(error.errno, error.notice))
         certificate = sockets.certificate_of(kernel, socket.file)
         return ExternalStream(socket, DialResult(certificate=None if certificate is None else list(certificate)))
+
+    def _destination(self, target: ExternalDial) -> str:
+        """In minikube, one machine has the node ports and the ingress controller. Its address stands for both."""
+        if target.address != MINIKUBE_ADDRESS:
+            return target.address
+        nodes = self.network.running_nodes
+        return internal_ip(nodes[0]) if nodes and target.port not in (80, 443) else CONTROLLER_ADDRESS
 
     def _connect(self, route: Route, tls: str | None = None) -> outside.Stream:
         kernel = self.tasks.kernel

@@ -1,4 +1,4 @@
-"""sudo, for root, who is the only user with an SSH key. It lets a course's commands run unchanged."""
+"""sudo, for root on a node and for the user of the workstation. It lets a course's commands run unchanged."""
 
 from core.kernel.calls import System
 from core.kernel.errors import SystemCallError
@@ -16,13 +16,12 @@ KEPT = ("TERM", "LANG", "PS1")
 def main(tool: Tool, system: System) -> None:
     """Run a command or a shell. Without `-E`, it gets a new environment."""
     options, accounts = parse(system, "isu:EnH", LONG, permute=False), read_accounts(system)
-    if uid := system.identity()[0]:
-        tool.fail(f"{accounts.user_name(uid)} is not in the sudoers file.")
+    caller = accounts.user_name(system.identity()[0])
     if (user := accounts.user(options.get("u", "root"))) is None:
         tool.fail(f"unknown user {options.get('u', 'root')}")
     env = {name: value for name, value in system.env.items() if "E" in options or name in KEPT}
     env |= {"PATH": DEFAULT_PATH, "HOME": user.home, "SHELL": user.shell, "USER": user.name, "LOGNAME": user.name}
-    env["SUDO_USER"], command = "root", options.operands
+    env["SUDO_USER"], command = caller, options.operands
     while command and "=" in command[0].partition("/")[0]:
         name, _, env[name] = command.pop(0).partition("=")
     if "i" in options or "s" in options:
@@ -30,7 +29,10 @@ def main(tool: Tool, system: System) -> None:
         command = ["bash", *["-l"] * ("i" in options), *run]
     if not command:
         tool.fail("a command, -i or -s is required")
-    system.set_identity(user.uid, user.gid)
+    try:
+        system.set_identity(user.uid, user.gid)
+    except SystemCallError:
+        tool.fail(f"{caller} is not in the sudoers file.")
     if "i" in options and system.access(user.home, EXECUTE):
         system.chdir(user.home)
     try:

@@ -1,0 +1,41 @@
+"""What courses for minikube and kind assume: an address, host names, sudo and storage classes."""
+
+import pytest
+
+from tests.streams.inline import with_pods
+from tests.workstation.learner import learner_at
+from tests.workstation.transcript import check
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+PAGE = "Welcome to nginx"
+TRANSCRIPT = [
+    ("minikube start --cpus=4", "already running.*no effect: --cpus=4", 0),
+    ("curl -s $(minikube service public --url)", PAGE, 0),
+    ("minikube service public", r"\| public \| 80 +\| http://192.168.49.2:3.*use: curl", 0),
+    ("minikube service list", r"kubernetes +\| No node port", 0),
+    ("minikube service pubic", "SVC_NOT_FOUND", 113),
+    ("minikube servce", 'unknown command "servce"', 1),
+    ("minikube mount a:b", "not simulated", 1),
+    ("minikube addons enable ingress", "is enabled", 0),
+    ("minikube addons disable ingress", "cannot add or remove", 1),
+    ("minikube addons enable istio", "not simulated", 1),
+    ("minikube status", "worker-1\nstatus: Ready", 0),
+    ("minikube kubectl -- get ns default -o name", "^namespace/default", 0),
+    ("minikube ssh hostname </dev/null", "^worker-1", 0),
+    ("curl -s shop.test", "/etc/hosts", 6),
+    ('echo "$(minikube ip) shop.test" | sudo tee -a /etc/hosts; curl -s shop.test', PAGE, 0),
+    ("curl -s shop.$(minikube ip).nip.io", PAGE, 0),
+    ("getent hosts a-198-51-100-1.sslip.io", "^198.51.100.1 ", 0),
+    ("kubectl exec box -- nslookup a.198.51.100.1.nip.io", "Address: 198.51.100.1", 0),
+    ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),
+]
+
+
+def test_commands_for_local_clusters():
+    world = with_pods()
+    with learner_at(world) as shell:
+        shell.run("kubectl expose pod web --name=public --type=NodePort --port=80")
+        shell.run("kubectl create ingress shop --rule={shop.test,shop.192.168.49.2.nip.io}/=public:80")
+        world.run(30)
+        check(shell, TRANSCRIPT)
