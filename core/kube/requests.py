@@ -138,6 +138,7 @@ class Request:
 
     `work` holds the results of work done outside the transaction (`core.apiserver.section.deferred`).
     `received` is the virtual time of its first transaction, until it is answered.
+    With `connect_options`, the API server only admits an exec, attach, port-forward or proxy request. The sender connects.
     """
 
     verb: str
@@ -163,6 +164,7 @@ class Request:
     version: str = ""
     work: Any = None
     received: float | None = field(default=None, compare=False, repr=False)
+    connect_options: dict[str, Any] | None = None
 
     @property
     def is_read(self) -> bool:

@@ -141,3 +141,10 @@ Open = Callable[[Target], Awaitable[Connection]]
 """Opens a stream in one cluster. Raises ApiError."""
 Opener = Callable[[int, Target], Awaitable[Connection]]
 """Opens a stream in the cluster with the given id. Raises ApiError."""
+
+
+def connect_options(target: Exec | Attach) -> dict[str, object]:
+    """Return the options that kubectl sends for a command, as admission sees them."""
+    streams = {"stdin": target.stdin, "stdout": True, "stderr": not target.tty, "tty": target.tty}
+    command = list(target.command) if isinstance(target, Exec) else []
+    return {**streams, "container": target.container, "command": command}

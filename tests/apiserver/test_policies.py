@@ -7,7 +7,6 @@ import pytest
 from django.db import connection
 
 from core.apimachinery import cel, steps, validation
-from core.apiserver.verbs import effectless
 from core.engine.history.clusterfile.consistency import can_be_stored
 from core.kube.errors import ApiError
 from core.kube.requests import PatchType
@@ -232,12 +231,6 @@ def test_an_ignored_error_leaves_the_object_unchanged(world):
     mutate(world, "a", "Object{data: {'a': string(object.foo)}}", failurePolicy="Ignore")
     assert create(world, a="1")["data"] == {"a": "1"}
     assert verdicts(world)[0][1].startswith("error ignored by failurePolicy: ")
-
-
-def test_a_rule_for_connect_gets_a_warning():
-    policy = {"spec": {"matchConstraints": rules("pods/exec", "CONNECT")}}
-    (warning,) = effectless.said(f"validatingadmissionpolicies.{ADMISSION}", policy, None)
-    assert warning.startswith("the operation CONNECT is stored but has no effect")
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,9 @@ from core.kube.objects import Obj
 from core.kube.requests import User
 from core.kube.resources import Resource
 
+CONNECT = "connect"
+CONNECT_MUTATION = "cluster-viz: changing the options of a CONNECT request is not simulated"
+
 
 @dataclass(slots=True)
 class Attempt:
@@ -18,7 +21,7 @@ class Attempt:
     reinvocations   by plugin name; a mutating policy or webhook that changes the object asks there for a second pass
     """
 
-    verb: str  # create, update (patches are updates too), delete
+    verb: str  # create, update (patches are updates too), delete, connect
     row: Resource
     subresource: str
     namespace: str

@@ -3,7 +3,7 @@
 Reference: `admission.k8s.io/v1`, and apiserver `pkg/admission/plugin/webhook/request/admissionreview.go`.
 """
 
-from functools import cache
+from functools import lru_cache
 
 from core.apimachinery.causes import invalid, invalid_value
 from core.apimachinery.conversion import from_stored, spoken_row, to_stored
@@ -11,7 +11,7 @@ from core.apimachinery.customversions import convert
 from core.apimachinery.defaults import apply_defaults
 from core.apimachinery.structs import completed
 from core.apimachinery.validation.common import IMMUTABLE
-from core.apiserver.admission.base import Attempt, Plugin
+from core.apiserver.admission.base import CONNECT, Attempt, Plugin
 from core.apiserver.section.batch import Batch
 from core.apiserver.verbs.decoding import NAMESPACE_MISMATCH, WITH_SPEC
 from core.kube.customresources import CustomResource
@@ -29,6 +29,7 @@ OPTIONS = {
     "create": ("dryRun", "fieldManager", "fieldValidation"),
     "update": ("dryRun", "fieldManager", "fieldValidation"),
     "delete": ("dryRun", "gracePeriodSeconds", "orphanDependents", "preconditions", "propagationPolicy"),
+    CONNECT: (),
 }
 
 
@@ -54,6 +55,7 @@ def admission_request(attempt: Attempt, batch: Batch, row: Resource) -> Obj:
     request = batch.trace.request
     requested = spoken_row(attempt.row, request)
     options = {name: request.options[name] for name in OPTIONS[attempt.verb] if request.options.get(name) is not None}
+    options = {"kind": f"{attempt.verb.title()}Options", "apiVersion": "meta.k8s.io/v1", **options}
     optional = {
         "subResource": attempt.subresource,
         "requestSubResource": attempt.subresource,
@@ -71,7 +73,7 @@ def admission_request(attempt: Attempt, batch: Batch, row: Resource) -> Obj:
         "object": versioned(attempt, attempt.obj, row),
         "oldObject": versioned(attempt, attempt.old, row),
         "dryRun": attempt.is_dry_run,
-        "options": {"kind": f"{attempt.verb.title()}Options", "apiVersion": "meta.k8s.io/v1", **options},
+        "options": None if attempt.verb == CONNECT else options,
     }
 
 
@@ -114,21 +116,22 @@ def has_own_kind(subresource: str) -> bool:
     return bool(subresource and SUBRESOURCES[subresource].kind)
 
 
-@cache
-def _own_row(subresource: str) -> Resource:
+@lru_cache(maxsize=256)
+def _own_row(parent: str, subresource: str) -> Resource:
     part = SUBRESOURCES[subresource]
-    return Resource(part.group, part.version, part.kind, f"{part.kind.lower()}s")
+    kind = part.kind.format(kind=parent)
+    return Resource(part.group, part.version, kind, f"{kind.lower()}s")
 
 
 def body_row(row: Resource, subresource: str) -> Resource:
     """Return the row that describes the object of a request for a subresource of `row`, or for `row` itself."""
-    return _own_row(subresource) if has_own_kind(subresource) else row
+    return _own_row(row.kind, subresource) if has_own_kind(subresource) else row
 
 
 def _is_indirect(attempt: Attempt, batch: Batch) -> bool:
     """Whether this is the write that follows from a Scale or an Eviction, which was admitted in its place."""
     subresource = batch.trace.request.subresource
-    return has_own_kind(subresource) and (attempt.obj or {}).get("kind") != SUBRESOURCES[subresource].kind
+    return has_own_kind(subresource) and (attempt.obj or {}).get("kind") != body_row(attempt.row, subresource).kind
 
 
 def _kind(row: Resource, subresource: str) -> Obj:

@@ -6,7 +6,7 @@ Reference: apiserver `pkg/admission/plugin/webhook/predicates`, `plugin/policy/m
 from collections.abc import Iterable, Sequence
 
 from core.apimachinery.conversion import spoken_row, stored_row
-from core.apiserver.admission.base import Attempt
+from core.apiserver.admission.base import CONNECT, Attempt
 from core.apiserver.section.batch import Batch
 from core.kube.customresources import CustomResource
 from core.kube.objects import Obj, labels_of
@@ -25,6 +25,8 @@ def match(criteria: Obj, rules: Sequence[Obj], attempt: Attempt, batch: Batch) -
     if row is None or not _selects_namespace(criteria.get("namespaceSelector"), attempt, batch):
         return None
     selector = criteria.get("objectSelector")
+    if selector and attempt.verb == CONNECT:  # its object has no labels, and the Pod's do not count
+        return None
     if selector and not any(obj and matches(selector, labels_of(obj)) for obj in (attempt.obj, attempt.old)):
         return None
     return row

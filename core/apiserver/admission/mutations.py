@@ -16,6 +16,7 @@ from core.apimachinery.patches import json
 from core.apimachinery.schema import conform
 from core.apimachinery.steps import StepLimitExceeded, spend
 from core.apimachinery.structs import completed
+from core.apiserver.admission.base import CONNECT_MUTATION
 from core.kube.customresources import CustomResource
 from core.kube.definitions import Definition, definition_of, resolve
 from core.kube.errors import ApiError, Invalid
@@ -42,6 +43,8 @@ def expression_of(mutation: Obj) -> str:
 
 def apply_mutation(row: Resource, obj: Obj, patch_type: str, patch: Any) -> Obj:
     """Return a patched copy of `obj` with its defaults. Raises MutationError."""
+    if not row.group and row.kind.endswith("Options"):
+        raise MutationError(CONNECT_MUTATION)
     try:
         spend(len(orjson.dumps([obj, patch])) // BYTES_PER_STEP)
         mutated = clone(_json_patch(obj, patch) if patch_type == "JSONPatch" else _merge(row, obj, patch))

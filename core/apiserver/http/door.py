@@ -43,7 +43,7 @@ log = logging.getLogger(__name__)
 class Continuation(NamedTuple):
     """The rest of a write that has to wait, for example for a leader. Call `finish` in a thread that may block."""
 
-    finish: Callable[[], Response]
+    finish: Callable[[], Answer]
 
 
 class Door:
@@ -134,9 +134,7 @@ class Door:
         verb = resources.verb_of(incoming, path)
         user = self.identities.acting_as(entry, incoming, user, resources.attributes(verb, path))
         if path.subresource == "proxy":  # its Accept header and its query are for the other server
-            return resources.answer(
-                resources.Asked(entry, incoming, path, verb, {}, Form(), pretty), user, self.readers
-            )
+            return resources.begin(resources.Asked(entry, incoming, path, verb, {}, Form(), pretty), user, self.readers)
         form = negotiate(incoming.header(b"accept"), has_tables=resources.has_tables(path))
         if form.view == "APIGroupDiscoveryList":
             form = Form(form.media_type)

@@ -2,12 +2,13 @@
 
 from collections.abc import Callable, Sequence
 from concurrent.futures import Executor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
 from core.apiserver.access.authorization import Attributes, authorize
 from core.apiserver.access.shells import record_shell
+from core.apiserver.admission.connections import needs_admission
 from core.apiserver.http import bodies, nodestats, podlogs, query
 from core.apiserver.http.directory import Entry
 from core.apiserver.http.incoming import Incoming
@@ -48,6 +49,7 @@ VERBS = {
     ("DELETE", True): "delete",
     ("DELETE", False): "deletecollection",
 }
+METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
 ACROSS_NAMESPACES = ("list", "watch")
 WITHOUT_ROWS = ("binding", "eviction", "token")
 OF_MANY = ("list", "deletecollection")
@@ -79,13 +81,13 @@ class Write:
 
     entry: Entry
     request: Request
-    respond: Callable[[Obj | ApiError], Response]
+    respond: Callable[[Obj | ApiError], Answer]
 
-    def submit(self) -> Response:
+    def submit(self) -> Answer:
         """Execute the request, and wait for its result. Raises ApiError."""
         return self.respond(self.entry.batcher.submit(self.request))
 
-    def finish(self, submission: Submission) -> Response:
+    def finish(self, submission: Submission) -> Answer:
         """Wait for the result of the request, which `Batcher.submit_all` has tried once. Raises ApiError."""
         return self.respond(self.entry.batcher.finish(submission))
 
@@ -150,14 +152,14 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
     request.user, request.cause, request.options = user, client_cause(user), asked.options
     server, cluster = asked.entry.server, asked.entry.cluster
     if is_kubelet_page:
-        return passed_on(asked, request, partial(nodestats.answer, cluster, path.name, page))
+        return connect(asked, request, partial(nodestats.answer, cluster, path.name, page), (verb,))
     if verb == "watch":
         return watch(asked, request, readers)
     if (row.name, path.subresource, verb) == ("pods", "log", "get"):
         return passed_on(asked, request, lambda server: podlogs.answer(server, cluster, request, readers))
     if path.subresource in STREAMING and path.subresource in row.subresources:
         verbs = subresources.verbs_needed(asked.incoming, path.subresource, verb)
-        return passed_on(asked, request, partial(_open_stream, asked, user), verbs)
+        return connect(asked, request, partial(_open_stream, asked, user), verbs)
     try:
         told = bodies.decode_into(request, row, asked.incoming)
     except ApiError as error:
@@ -235,9 +237,8 @@ def check_scope(row: Resource, path: ResourcePath, verb: str, user: User, asked:
             raise NotFound
         if verb != "create" or "create" not in row.verbs or not _is_review(row):
             raise MethodNotAllowed
-    if asked.incoming.method not in ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE") or (
-        verb in ("put", "patch") and not path.name
-    ):
+    methods = (*METHODS, "OPTIONS") if path.subresource == "proxy" else METHODS
+    if asked.incoming.method not in methods or (verb in ("put", "patch") and not path.name):
         raise MethodNotAllowed
     if verb == "create" and path.name and not path.subresource:
         raise MethodNotAllowed
@@ -249,6 +250,29 @@ def check_scope(row: Resource, path: ResourcePath, verb: str, user: User, asked:
 
 def _is_review(row: Resource) -> bool:
     return row.verbs == ("create",)
+
+
+def connect(
+    asked: Asked, request: Request, answer: Callable[[ApiServer], Answer], verbs: Sequence[str]
+) -> Answer | Write:
+    """Like `passed_on`, for a request that policies and webhooks have to admit first. Raises ApiError."""
+    server = asked.entry.server
+    if not needs_admission(server.cache):
+        return passed_on(asked, request, answer, verbs)
+
+    def respond(admitted: Obj | ApiError) -> Answer:
+        if isinstance(admitted, ApiError):
+            raise admitted
+        return answer(server)
+
+    # The pipeline authorizes one verb, so it gets the one that the user lacks, if any.
+    denied = (
+        verb for verb in verbs if not server.authorizer.decide(request.user, attributes(verb, asked.path)).allowed
+    )
+    options = subresources.connect_options(asked.incoming, asked.path)
+    return Write(
+        asked.entry, replace(request, verb=next(denied, verbs[-1]), options={}, connect_options=options), respond
+    )
 
 
 def passed_on(

@@ -12,6 +12,7 @@ from typing import Any
 from core.apimachinery.conversion import answered, stored_row
 from core.apiserver.access.attributes import attributes_of
 from core.apiserver.access.authorization import authorize
+from core.apiserver.admission.connections import admit_connection
 from core.apiserver.section import options
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.deferred import Deferred
@@ -88,6 +89,8 @@ def handler_of(row: Resource, request: Request) -> Handler:
     if request.subresource:
         if request.subresource not in row.subresources:
             raise NotFound
+        if request.connect_options is not None:
+            return admit_connection
         handler = SUBRESOURCES.get((request.subresource, request.verb))
     elif row.name in REVIEWS:
         handler = REVIEWS[row.name] if request.verb == "create" else None

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from core.kube.ingresses import ANNOTATION_PREFIX, ANNOTATIONS, INGRESS_CLASSES, INGRESSES
 from core.kube.objects import Obj, annotations_of
 from core.kube.pods import TEMPLATES
-from core.kube.resources import ADMISSION, CRDS
+from core.kube.resources import CRDS
 from core.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.language import noted
 
@@ -29,7 +29,6 @@ class Silent(NamedTuple):
 
 NO_CONTROLLER = noted("no controller in this cluster acts on it")
 SIMULATED_TLS = noted("TLS is simulated: a webhook server that loads no certificate matches every valid caBundle")
-NO_CONNECT = noted("exec, attach, port-forward and proxy requests do not pass admission")
 NO_FILES = noted("the contents of this volume type are not simulated")
 NO_MOUNTS = noted("simulated containers do not create mounts")
 NO_HOST = noted("simulated nodes do not have this feature")
@@ -147,8 +146,6 @@ def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
                 sentences.append(WHOLE.format(kind=new.get("kind", resource), why=row.why))
         elif (found := list(_found(new, row.path))) and (old is None or found != list(_found(old, row.path))):
             sentences.append(FIELD.format(path=shown(row.path), why=row.why))
-    if resource.endswith(ADMISSION) and _matches_connect(new) and not _matches_connect(old):
-        sentences.append(FIELD.format(path="the operation CONNECT", why=NO_CONNECT))
     if resource in WEBHOOK_CONFIGURATIONS and _has_ca_bundle(new) and not _has_ca_bundle(old):
         sentences.append(SIMULATED_TLS)
     return sentences
@@ -156,12 +153,6 @@ def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
 
 def _has_ca_bundle(configuration: Obj | None) -> bool:
     return any("caBundle" in client for client in _found(configuration, ("webhooks", "*", "clientConfig")))
-
-
-def _matches_connect(obj: Obj | None) -> bool:
-    """Whether a rule of an admission policy or a webhook names the operation CONNECT."""
-    paths = (("spec", "matchConstraints", "resourceRules"), ("webhooks", "*", "rules"))
-    return any("CONNECT" in _found(obj, (*path, "*", "operations", "*")) for path in paths)
 
 
 def _ingress_annotations(obj: Obj) -> Iterator[Silent]:

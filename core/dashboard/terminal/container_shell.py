@@ -12,13 +12,15 @@ from typing import Any
 import orjson
 from channels.generic.websocket import AsyncWebsocketConsumer  # type: ignore[import-untyped]
 
+from core.apiserver.admission.connections import needs_admission
 from core.dashboard.access.visitor import Visitor
 from core.dashboard.feed.broadcast import in_thread
 from core.dashboard.feed.consumers import UNKNOWN_CLUSTER
 from core.dashboard.terminal.base import OPEN_MAX, TOO_MANY
 from core.kube.errors import ApiError
-from core.kube.streams import End, Exec
+from core.kube.streams import End, Exec, connect_options
 from core.kubectl.client import Client
+from core.kubectl.threads import POOL
 from core.language import retold
 from core.models import Cluster
 from core.processes.streams.attributed import open_stream_as
@@ -65,9 +67,10 @@ class ContainerShellConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
     async def run(self, name: str, namespace: str, pod: str, container: str) -> None:
         """Run the shell, report how it ended, and close the socket."""
         login = self.scope.get("visitor", Visitor()).name
+        command = Exec(namespace, pod, container, SHELL, stdin=True, tty=True)
         try:
-            cluster = await in_thread(partial(_reach, name, login, namespace, pod))
-            end = await self.relay(cluster, login, Exec(namespace, pod, container, SHELL, stdin=True, tty=True))
+            cluster = await in_thread(partial(_reach, name, login, command), POOL)
+            end = await self.relay(cluster, login, command)
         except Cluster.DoesNotExist:
             await self.close(UNKNOWN_CLUSTER)
             return
@@ -99,8 +102,11 @@ class ContainerShellConsumer(AsyncWebsocketConsumer):  # type: ignore[misc]
         await self.send(text_data=orjson.dumps(message).decode())
 
 
-def _reach(name: str, login: str, namespace: str, pod: str) -> Cluster:
-    """Get the Pod from the API server, as kubectl does first, and return the cluster. Raises ApiError."""
+def _reach(name: str, login: str, command: Exec) -> Cluster:
+    """Get the Pod and pass admission, as kubectl does, and return the cluster. Raises ApiError."""
     cluster = Cluster.objects.get(name=name)
-    Client.of(cluster, login).ask("get", "pods", namespace, pod)
+    client, pod = Client.of(cluster, login), (command.namespace, command.pod)
+    client.ask("get", "pods", *pod)
+    if needs_admission(client.entry.server.cache):
+        client.ask("create", "pods", *pod, subresource="exec", connect_options=connect_options(command))
     return cluster

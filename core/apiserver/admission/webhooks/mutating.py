@@ -6,7 +6,7 @@ import orjson
 
 from core.apimachinery.patches import json
 from core.apimachinery.schema import conform
-from core.apiserver.admission.base import Attempt
+from core.apiserver.admission.base import CONNECT, CONNECT_MUTATION, Attempt
 from core.apiserver.admission.dynamic import DynamicPlugin, has_own_kind, replace_object, versioned
 from core.apiserver.admission.reinvocation import Reinvocation
 from core.apiserver.admission.verdicts import ADMITTED, MUTATED, Verdicts
@@ -63,6 +63,8 @@ def _apply(invocation: Invocation, patch: list[Any]) -> bool:
     attempt, row = invocation.attempt, invocation.row
     if (before := versioned(attempt, attempt.obj, row)) is None:
         raise internal_error(NO_OBJECT.format(name=invocation.name))
+    if attempt.verb == CONNECT:
+        raise internal_error(CONNECT_MUTATION)
     kind = row
     if has_own_kind(attempt.subresource):
         own = SUBRESOURCES[attempt.subresource]

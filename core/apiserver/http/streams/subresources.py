@@ -13,6 +13,7 @@ from core.apiserver.http.streams.locations import locate
 from core.apiserver.http.streams.socket import Send
 from core.apiserver.server import ApiServer
 from core.kube.errors import BadRequest, MethodNotAllowed, not_found
+from core.kube.objects import Obj
 from core.kube.pods import runtime_uid
 from core.kube.streams import CLUSTER_STREAMS_MAX, NO_HOST, STDERR, STDOUT, Attach, Exec, Open, PortForward
 
@@ -35,6 +36,14 @@ def verbs_needed(incoming: Incoming, subresource: str, verb: str) -> tuple[str, 
     if subresource == "proxy" or not incoming.is_websocket:
         return (verb,)
     return ("create",) if incoming.header(b"user-agent").startswith("kubectl") else (verb, "create")
+
+
+def connect_options(incoming: Incoming, path: ResourcePath) -> Obj:
+    """Return what admission sees of the request. Raises BadRequest."""
+    if path.subresource == "proxy":
+        return {"path": "/" + "/".join(path.rest)}
+    options = query.options(incoming.query_string)
+    return options | {"ports": _ports(options.get("ports") or [])}
 
 
 def answer(server: ApiServer, incoming: Incoming, path: ResourcePath) -> Answer:

@@ -12,7 +12,7 @@ from functools import partial
 from core.apimachinery.logoptions import container_meant
 from core.kube.objects import key_of
 from core.kube.pods import is_finished, phase_of
-from core.kube.streams import STDERR, End, Exec, Open
+from core.kube.streams import STDERR, End, Exec, Open, connect_options
 from core.kubectl.cli.files import failure
 from core.kubectl.cli.invocation import Failed, Invocation, Output
 from core.kubectl.cli.line import Refused
@@ -24,6 +24,7 @@ from core.kubectl.target import Target
 from core.language import marked, tr
 
 ARCHIVE_MAX = 8 << 20  # bytes
+PACK, UNPACK = ("tar", "cf", "-"), ("tar", "-xmf", "-", "-C")
 USAGE = "error: source and destination are required"
 ONE_REMOTE = "error: one of src or dest must be a remote file specification"
 ONE_LOCAL = "error: one of src or dest must be a local file specification"
@@ -51,14 +52,15 @@ def copy(call: Invocation) -> Output:
     if is_finished(pod):
         raise Failed(COMPLETED.format(action="exec into", phase=phase_of(pod)))
     container = yield from choose_container(call, pod)
-    admit(call, "create", pod, "exec")
+    tar = (*PACK, path) if ":" in source else (*UNPACK, posixpath.dirname(path) or ".")
+    admit(call, "create", pod, "exec", connect_options(Exec(*key_of(pod), container, tar, stdin=":" not in source)))
     target = Exec(*key_of(pod), container_meant(pod, container), ())
     yield partial(download if ":" in source else upload, target, path, local)
 
 
 async def download(target: Exec, path: str, local: str, process: Process, open_stream: Open) -> None:
     """Copy a file or a directory from the container. Symbolic links are skipped, as in kubectl."""
-    data, end = await capture(replace(target, command=("tar", "cf", "-", path)), b"", process, open_stream)
+    data, end = await capture(replace(target, command=(*PACK, path)), b"", process, open_stream)
     root = member_path(path)
     try:
         with tarfile.open(fileobj=io.BytesIO(data or bytes(tarfile.RECORDSIZE)), mode="r:") as archive:
@@ -99,7 +101,7 @@ async def upload(target: Exec, path: str, local: str, process: Process, open_str
                 check_size(buffer.tell())
         except OSError:
             raise Failed(NO_FILE.format(path=local)) from None
-    command = ("tar", "-xmf", "-", "-C", directory or ".")
+    command = (*UNPACK, directory or ".")
     _, end = await capture(replace(target, command=command, stdin=True), buffer.getvalue(), process, open_stream)
     check_end(end)
 

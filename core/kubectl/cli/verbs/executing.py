@@ -1,11 +1,12 @@
 """`kubectl exec` and `attach`."""
 
+from dataclasses import replace
 from functools import partial
 
 from core.apimachinery.logoptions import container_meant
 from core.kube.objects import Obj, key_of
 from core.kube.pods import is_finished, phase_of
-from core.kube.streams import Attach, Exec
+from core.kube.streams import Attach, Exec, connect_options
 from core.kubectl.cli.invocation import Failed, Invocation, Notice, Output, UsageError
 from core.kubectl.cli.verbs.pods import admit, all_containers, choose_container, find_pods, target_named
 from core.kubectl.cli.verbs.relay import relay
@@ -32,11 +33,10 @@ def execute(call: Invocation) -> Output:
     if is_finished(pod):
         raise Failed(COMPLETED.format(action="exec into", phase=phase_of(pod)))
     container = yield from choose_container(call, pod)
-    admit(call, "create", pod, "exec")
     stdin = command.has("stdin")
-    yield partial(
-        relay, Exec(*key_of(pod), container_meant(pod, container), command.rest, stdin, stdin and command.has("tty"))
-    )
+    target = Exec(*key_of(pod), container, command.rest, stdin, stdin and command.has("tty"))
+    admit(call, "create", pod, "exec", connect_options(target))
+    yield partial(relay, replace(target, container=container_meant(pod, container)))
 
 
 def attach(call: Invocation) -> Output:
@@ -59,11 +59,12 @@ def attach_to(call: Invocation, pod: Obj, name: str) -> Output:
     is_quiet, stdin = command.has("quiet"), command.has("stdin")
     if command.has("tty") and not container.get("tty") and not is_quiet:
         yield Notice(NO_TTY.format(name=name))
-    admit(call, "create", pod, "attach")
+    target = Attach(*key, name, stdin, stdin and bool(container.get("tty")))
+    admit(call, "create", pod, "attach", connect_options(target))
     restarts = pod["spec"]["restartPolicy"] == "Always"
     yield partial(
         relay,
-        Attach(*key, name, stdin, stdin and bool(container.get("tty"))),
+        target,
         opened="" if is_quiet else PROMPT,
         ended=RESUME.format(pod=key.name, name=name) if restarts and not is_quiet else "",
     )

@@ -3,6 +3,7 @@
 from collections.abc import Generator
 
 from core.apiserver.access.authorization import attributes_of, authorize
+from core.apiserver.admission.connections import needs_admission
 from core.apiserver.section.trace import Stage
 from core.apiserver.tables.columns import selector_text
 from core.kube.errors import ApiError, BadRequest
@@ -71,12 +72,15 @@ def choose_container(call: Invocation, pod: Obj) -> Generator[str, None, str]:
     return str(names[0])
 
 
-def admit(call: Invocation, verb: str, pod: Obj, subresource: str) -> None:
+def admit(call: Invocation, verb: str, pod: Obj, subresource: str, options: Obj | None = None) -> None:
     """Authorize and journal a request that the API server passes on to a kubelet, as it does over HTTPS.
 
-    Raises ApiError.
+    With `options`, policies and webhooks also have to admit it. Raises ApiError.
     """
     server, stage = call.client.entry.server, Stage.AUTHORIZATION
+    if options is not None and node_of(pod) and needs_admission(server.cache):
+        call.client.send(Request(verb, PODS.name, *key_of(pod), subresource, connect_options=options))
+        return
     request = call.client.signed(Request(verb, PODS.name, *key_of(pod), subresource))
     try:
         authorize(server.authorizer, request.user, attributes_of(request))

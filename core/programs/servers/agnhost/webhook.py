@@ -74,6 +74,12 @@ def _check_pod(system: System, asked: Json) -> Json:
     return _denied(message=" ".join(f"the pod contains unwanted {each};" for each in unwanted)) if unwanted else ALLOWED
 
 
+def _check_attachment(system: System, asked: Json) -> Json:
+    options, name = _subject(asked), "to-be-attached-pod"
+    is_unwanted = asked.get("name") == name and options.get("stdin") and options.get("container") == "container1"
+    return _denied(message=f"attaching to pod '{name}' is not allowed") if is_unwanted else ALLOWED
+
+
 def _add_init_container(system: System, asked: Json) -> Json:
     pod, name = _subject(asked), "webhook-added-init-container"
     if pod["metadata"].get("name") != "webhook-to-be-mutated" or _has_container(pod, "initContainers", name):
@@ -125,6 +131,7 @@ WEBHOOKS: dict[str, Callable[[System, Json], Json]] = {
     "/always-deny": lambda system, asked: _denied(message="this webhook denies all requests"),
     "/add-label": _add_label,
     "/pods": _check_pod,
+    "/pods/attach": _check_attachment,
     "/mutating-pods": _add_init_container,
     "/mutating-pods-sidecar": _add_sidecar,
     "/configmaps": _check_data("configmap", "key and value"),
