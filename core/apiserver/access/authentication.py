@@ -10,14 +10,13 @@ import hmac
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from core.apiserver.access import clientcertificates
+from core.apiserver.access import bound_objects, clientcertificates
 from core.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
-from core.apiserver.access.tokens import ISSUER, BadToken, verify
+from core.apiserver.access.tokens import ISSUER, BadToken, RejectedToken, verify
 from core.apiserver.store.watchcache import WatchCache
 from core.journal.actors import TEACHER, author
 from core.kube.bootstraptokens import NAMESPACE, PREFIX, TOKEN, USER, token_in
 from core.kube.errors import Unauthorized
-from core.kube.objects import Obj
 from core.kube.requests import ANONYMOUS, AUTHENTICATED, User, service_account
 from core.models import ApiToken, Cluster
 
@@ -36,6 +35,15 @@ class Credentials:
     now: float
     wall: float
     audiences: Sequence[str] = AUDIENCES
+
+
+@dataclass(frozen=True, slots=True)
+class Review:
+    """The user of a token and those of the requested audiences that it has, or an error."""
+
+    user: User | None = None
+    audiences: Sequence[str] = ()
+    error: str = ""
 
 
 def static_token(credentials: Credentials) -> User | None:
@@ -66,23 +74,35 @@ def home_of(authorization: str, certificate: str = "") -> str:
 def service_account_token(credentials: Credentials) -> User | None:
     """A JWT of this cluster, of a service account that still exists with the same uid, as must what it is bound to."""
     try:
-        claims = verify(credentials.cluster, credentials.token, credentials.audiences, credentials.now)
-        private = claims["kubernetes.io"]
-        namespace, account = private["namespace"], private["serviceaccount"]
-        name, uid = account["name"], account["uid"]
-        bound = private.get("pod")
-        if not _is_there(credentials.cache.get("serviceaccounts", namespace, name), uid):
-            return None
-        if bound and not _is_there(credentials.cache.get("pods", namespace, bound["name"]), bound["uid"]):
-            return None
-    except (BadToken, KeyError, TypeError, AttributeError):
+        return _review_service_account(credentials).user
+    except BadToken:
         return None
-    user = service_account(namespace, name)
-    extra = {"authentication.kubernetes.io/credential-id": (f"JTI={claims.get('jti', '')}",)}
-    if bound:
-        extra["authentication.kubernetes.io/pod-name"] = (str(bound["name"]),)
-        extra["authentication.kubernetes.io/pod-uid"] = (str(bound["uid"]),)
-    return User(user.name, user.groups, uid, extra)
+
+
+def review(credentials: Credentials) -> Review:
+    """Return the result of a TokenReview. Every token but a ServiceAccount's has only the API server's audience."""
+    try:
+        return _review_service_account(credentials)
+    except RejectedToken as error:
+        return Review(error=f"[{INVALID_TOKEN}, {error}]")
+    except BadToken:
+        user = known(credentials) if ISSUER in credentials.audiences else None
+        return Review(user, AUDIENCES) if user else Review(error=INVALID_TOKEN)
+
+
+def _review_service_account(credentials: Credentials) -> Review:
+    """Raises BadToken."""
+    claims = verify(credentials.cluster, credentials.token[:TOKEN_MAX], credentials.audiences, credentials.now)
+    try:
+        private = claims["kubernetes.io"]
+        bound_objects.check(private, credentials.cache.get, credentials.now)
+        account, extra = private["serviceaccount"], bound_objects.user_extra(private)
+    except (KeyError, TypeError, AttributeError):
+        raise BadToken("the private claims are malformed") from None
+    user = service_account(private["namespace"], account["name"])
+    extra = {"authentication.kubernetes.io/credential-id": (f"JTI={claims.get('jti', '')}",), **extra}
+    audiences = [each for each in credentials.audiences if each in claims["aud"]]
+    return Review(User(user.name, user.groups, account["uid"], extra), audiences)
 
 
 def bootstrap_token(credentials: Credentials) -> User | None:
@@ -123,7 +143,3 @@ def known(credentials: Credentials) -> User | None:
     if not credentials.token or len(credentials.token) > TOKEN_MAX or not credentials.token.isascii():
         return None
     return next((user for plugin in PLUGINS if (user := plugin(credentials)) is not None), None)
-
-
-def _is_there(obj: Obj | None, uid: str) -> bool:
-    return obj is not None and obj["metadata"]["uid"] == uid

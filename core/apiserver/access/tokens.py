@@ -30,6 +30,10 @@ class BadToken(Exception):
     """Not a valid token of this cluster; the message says why."""
 
 
+class RejectedToken(BadToken):
+    """This cluster issued the token, but does not accept it. A TokenReview reports the message."""
+
+
 def signing_key(cluster: Cluster) -> str:
     """The cluster's private key in PEM; made when first needed, because making it takes a tenth of a second."""
     if not cluster.signing_key:
@@ -85,15 +89,23 @@ def verify(cluster: Cluster, token: str, audiences: Sequence[str], now: float) -
             token,
             _public(cluster.signing_key),
             algorithms=[ALGORITHM],
-            audience=list(audiences),
             issuer=ISSUER,
             # The times are virtual, so they are not for the library to compare with the wall clock.
-            options={"verify_exp": False, "verify_nbf": False, "verify_iat": False, "require": ["exp", "sub", "aud"]},
+            options={
+                "verify_aud": False,
+                "verify_exp": False,
+                "verify_nbf": False,
+                "verify_iat": False,
+                "require": ["exp", "sub", "aud"],
+            },
         )
     except (jwt.PyJWTError, ValueError, RecursionError) as error:
         raise BadToken(str(error)) from None
     if not isinstance(claims["exp"], int) or now + claims.get(CLOCK_OFFSET, 0) >= claims["exp"]:
-        raise BadToken("service account token has expired")
+        raise RejectedToken("service account token has expired")
+    if not set(audiences) & set(claims["aud"]):
+        own, asked = (" ".join(f'"{name}"' for name in names) for names in (claims["aud"], audiences))
+        raise RejectedToken(f"token audiences [{own}] is invalid for the target audiences [{asked}]")
     return claims
 
 

@@ -7,9 +7,9 @@ from typing import Any
 
 from core.apimachinery.fieldselectors import exact_matches
 from core.apimachinery.validation.pods.volumes import bad_token_seconds
-from core.apiserver.access import tokens
+from core.apiserver.access import authentication, bound_objects, tokens
 from core.apiserver.access.attributes import NODE_NAME, Attributes
-from core.apiserver.access.authentication import AUDIENCES, INVALID_TOKEN, Credentials, known
+from core.apiserver.access.authentication import AUDIENCES, Credentials
 from core.apiserver.access.nodeauthorizer import NO_RULES
 from core.apiserver.admission import admit_subresource
 from core.apiserver.section.batch import Batch
@@ -83,20 +83,17 @@ def review_token(row: Resource, request: Request, batch: Batch) -> Obj:
     review = _asked(row, request, batch)
     spec = _spec(review)
     audiences = [str(audience) for audience in spec.get("audiences") or AUDIENCES]
-    token = spec.get("token")
-    cluster = batch.section.cluster
-    user = None
-    if isinstance(token, str):
-        # A static token's expiry is in wall time, which nothing in here reads: it is judged at the door alone.
-        user = known(Credentials(cluster, batch.cache, token, batch.now, 0.0, audiences))
-    status: Obj = {"user": {}, "error": INVALID_TOKEN}
-    if user is not None:
-        status = {"authenticated": True, "user": user.info, "audiences": audiences}
+    token = str(spec.get("token") or "")
+    # A static token's expiry is in wall time, which nothing in here reads: it is judged at the door alone.
+    result = authentication.review(Credentials(batch.section.cluster, batch.cache, token, batch.now, 0.0, audiences))
+    status: Obj = {"user": {}, "error": result.error}
+    if result.user is not None:
+        status = {"authenticated": True, "user": result.user.info, "audiences": list(result.audiences)}
     return review | {"status": status}
 
 
 def request_token(row: Resource, request: Request, batch: Batch) -> Obj:
-    """The subresource `token` of a service account: a new JWT, bound to a pod if the request names one."""
+    """The subresource `token` of a service account: a new JWT, bound to an object if the request names one."""
     account = find(row, request, batch)
     body = admit_subresource(row, request, batch, _asked(TOKEN_REQUEST, request, batch))
     spec = _spec(body)
@@ -115,7 +112,7 @@ def request_token(row: Resource, request: Request, batch: Batch) -> Obj:
         now=batch.now,
         clock_offset=request.clock_offset,
         draw=batch.random,
-        bound=_bound(reference, request.namespace, batch) if reference else None,
+        bound=bound_objects.claims_for(reference, account, batch.find) if reference else None,
     )
     meta = account["metadata"]
     return {
@@ -187,22 +184,6 @@ def _selected_node(selector: Obj) -> str:
         if (requirement.get("key"), requirement.get("operator"), len(values)) == (NODE_NAME, "In", 1):
             return str(values[0])
     return exact_matches(selector.get("rawSelector", "")).get(NODE_NAME, "")
-
-
-def _bound(reference: Obj, namespace: str, batch: Batch) -> Obj:
-    kind, name = reference.get("kind"), str(reference.get("name") or "")
-    resource = {"Pod": "pods", "Secret": "secrets"}.get(str(kind))
-    found = batch.find(resource, namespace, name) if resource else None
-    if found is None:
-        raise BadRequest(f'cannot bind token to {kind} "{name}"')
-    meta = found["metadata"]
-    if reference.get("uid") not in (None, "", meta["uid"]):
-        raise BadRequest(f"the UID in the bound object reference ({reference['uid']}) does not match the UID in record")
-    bound: Obj = {str(kind).lower(): {"name": meta["name"], "uid": meta["uid"]}}
-    node = (found.get("spec") or {}).get("nodeName")
-    if node and (record := batch.find("nodes", "", node)):
-        bound["node"] = {"name": node, "uid": record["metadata"]["uid"]}
-    return bound
 
 
 def _bad_duration(seconds: int, why: str) -> Invalid:
