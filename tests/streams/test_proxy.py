@@ -105,3 +105,17 @@ def test_a_malformed_response_is_an_error_of_the_service(api, pieces):
     serve(api, *pieces)
     reply = api.get(f"{PODS}/web/proxy/")
     assert (reply.code, reply.json["message"].partition(":")[0]) == (503, "error trying to reach service")
+
+
+def test_options_reaches_the_pod(api):
+    sent = serve(api, b"HTTP/1.1 204 No Content\r\n\r\n")
+    assert api.request("OPTIONS", f"{PODS}/web/proxy/a").code == 204
+    assert sent[0].startswith(b"OPTIONS /a ")
+
+
+@pytest.mark.parametrize(("kind", "prefix"), [("html", f"/clusters/test{PODS}/web/proxy"), ("plain", "")])
+def test_the_links_of_a_page_stay_behind_the_proxy(api, kind, prefix):
+    page = """<a href="{0}/next" title="/a"> href="/b" <IMG SRC={0}/c><a href='d'><a href="//example.com/"> 1 <2"""
+    sent = page.format("").encode()
+    serve(api, f"HTTP/1.1 200 OK\r\nContent-Type: text/{kind}\r\n\r\n".encode(), sent[:6], sent[6:])
+    assert api.get(f"{PODS}/web/proxy/").body.decode() == page.format(prefix)

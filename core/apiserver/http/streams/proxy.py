@@ -13,6 +13,7 @@ import httptools
 
 from core.apiserver.http.incoming import Incoming
 from core.apiserver.http.responses import CACHE, NO_SNIFF, Header
+from core.apiserver.http.streams.links import LinkRewriter
 from core.apiserver.http.streams.socket import Send, race
 from core.kube.errors import MALFORMED_RESPONSE, ApiError, Unavailable
 from core.kube.streams import Connection, Dial, End, Open
@@ -61,10 +62,16 @@ class Proxied:
         passed = [(k, self._relocate(v) if k == b"location" else v) for k, v in headers if PASSED_BACK.fullmatch(k)]
         return [(b"audit-id", self.incoming.audit_id.encode()), *passed, CACHE, NO_SNIFF, SANDBOX]
 
+    def link_rewriter(self, headers: list[Header]) -> LinkRewriter | None:
+        """Return a rewriter if the response is an uncompressed HTML page."""
+        named = dict(headers)
+        is_page = named.get(b"content-type", b"").startswith(b"text/html") and b"content-encoding" not in named
+        return LinkRewriter(self._relocate) if is_page else None
+
     def _relocate(self, location: bytes) -> bytes:
         own = rb"(?:https?://%s(?::%d)?)?(/(?!/).*)" % (re.escape(self.target.address.encode()), self.target.port)
         found = re.fullmatch(own, location)
-        return self.prefix + found[1] if found else location
+        return self.prefix + found[1] if found and not found[1].startswith(self.prefix) else location
 
 
 class ResponseReader:
@@ -139,16 +146,17 @@ async def _respond(request: Proxied, stream: Connection, send: Send) -> None:
     headers = request.headers_for_client(response.headers)
     await send({"type": "http.response.start", "status": response.status, "headers": headers})
     has_body = request.incoming.method != "HEAD" and response.status not in (204, 304)
+    links = request.link_rewriter(response.headers)
     while has_body:
         body, response.body = b"".join(response.body), []
-        await send({"type": "http.response.body", "body": body, "more_body": True})
+        await send({"type": "http.response.body", "body": links.feed(body) if links else body, "more_body": True})
         if response.is_complete:
             break
         try:
             await response.read_more(stream)
         except Unavailable:
             break
-    await send({"type": "http.response.body", "body": b""})
+    await send({"type": "http.response.body", "body": links.pending if links else b""})
 
 
 def _unreachable(why: str) -> Unavailable:
