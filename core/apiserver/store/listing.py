@@ -32,7 +32,7 @@ from core.kube.objects import Obj
 from core.kube.registry import Registry
 from core.kube.requests import Request
 from core.kube.resources import Resource
-from core.models import Cluster
+from core.models import Cluster, Revision
 
 BAD_REVISION = (
     'invalid resource version: resourceVersion: Invalid value: "{text}":'
@@ -52,6 +52,7 @@ TOO_LARGE_REVISION = "Too large resource version: {wanted}, current: {current}"
 
 REVISION_MAX = 2**63 - 1
 TOKEN_MAX = 4096
+COMPACTION_INTERVAL = 300  # virtual seconds
 
 
 class ReadSource(Protocol):
@@ -202,7 +203,7 @@ def _at(row: Resource, request: Request, view: ReadSource, revision: int, expire
     if revision > current:
         check_revision(revision, current)
     cluster = Cluster.read(view.cache.cluster_id)
-    if revision < cluster.compacted:
+    if revision < cluster.compacted or _has_expired(cluster, revision):
         raise expired
     with view.cache.lock:
         objects = dict(view.cache.objects.get(row.name, {}))
@@ -220,6 +221,21 @@ def _at(row: Resource, request: Request, view: ReadSource, revision: int, expire
         else:
             objects[event.key] = event.then
     return [one.object for key, one in objects.items() if not request.namespace or key.namespace == request.namespace]
+
+
+def _has_expired(cluster: Cluster, revision: int) -> bool:
+    """Whether a real API server would have compacted the revision. etcd keeps it longer here, for the dashboard.
+
+    Each compaction drops what was outdated at the one before. The newest write stands for the current time.
+    """
+    later = (
+        Revision.objects.filter(cluster=cluster, revision__gt=revision)
+        .order_by("revision")
+        .values_list("time", flat=True)
+    )
+    if (outdated := later.first()) is None:
+        return False
+    return (later.last() or outdated) // COMPACTION_INTERVAL - outdated // COMPACTION_INTERVAL >= 2
 
 
 def _parse_limit(value: Any) -> int:
