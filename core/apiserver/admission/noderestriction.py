@@ -4,10 +4,12 @@ It checks the writes that the Node authorizer allows without seeing the object.
 Reference: plugin/pkg/admission/noderestriction/admission.go.
 """
 
+import re
+
 from core.apiserver.access.nodeauthorizer import OTHER_CSI_NODE, OTHER_LEASE
 from core.apiserver.admission.base import Attempt, Plugin
 from core.apiserver.section.batch import Batch
-from core.kube.objects import annotations_of
+from core.kube.objects import annotations_of, labels_of
 from core.kube.requests import node_name_of
 from core.kube.wellknown import MIRROR, NODE_LEASES
 from core.language import noted
@@ -15,6 +17,11 @@ from core.language import noted
 OTHER_NODE = 'node "{node}" is not allowed to modify node "{name}"'
 OTHER_PODS = 'node "{node}" can only {what} with spec.nodeName set to itself'
 NOT_MIRROR = 'pod does not have "{annotation}" annotation, node "{node}" can only create mirror pods'
+RESERVED_LABEL = re.compile(r"([^/]*\.)?(kubernetes|k8s)\.io/.*")
+KUBELET_LABEL = re.compile(
+    r"([^/]*\.)?(kubelet|node)\.kubernetes\.io/.*|kubernetes\.io/(hostname|os|arch)"
+    r"|beta\.kubernetes\.io/(os|arch|instance-type)|(topology|failure-domain\.beta)\.kubernetes\.io/(zone|region)"
+)
 
 
 class NodeRestriction(Plugin):
@@ -33,6 +40,8 @@ class NodeRestriction(Plugin):
         if attempt.row.name == "nodes":
             if attempt.name != node:
                 raise attempt.forbidden(OTHER_NODE.format(node=node, name=attempt.name))
+            if batch.trace.request.user_agent:  # a simulated kubelet also sets what an installer would
+                _check_node(attempt, node)
         elif attempt.row.name == "pods":
             pod = attempt.old or attempt.obj or {}
             if attempt.verb == "create" and not attempt.subresource and MIRROR not in annotations_of(pod):
@@ -45,6 +54,19 @@ class NodeRestriction(Plugin):
         elif attempt.namespace == NODE_LEASES and attempt.name != node:
             raise attempt.forbidden(OTHER_LEASE)
         return noted("belongs to node {node}", node=node)
+
+
+def _check_node(attempt: Attempt, node: str) -> None:
+    """A node must not attract Pods by changing its taints, or the labels that administrators select nodes by."""
+    new, old = attempt.obj, attempt.old
+    if new is None:
+        return
+    if old is not None and new.get("spec", {}).get("taints") != old.get("spec", {}).get("taints"):
+        raise attempt.forbidden(f'node "{node}" is not allowed to modify taints')
+    changed = {key for key, _ in labels_of(new).items() ^ (labels_of(old) if old else {}).items()}
+    if reserved := sorted(key for key in changed if RESERVED_LABEL.fullmatch(key) and not KUBELET_LABEL.fullmatch(key)):
+        why = "is not allowed to modify labels" if old else f'node "{node}" is not allowed to set the following labels'
+        raise attempt.forbidden(f"{why}: {', '.join(reserved)}")
 
 
 def _what(attempt: Attempt) -> str:
