@@ -124,7 +124,9 @@ class ClusterTopology(Network):
         return next((self.node(name) for name in machines if internal_ip(name) == address), None)
 
     def _build_node(self, name: str, found: Obj | None) -> Node:
-        sources, address = self.sources, address_of(found) if found else internal_ip(name)
+        sources, address = self.sources, address_of(found) if found else ""
+        if not address and f"node/{name}" in sources.states:  # a new Node has no addresses in its status
+            address = internal_ip(name)
         node = Node(name, address, range_of(found), {}, sources.is_up(name))
         if f"node/{name}" not in sources.states:
             return node
