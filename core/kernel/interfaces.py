@@ -111,13 +111,14 @@ class Forward(NamedTuple):
 class Certificate(NamedTuple):
     """What a TLS client can check. It trusts the server if its CA file holds one of the `issuers`, which are PEM text.
 
-    The kernel does not know the certificates of Pods: they have no `issuers`.
+    A server in a Pod has no `issuers`, but a `chain` in PEM if it has loaded one.
     """
 
     issuers: Sequence[str] = ()
     names: Sequence[str] = ()
     is_self_signed: bool = False
     is_public: bool = False  # every client trusts its issuer
+    chain: str = ""
 
 
 class Exchange(NamedTuple):

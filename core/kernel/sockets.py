@@ -8,6 +8,7 @@ from core.kernel.load_state import PROFILE, Trace
 from core.kernel.state import SOCKET, Connection, Listener, OpenFile, Process
 from core.kernel.tables import KernelTables
 from core.kernel.task import ANY_ADDRESS, LOOPBACK, Pod, Task
+from core.kernel.tls import presented
 
 CONNECTION_FD = 3
 """The descriptor on which a thread has its connection. It shares 0, 1 and 2 with the server."""
@@ -118,7 +119,11 @@ def certificate_of(kernel: KernelTables, file: OpenFile) -> Certificate | None:
         return None
     address, _, port = peer[2].connection.local.rpartition(":")
     found = find_listener(kernel, peer[0].pod, TCP, address, int(port))
-    return Certificate(is_self_signed=True) if found is not None and found[1].tls else None
+    if found is None or not found[1].tls:
+        return None
+    task, listener = found
+    chain = presented(task.processes[listener.pid].state, int(port), peer[2].connection.tls or "")
+    return Certificate(is_self_signed=True, chain=chain)
 
 
 def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:

@@ -16,11 +16,11 @@ from core.kernel.interfaces import TCP, Route
 from core.kernel.scheduler import Kernel
 from core.kernel.state import Listener
 from core.kernel.task import Task
+from core.kernel.tls import presented
 from core.kube.errors import MALFORMED_RESPONSE
 from core.kube.webhooks import DEADLINE_EXCEEDED, Outcome, Post
 from core.kubeadm import ca_bundle
 from core.programs import http
-from core.programs.servers import certificates
 
 RESPONSE_MAX = 3 << 20  # bytes
 TOO_LARGE = f"cluster-viz: a webhook's response can have {RESPONSE_MAX >> 20} MiB"
@@ -111,7 +111,7 @@ def _trust_error(post: Post, task: Task, listener: Listener, now: float) -> str:
     if post.ca_bundle is None or listener.handler == STAND_IN:
         return ""
     host = urlsplit(post.url).hostname or ""
-    certificate = certificates.presented(task.processes[listener.pid].state, listener.port, host)
+    certificate = presented(task.processes[listener.pid].state, listener.port, host)
     return ca_bundle.trust_error(post.ca_bundle, certificate, host, now)
 
 

@@ -25,6 +25,7 @@ METER = (
 )
 REJECTED = {
     urls.UNTRUSTED: "SSL certificate problem: unable to get local issuer certificate",
+    urls.EXPIRED: "SSL certificate problem: certificate has expired",
     urls.SELF_SIGNED: "SSL certificate problem: self-signed certificate",
     urls.WRONG_NAME: "SSL: no alternative certificate subject name matches target host name '{}'",
 }

@@ -34,6 +34,7 @@ LONG = {
 REJECTED = {
     urls.UNTRUSTED: "ERROR: The certificate of '{0}' is not trusted.\n"
     "ERROR: The certificate of '{0}' doesn't have a known issuer.\n",
+    urls.EXPIRED: "ERROR: The certificate of '{0}' has expired.\n",
     urls.SELF_SIGNED: "ERROR: The certificate of '{0}' is not trusted.\n",
     urls.WRONG_NAME: "The certificate's owner does not match hostname '{0}'\n",
 }

@@ -11,6 +11,7 @@ from core.kernel.calls import System
 from core.kernel.encoding import from_bytes, to_bytes
 from core.kernel.errors import SystemCallError
 from core.kernel.interfaces import Certificate
+from core.kubeadm import pki
 from core.programs.clients.connecting import port_number
 from core.programs.http import Headers, Response
 
@@ -18,7 +19,7 @@ PORTS = {"http": 80, "https": 443}
 REDIRECTS = (301, 302, 303, 307, 308)
 FORM = "application/x-www-form-urlencoded"
 URL = re.compile(r"(?:([A-Za-z][A-Za-z0-9+.-]{0,15})://)?([^/?#]*)([^#]*)(?:#.*)?", re.DOTALL)
-UNTRUSTED, SELF_SIGNED, WRONG_NAME = "untrusted", "self-signed", "wrong name"
+UNTRUSTED, SELF_SIGNED, WRONG_NAME, EXPIRED = "untrusted", "self-signed", "wrong name", "expired"
 
 
 class Url(NamedTuple):
@@ -90,12 +91,37 @@ def verify(system: System, certificate: Certificate, host: str, trusted: str) ->
     """Return why a client that trusts the PEM text `trusted` rejects a certificate, or nothing."""
     if certificate.is_public:
         return ""
+    if certificate.chain:
+        return _verify_chain(certificate.chain, host, trusted, system.time())
     if trusted and not certificate.issuers:
-        system.once(lambda: system.write_notice("the certificates of servers in Pods are not verified"), "notice")
+        system.once(lambda: system.write_notice("the certificate of this server is not verified"), "notice")
         return ""
     if not any(issuer.strip(" \n") and issuer.strip(" \n") in trusted for issuer in certificate.issuers):
         return SELF_SIGNED if certificate.is_self_signed else UNTRUSTED
     return "" if host.lower().removesuffix(".") in map(str.lower, certificate.names) else WRONG_NAME
+
+
+def _verify_chain(chain: str, host: str, trusted: str, now: float) -> str:
+    """Unlike Go, OpenSSL accepts the common name of a certificate that has no other names."""
+    try:
+        leaf = pki.parse(chain)
+    except pki.PkiError:
+        return UNTRUSTED
+    if _is_rejected(chain, trusted, min(now, leaf.not_after)):
+        return SELF_SIGNED if leaf.x509.issuer == leaf.x509.subject else UNTRUSTED
+    if now > leaf.not_after:
+        return EXPIRED
+    if not leaf.profile.hosts and leaf.profile.common_name == host:
+        return ""
+    return WRONG_NAME if _is_rejected(chain, trusted, now, host) else ""
+
+
+def _is_rejected(chain: str, trusted: str, now: float, host: str = "") -> bool:
+    try:
+        pki.verify(chain, trusted, now, "server", host)
+    except pki.PkiError:
+        return True
+    return False
 
 
 def read_input(system: System, path: str) -> str | None:

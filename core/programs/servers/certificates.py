@@ -1,16 +1,11 @@
-"""The certificates that a server has loaded, and presents to the API server."""
-
-from collections.abc import Mapping
-from typing import Any
+"""The certificates that a server has loaded, and presents to its clients."""
 
 from core.kernel.calls import System
+from core.kernel.tls import STATE_KEY
 from core.kubeadm import pki
 from core.programs.control_plane import credentials
 from core.programs.control_plane.component import StartError
 from core.programs.servers.lifecycle import publish
-
-STATE_KEY = "certificates"
-"""In a server's state: `PORT NAME`, `PORT` or an empty string, for every port → a chain in PEM."""
 
 
 def load_key_pair(system: System, certificate_path: str, key_path: str) -> str:
@@ -31,9 +26,3 @@ def load_key_pair(system: System, certificate_path: str, key_path: str) -> str:
 def chain_in(text: str) -> str:
     """Return the certificates of a file, without a private key that it may also hold."""
     return "\n".join(pki.CERTIFICATE_BLOCK.findall(text[: pki.PEM_MAX]))
-
-
-def presented(state: Mapping[str, Any], port: int, server_name: str) -> str:
-    """Return the chain that a server presents, or an empty string if it has loaded none."""
-    chains = state.get(STATE_KEY) or {}
-    return str(chains.get(f"{port} {server_name}") or chains.get(str(port)) or chains.get("", ""))

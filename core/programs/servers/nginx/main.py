@@ -5,8 +5,8 @@ from posixpath import join
 
 from core.kernel.calls import System
 from core.kernel.errors import Signal, SystemCallError
+from core.kernel.tls import STATE_KEY
 from core.programs.options import Options, parse
-from core.programs.servers import certificates
 from core.programs.servers.lifecycle import (
     format_time,
     is_running,
@@ -145,9 +145,9 @@ def _start(system: System, loaded: Loaded, config: Config) -> int | None:
 
 def _activate(system: System, loaded: Loaded, config: Config) -> None:
     system.server["loaded"] = loaded
-    system.server.pop(certificates.STATE_KEY, None)
+    system.server.pop(STATE_KEY, None)
     if chains := loading.certificates(system, loaded, config):
-        system.server[certificates.STATE_KEY] = chains
+        system.server[STATE_KEY] = chains
 
 
 def _addresses(config: Config) -> dict[tuple[str, int], bool]:
