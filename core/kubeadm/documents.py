@@ -3,6 +3,7 @@
 from typing import Any
 
 from core.apimachinery import plainyaml
+from core.apimachinery.serverconfig.decoding import TYPE_META, check_kind
 from core.kube.go import yaml
 
 DEPTH_MAX = 32
@@ -26,10 +27,6 @@ def load(text: str) -> dict[str, Any]:
 
 def load_kind(text: str, kind: str, api_version: str = "") -> dict[str, Any]:
     """Return the fields of a configuration file of this kind, without `kind` and `apiVersion`. Raises ValueError."""
-    document = dict(load(text))
-    found, version = document.pop("kind", ""), document.pop("apiVersion", "")
-    if not found or not version:
-        raise ValueError(f"Object '{'apiVersion' if found else 'Kind'}' is missing")
-    if found != kind or api_version not in ("", version):
-        raise ValueError(f'no kind "{found}" is registered for version "{version}" in scheme')
-    return document
+    document = load(text)
+    check_kind(document, kind, [api_version or str(document.get("apiVersion"))])
+    return {name: value for name, value in document.items() if name not in TYPE_META}

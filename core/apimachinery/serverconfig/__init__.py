@@ -1,0 +1,1 @@
+"""The configuration files of kube-apiserver: how to decode and validate each, and what it means for a request."""
