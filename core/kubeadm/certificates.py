@@ -3,7 +3,8 @@
 Reference: the page "PKI certificates and requirements" of the Kubernetes documentation.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -85,9 +86,12 @@ def pair_files(file: str, pair: Pair) -> dict[str, str]:
     return {f"{paths.PKI}/{file}.crt": pair.certificate, f"{paths.PKI}/{file}.key": pair.key}
 
 
-def leaf_files(name: str, shared: Mapping[str, str], machine: Machine, now: float, lifetime: float) -> dict[str, str]:
+def leaf_files(
+    name: str, shared: Mapping[str, str], machine: Machine, now: float, lifetime: float, extra_names: Sequence[str] = ()
+) -> dict[str, str]:
     """Issue one of the LEAVES, and return its files."""
     leaf, profile = LEAVES[name], _profiles(machine)[name]
+    profile = replace(profile, hosts=tuple(dict.fromkeys((*profile.hosts, *extra_names))))
     signer = authority(shared, leaf.authority)
     pair = pki.issue(signer, profile, now, lifetime, salt=f"{machine.name} {name}")
     if not leaf.is_embedded:

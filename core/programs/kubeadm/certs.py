@@ -1,11 +1,12 @@
 """`kubeadm certs check-expiration` and `renew`, and the phases of `kubeadm init` that replace a deleted certificate."""
 
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from functools import partial
 
 from core.kernel.calls import System
 from core.kube.times import DAY
-from core.kubeadm import certificates, paths, pki
+from core.kubeadm import certificates, customization, paths, pki
 from core.kubeadm.certificates import AUTHORITIES, LEAVES, Leaf
 from core.programs.kubeadm import configuration, node
 from core.programs.kubeadm.api import Api
@@ -13,6 +14,7 @@ from core.programs.kubeadm.node import KubeadmError
 from core.programs.options import Options
 from core.programs.times import MONTHS
 
+NAME_FLAGS = ("apiserver-advertise-address", "apiserver-cert-extra-sans")
 RESTART = (
     "Done renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, "
     "so that they can use the new certificates."
@@ -51,7 +53,7 @@ def check_expiration(system: System, options: Options) -> None:
 
 def renew(system: System, options: Options) -> None:
     """Issue certificates again, with the subjects and names that they have."""
-    chosen = _choose(options, "certs renew", {name: name for name in LEAVES})
+    chosen = choose(options, "certs renew", {name: name for name in LEAVES})
     validity = _read_validity(system, options, "renew")
     for name in chosen:
         purpose = LEAVES[name].purpose
@@ -75,21 +77,32 @@ def renew_certificate(system: System, name: str, validity: float) -> bool:
 def generate_certificates(system: System, options: Options) -> None:
     """Issue the certificates that are missing from the PKI directory."""
     offered = {name: name for name, leaf in LEAVES.items() if not leaf.is_embedded}
-    issue_missing(system, _choose(options, "init phase certs", offered), pki.YEAR)
+    chosen = choose(options, "init phase certs", offered)
+    if mixed := "config" in options and " ".join(flag for flag in NAME_FLAGS if flag in options):
+        raise KubeadmError(f"can not mix '--config' with arguments [{mixed}]")
+    config = configuration.from_options(system, options)
+    given = [name for flag in NAME_FLAGS for value in options.all(flag) for name in value.split(",") if name]
+    try:
+        customization.check_names(given)
+    except ValueError as error:
+        raise KubeadmError(str(error)) from None
+    issue_missing(system, chosen, config.validity, given or config.extra_names)
 
 
 def generate_kubeconfigs(system: System, options: Options) -> None:
     """Write the kubeconfigs that are missing."""
     offered = {name.removesuffix(".conf"): name for name, leaf in LEAVES.items() if leaf.is_embedded}
-    issue_missing(system, _choose(options, "init phase kubeconfig", offered), pki.YEAR)
+    issue_missing(system, choose(options, "init phase kubeconfig", offered), pki.YEAR)
 
 
-def issue_missing(system: System, names: list[str], validity: float) -> None:
+def issue_missing(system: System, names: list[str], validity: float, extra_names: Sequence[str] = ()) -> None:
     """Issue those of the LEAVES whose files do not exist, with the authorities on this node."""
     now, machine = system.time(), node.machine(system)
     for name in names:
         leaf = LEAVES[name]
+        extra = extra_names if name == "apiserver" else ()
         if system.kind_of(leaf.path):
+            _check_names(system, leaf, extra)
             kept = f'[kubeconfig] Using existing kubeconfig file: "{leaf.path}"'
             node.say(system, kept if leaf.is_embedded else f"[certs] Using existing {name} certificate and key on disk")
             continue
@@ -97,11 +110,24 @@ def issue_missing(system: System, names: list[str], validity: float) -> None:
         shared = {path: node.read(system, path) or "" for path in authority}
         system.work(node.CERTIFICATE_UNITS)
         try:
-            node.write(system, certificates.leaf_files(name, shared, machine, now, validity))
+            node.write(system, certificates.leaf_files(name, shared, machine, now, validity, extra))
         except pki.PkiError as error:
             raise KubeadmError(f"couldn't load CA certificate {leaf.authority}: {error}") from None
         written = f'[kubeconfig] Writing "{name}" kubeconfig file'
         node.say(system, written if leaf.is_embedded else f'[certs] Generating "{leaf.file}" certificate and key')
+
+
+def _check_names(system: System, leaf: Leaf, names: Sequence[str]) -> None:
+    """kubeadm never replaces a certificate, so it fails if the existing one lacks a name."""
+    if not names:
+        return
+    try:
+        hosts = pki.parse(node.read(system, leaf.path) or "").profile.hosts
+    except pki.PkiError as error:
+        raise KubeadmError(f"failure loading {leaf.file} certificate: {error}") from None
+    if missing := next((name for name in names if name not in hosts), ""):
+        problem = f"x509: certificate is valid for {', '.join(hosts)}, not {missing}"
+        raise KubeadmError(f"certificate {leaf.file} is invalid: {problem}")
 
 
 def short_duration(seconds: float) -> str:
@@ -113,7 +139,7 @@ def short_duration(seconds: float) -> str:
     return f"{max(int(seconds // size), 0)}{unit}"
 
 
-def _choose(options: Options, command: str, offered: dict[str, str]) -> list[str]:
+def choose(options: Options, command: str, offered: dict[str, str]) -> list[str]:
     """Return the names of the LEAVES that the operand stands for."""
     word = "".join(options.operands)
     if word == "all":
@@ -127,9 +153,7 @@ def _choose(options: Options, command: str, offered: dict[str, str]) -> list[str
 def _read_validity(system: System, options: Options, prefix: str) -> float:
     """Return how long new certificates are valid. The commands must also work while the API is down."""
     if "config" in options:
-        given = configuration.from_file(system, options.get("config"))
-        given.refuse_customization(system)
-        return given.validity
+        return configuration.from_options(system, options).validity
     validity: float = pki.YEAR
     if system.kind_of(paths.ADMIN_CONF):
         node.say(system, f"[{prefix}] {configuration.READING}")

@@ -5,7 +5,7 @@ from core.kernel.errors import HostCallError
 from core.kube import controlplane, nodes
 from core.kubeadm import certificates, documents, files, manifests, paths, pki
 from core.kubeadm.config import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, Machine
-from core.programs.kubeadm import certs, configuration, discovery, node, preflight, shared_certs
+from core.programs.kubeadm import certs, configuration, discovery, node, preflight, reconfigure, shared_certs
 from core.programs.kubeadm.api import Api
 from core.programs.kubeadm.configuration import READING, Configuration
 from core.programs.kubeadm.etcd import Etcd
@@ -90,12 +90,12 @@ def _prepare_control_plane(api: Api, machine: Machine, config: Configuration, ke
         node.say(system, f'[certs] Using certificateDir folder "{paths.PKI}"')
         names = [name for name in certificates.LEAVES if name != "super-admin.conf"]
         certs.issue_missing(
-            system, sorted(names, key=lambda name: certificates.LEAVES[name].is_embedded), config.validity
+            system,
+            sorted(names, key=lambda name: certificates.LEAVES[name].is_embedded),
+            config.validity,
+            config.extra_names,
         )
-    node.say(system, f'[control-plane] Using manifest folder "{paths.MANIFESTS}"')
-    for component, pod in manifests.kubernetes_pods(machine, str(config.version)).items():
-        node.say(system, f'[control-plane] Creating static Pod manifest for "{component}"')
-        node.write(system, {paths.manifest(component): documents.dump(pod)})
+    reconfigure.write_manifests(system, config)
 
 
 def _start_kubelet(api: Api, machine: Machine) -> None:

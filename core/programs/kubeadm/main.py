@@ -8,7 +8,7 @@ from core.kernel.calls import System
 from core.kernel.encoding import to_text
 from core.kube.go.flags import FlagError, FlagSet, Syntax, UnknownFlag, declare
 from core.kubeadm import documents, packages, paths
-from core.programs.kubeadm import certs, join, node, reset, shared_certs, tokens, upgrade
+from core.programs.kubeadm import certs, join, node, reconfigure, reset, shared_certs, tokens, upgrade
 from core.programs.kubeadm.node import KubeadmError
 from core.programs.options import Options
 from core.programs.tool import NOT_FOUND
@@ -47,10 +47,21 @@ COMMANDS = {
     "certs certificate-key": Command(shared_certs.print_key, "Generate a key for --certificate-key"),
     "certs check-expiration": Command(certs.check_expiration, "Show when the certificates expire"),
     "certs renew": Command(certs.renew, "Renew one certificate, or all", "config=FILE", "NAME|all"),
-    "init phase certs": Command(certs.generate_certificates, "Generate missing certificates", operands="NAME|all"),
+    "init phase certs": Command(
+        certs.generate_certificates,
+        "Generate missing certificates",
+        "config=FILE apiserver-advertise-address=IP apiserver-cert-extra-sans=NAMES",
+        "NAME|all",
+    ),
+    "init phase control-plane": Command(
+        reconfigure.control_plane, "Write static Pod manifests", "config=FILE", "NAME|all"
+    ),
     "init phase kubeconfig": Command(certs.generate_kubeconfigs, "Generate missing kubeconfigs", operands="NAME|all"),
     "init phase upload-certs": Command(
         shared_certs.upload, "Share the certificate authorities in a Secret", "upload-certs certificate-key=KEY"
+    ),
+    "init phase upload-config kubeadm": Command(
+        reconfigure.upload_config, "Store the ClusterConfiguration", "config=FILE"
     ),
     "join": Command(
         join.join,

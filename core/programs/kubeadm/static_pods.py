@@ -6,7 +6,6 @@ from core.kernel.calls import System
 from core.kube.objects import Obj, annotations_of, condition
 from core.kube.wellknown import MIRROR
 from core.kubeadm import documents, manifests, paths
-from core.kubeadm.versions import Version
 from core.programs.kubeadm import certs, node
 from core.programs.kubeadm.api import SYSTEM, Api
 from core.programs.kubeadm.node import KubeadmError
@@ -21,7 +20,7 @@ CERTIFICATES = {
 PREFIX = "[upgrade/staticpods]"
 
 
-def upgrade(api: Api, version: Version, validity: float | None, *, with_etcd: bool) -> None:
+def upgrade(api: Api, pods: dict[str, Obj], validity: float | None, *, with_etcd: bool) -> None:
     """Write new manifests, which drops any edits, and renew the certificates unless `validity` is None.
 
     The version of etcd is the same in every release.
@@ -30,7 +29,6 @@ def upgrade(api: Api, version: Version, validity: float | None, *, with_etcd: bo
     now = datetime.fromtimestamp(system.time(), UTC)
     backup = f"{paths.KUBERNETES}/tmp/kubeadm-backup-manifests-{now:%Y-%m-%d-%H-%M-%S}"
     replaced: dict[str, str] = {}
-    pods = manifests.kubernetes_pods(node.machine(system), str(version))
     try:
         for component, names in CERTIFICATES.items():
             if component == manifests.ETCD and not with_etcd:

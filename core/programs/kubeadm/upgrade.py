@@ -4,9 +4,9 @@ from core.kernel.calls import System
 from core.kube import nodes
 from core.kube.controlplane import ROLE_LABEL
 from core.kube.objects import Obj, labels_of
-from core.kubeadm import documents, manifests, paths, skew, versions
+from core.kubeadm import manifests, paths, skew, versions
 from core.kubeadm.versions import Version
-from core.programs.kubeadm import configuration, node, preflight, static_pods
+from core.programs.kubeadm import configuration, node, preflight, reconfigure, static_pods
 from core.programs.kubeadm.api import SYSTEM, Api, control_plane_pods
 from core.programs.kubeadm.configuration import READING
 from core.programs.kubeadm.node import KubeadmError
@@ -57,13 +57,9 @@ def apply(system: System, options: Options) -> None:
         is_confirmed = "yes" in options or "force" in options
         if not is_confirmed and not node.confirm(system, "[upgrade] Are you sure you want to proceed? [y/N]: "):
             raise KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue")
-    _upgrade_control_plane(api, target, config.validity, options)
-    node.say(
-        system,
-        f'[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "{SYSTEM}" Namespace',
-    )
-    data = {"ClusterConfiguration": documents.dump(config.document | {configuration.VERSION: str(target)})}
-    api.send("patch", "configmaps", SYSTEM, "kubeadm-config", {"data": data})
+    config = config._replace(version=target)
+    _upgrade_control_plane(api, config, options)
+    reconfigure.store(api, config)
     _upgrade_kubelet_config(api)
     _upgrade_addons(api, target)
     node.say(
@@ -86,7 +82,7 @@ def upgrade_node(system: System, options: Options) -> None:
     node.say(system, "[upgrade/preflight] Running pre-flight checks")
     if is_control_plane:
         config.refuse_customization(system)
-        _upgrade_control_plane(api, config.version, config.validity, options)
+        _upgrade_control_plane(api, config, options)
         _upgrade_addons(api, config.version)
     else:
         node.say(system, "[upgrade/control-plane] Skipping phase. Not a control plane node.")
@@ -136,14 +132,15 @@ def _check_versions(api: Api, target: Version, cluster: Version, kubelets: dict[
         raise preflight.fatal([("ImagePull", f"failed to pull image {image}: not found")])
 
 
-def _upgrade_control_plane(api: Api, target: Version, validity: float, options: Options) -> None:
+def _upgrade_control_plane(api: Api, config: configuration.Configuration, options: Options) -> None:
+    target, pods = config.version, config.pods(node.machine(api.system))
     renews, with_etcd = (options.get(flag) != "false" for flag in ("certificate-renewal", "etcd-upgrade"))
     prefix = "[upgrade/control-plane]"
     node.say(
         api.system, f'{prefix} Upgrading your static Pod-hosted control plane to version "{target}" (timeout: 5m0s)...'
     )
     with node.phase("control-plane"):
-        static_pods.upgrade(api, target, validity if renews else None, with_etcd=with_etcd)
+        static_pods.upgrade(api, pods, config.validity if renews else None, with_etcd=with_etcd)
     node.say(api.system, f"{prefix} The control plane instance for this node was successfully upgraded!")
 
 
