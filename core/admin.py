@@ -25,6 +25,7 @@ from cluster_viz.paths import COMMAND
 from core.kube.times import timestamp
 from core.models import (
     ApiToken,
+    AuditBatch,
     Classroom,
     Cluster,
     ClusterObject,
@@ -320,6 +321,13 @@ class RoleStates(LookOnly):
 class WebhookCalls(LookOnly):
     written_by = "the API server while it waits for a webhook, and the worker that runs the nodes"
     list_display = ("id", "cluster", moment("time", "when"))
+    list_filter = ("cluster",)
+
+
+@admin.register(AuditBatch)
+class AuditBatches(LookOnly):
+    written_by = "the API server while it has an audit log"
+    list_display = ("id", "cluster", "from_client")
     list_filter = ("cluster",)
 
 

@@ -28,8 +28,13 @@ def outage_error(cluster: Cluster, now: Callable[[Cluster], float]) -> ApiError:
     return NotConnected(BAD_CERTIFICATE.format(error=error), f"Unable to connect to the server: {error}")
 
 
-def serving_settings(cluster: Cluster) -> dict[str, Any] | None:
-    """Return the settings of the API server that the load balancer uses: the first that runs."""
+def serving_row(cluster: Cluster) -> Component | None:
+    """Return the API server that the load balancer uses: the first that runs."""
     rows = Component.objects.filter(cluster=cluster, kind=APISERVER, state=State.RUNNING)
-    first = min(rows, key=lambda row: number_of(node_of(row.target)), default=None)
+    return min(rows, key=lambda row: number_of(node_of(row.target)), default=None)
+
+
+def serving_settings(cluster: Cluster) -> dict[str, Any] | None:
+    """Return the settings of that API server."""
+    first = serving_row(cluster)
     return None if first is None else dict(first.settings)

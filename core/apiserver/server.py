@@ -14,7 +14,9 @@ from django.db.models import Q, QuerySet
 
 from core.apiserver.access.authentication import authenticate, by_certificate
 from core.apiserver.access.authorization import Authorizer
+from core.apiserver.audit.queue import AuditQueue
 from core.apiserver.clientclock import ClientClock, ClockReading
+from core.apiserver.configuration import ConfigurationCache
 from core.apiserver.counting import RequestCounts
 from core.apiserver.section import pipeline
 from core.apiserver.section.admitted import AdmissionCache
@@ -99,6 +101,8 @@ class ApiServer:
         self.asides = Asides()
         self.watches: set[Watch] = set()
         self.authorizer = Authorizer(self.cache)
+        self.configuration = ConfigurationCache(cluster_id)
+        self.audit = AuditQueue(self.group, self.authorizer, self.configuration)
         self.admitted = AdmissionCache(self.cache)
         self.now = now
         self.offset = offset
@@ -113,7 +117,7 @@ class ApiServer:
     @property
     def has_webhooks(self) -> bool:
         """Whether the watch cache holds a webhook configuration."""
-        return any(map(self.cache.count, WEBHOOK_CONFIGURATIONS))
+        return any(map(self.cache.count, WEBHOOK_CONFIGURATIONS)) or bool(self.configuration.last.image_policy)
 
     @property
     def revision(self) -> int:
@@ -208,8 +212,11 @@ class ApiServer:
         trace = Trace(request, self.stopwatch)
         answer: Obj | ApiError
         self.cache.catch_up()
+        configuration = self.configuration.current()
         with self.cache.lock:
-            glance = Glance(self.cache, self.authorizer, trace, self.cache.revision, self.kubelets)
+            glance = Glance(
+                self.cache, self.authorizer, trace, self.cache.revision, self.kubelets, configuration=configuration
+            )
             try:
                 answer = pipeline.decide(request, glance)
             except ApiError as error:
@@ -231,6 +238,7 @@ class ApiServer:
 
     def _answered_aside(self, trace: Trace, answer: Obj | ApiError) -> None:
         trace.conclude(answer)
+        self.audit.add(trace, answer)
         self.counts.add(trace.request, answer)
         self.asides.add(trace)
 
@@ -357,6 +365,7 @@ class ApiServer:
         # Sections with writes in flight share a revision, and must not draw the same names and UIDs.
         seed = f"{section.cluster.seed}:{section.revision}:{attempt}{section.log_end if is_timed else ''}"
         batch = Batch(section, self.cache, self.authorizer, self.admitted, seed, self.kubelets)
+        batch.configuration = self.configuration.of(section.cluster)
         for request in requests:
             request.received = request.received or section.now
         traces = [Trace(request, self.stopwatch, is_told) for request in requests]
@@ -384,6 +393,7 @@ class ApiServer:
 
     def conclude(self, request: Request, answer: ApiError) -> None:
         """A request that waited is not tried again, and answered as its last try was: told to whom it was told to wait."""
+        self.audit.add(Trace(request, message=answer.message), answer)
         self.counts.add(request, answer, self.now(Cluster.read(self.cluster_id)))
         waiting = request.waiting
         if waiting is None or not waiting.entry:
@@ -396,9 +406,13 @@ class ApiServer:
         """Complete the traces with what was answered, count that, and journal it while somebody watches; but not those of
         `again`, which are decided anew."""
         self.asides.journal(section, watched=self.watched(section.cluster))
+        answered = []
         for decision in decisions:
             if decision in again:
                 continue
             decision.trace.conclude(decision.answer)
             if self.waits.tell(section, decision.trace, decision.answer):
-                self.counts.add(decision.request, decision.answer, section.now)
+                answered.append((decision.trace, decision.answer))
+        self.audit.add_all(section, answered)
+        for trace, answer in answered:
+            self.counts.add(trace.request, answer, section.now)

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from math import inf
 
+from core.apiserver.audit.queue import AUDIT_EVENTS
 from core.apiserver.section.webhook_calls import WEBHOOK_CALLS
 from core.client import LoopId, Reconciler
 from core.client.leaderelection import LEASE_SECONDS, RETRY
@@ -50,6 +51,7 @@ WAKES: dict[str, frozenset[str]] = {
             "configmaps",
             "secrets",
             WEBHOOK_CALLS,
+            AUDIT_EVENTS,
         }
     ),
 }

@@ -21,6 +21,7 @@ API_ENDPOINT = f"{API_ADDRESS}:6443"
 
 KUBE_PROXY = "kube-proxy"
 
+CONFIGURATION = "configuration"  # in the settings of an API server (`core.apiserver.configuration`)
 ADMISSION, CLIENT_ERROR, REJECTED_BY_KUBELETS = "admission", "client_error", "is_rejected_by_kubelets"
 DISABLED_LOOPS = "disabled_loops"
 """Keys of the settings that the programs of the API server and of the controller manager declare."""

@@ -31,6 +31,7 @@ class User:
     uid: str = ""
     extra: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     is_instructor: bool = False
+    impersonator: "User | None" = field(default=None, compare=False, repr=False)
 
     @property
     def info(self) -> dict[str, Any]:
@@ -165,6 +166,7 @@ class Request:
     work: Any = None
     received: float | None = field(default=None, compare=False, repr=False)
     connect_options: dict[str, Any] | None = None
+    query: bytes = field(default=b"", compare=False, repr=False)  # as sent over HTTP, for the audit log
 
     @property
     def is_read(self) -> bool:

@@ -1,4 +1,4 @@
-"""The time record: what the API server stores with an object about its timestamps, and never shows to a client.
+"""The time record: what the API server stores with an object, mostly about its timestamps, and never shows to a client.
 
 The record is JSON text in `metadata.selfLink`. Kubernetes has not filled that field since 1.20 and ignores it in requests,
 so a stored object stays valid for its schema and for cluster files, and the record is versioned together with its object.
@@ -23,12 +23,14 @@ class TimeRecord:
     """
     client_times   the timestamps that clients wrote; an entry applies as long as its field has the stored value
     tainted        `key=value` of a Node's NoExecute taint → when it was added, if its `timeAdded` says otherwise
+    encryption_key   the ID of the key that the object is encrypted with at rest
     verified       the webhooks whose `clientConfig` was written since the API server verifies certificates
     """
 
     client_times: ClientTimes = field(default_factory=dict)
     tainted: dict[str, str] = field(default_factory=dict)
     verified: tuple[str, ...] = ()
+    encryption_key: str = ""
 
 
 def record_of(obj: Obj) -> TimeRecord:
@@ -39,18 +41,27 @@ def record_of(obj: Obj) -> TimeRecord:
         found = orjson.loads(obj["metadata"][FIELD])
         times = {path: (stored, written) for path, (stored, written) in found["client_times"].items()}
         stamps = [*found["tainted"].values(), *(written for _, written in times.values())]
-        record = TimeRecord(times, found["tainted"], tuple(found.get("verified", ())))
+        record = TimeRecord(
+            times, found["tainted"], tuple(found.get("verified", ())), str(found.get("encryption_key", ""))
+        )
         return record if all(map(is_timestamp, stamps)) else TimeRecord()
     except (ValueError, TypeError, KeyError, AttributeError):
         return TimeRecord()
 
 
+def encryption_key_of(obj: Obj) -> str:
+    """Return the key ID of a stored object, or an empty string if it is not encrypted."""
+    return record_of(obj).encryption_key if FIELD in obj["metadata"] else ""
+
+
 def set_record(obj: Obj, record: TimeRecord) -> None:
     """Replace the record of `obj`, in place."""
-    if record.client_times or record.tainted or record.verified:
+    if record.client_times or record.tainted or record.verified or record.encryption_key:
         fields: Obj = {"client_times": record.client_times, "tainted": record.tainted}
         if record.verified:
             fields["verified"] = record.verified
+        if record.encryption_key:
+            fields["encryption_key"] = record.encryption_key
         obj["metadata"][FIELD] = orjson.dumps(fields, option=orjson.OPT_SORT_KEYS).decode()
     else:
         obj["metadata"].pop(FIELD, None)

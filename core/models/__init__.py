@@ -7,8 +7,8 @@
   loops.
 - `Sandbox`, `Container`, `Image` and `VolumeContent` are node state that the API server cannot see.
 - `SavedCheckpoint`, `Programme` and `Prediction` are checkpoints, chaos experiments and predictions.
-- `WebhookCall` carries a call of an admission webhook to the worker that runs the nodes.
 - `Home` and `HomeFile` are a learner's files in the terminal. `StoredKit` holds the files of a course.
+- `WebhookCall` and `AuditBatch` carry a call of an admission webhook and audit events to the worker that runs the nodes.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -20,6 +20,7 @@ from django.db.backends.signals import connection_created
 
 from core.impairments import PARTITION, Link, Links
 from core.models.access import ApiToken, ViewLink, maker
+from core.models.audit import AuditBatch
 from core.models.checkpoints import SavedCheckpoint
 from core.models.classroom import Classroom, Course, Enrollment, Student
 from core.models.cluster import Cluster, RoleState
@@ -81,6 +82,7 @@ __all__ = [
     "SHORTAGE",
     "SLOW_DISK",
     "ApiToken",
+    "AuditBatch",
     "Classroom",
     "Cluster",
     "ClusterObject",

@@ -17,6 +17,7 @@ from core.admin import COUNTED, PER_PAGE
 from core.apps import CoreConfig
 from core.models import (
     ApiToken,
+    AuditBatch,
     Classroom,
     Cluster,
     ClusterObject,
@@ -100,6 +101,7 @@ ROWS: dict[type[Model], dict[str, Any]] = {
     SavedCheckpoint: {"time": 0.0, "revision": HUGE, "seq": 0, "why": "", "about": HTML, "size": 0, "packed": b"\0"},
     Showing: {"script": HTML, "act": 9, "problem": HTML, "acts": {HTML: None}, "known": [HTML]},
     RoleState: {"role": HTML, "owner": "no:pid", "due_at": None, "driven_at": 0.0},
+    AuditBatch: {"lines": "{", "from_client": True},
     WebhookCall: {"time": 1e18, "post": b"\0", "outcome": None},
     Sandbox: {"node": HTML, "sandbox_id": "", "pod_uid": "", "data": None or {}},
 }

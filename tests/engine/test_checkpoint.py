@@ -12,6 +12,7 @@ from core.engine.loop.host import Host
 from core.engine.roles import ROLES
 from core.models import (
     ApiToken,
+    AuditBatch,
     Cluster,
     ClusterObject,
     Failure,
@@ -28,7 +29,18 @@ from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
-COPIES_GET_THEIR_OWN = (ApiToken, RoleState, Failure, SavedCheckpoint, LabRun, Showing, Student, ViewLink, WebhookCall)
+COPIES_GET_THEIR_OWN = (
+    ApiToken,
+    RoleState,
+    Failure,
+    SavedCheckpoint,
+    LabRun,
+    Showing,
+    Student,
+    ViewLink,
+    AuditBatch,
+    WebhookCall,
+)
 
 
 def test_no_model_of_a_cluster_is_forgotten():

@@ -40,10 +40,11 @@ class Policy(NamedTuple):
     warn: Level
 
 
-def policy_of(labels: Mapping[str, str]) -> Policy:
-    """Return a namespace's levels. Without a `warn` label, it warns at the level that it enforces."""
-    enforce, audit, warn = (_level(labels, mode) for mode in MODES)
-    if f"{PREFIX}warn" not in labels and labels.get(f"{PREFIX}enforce") in (BASELINE, RESTRICTED):
+def policy_of(labels: Mapping[str, str], defaults: Mapping[str, str] | None = None) -> Policy:
+    """Return a namespace's levels. Without a `warn` label, it warns at least at the level of its `enforce` label."""
+    effective = {PREFIX + name: value for name, value in (defaults or {}).items() if value} | dict(labels)
+    enforce, audit, warn = (_level(effective, mode) for mode in MODES)
+    if f"{PREFIX}warn" not in labels and labels.get(f"{PREFIX}enforce") in LEVELS[LEVELS.index(warn.name) + 1 :]:
         warn = Level(enforce.name, warn.version if f"{PREFIX}warn-version" in labels else enforce.version)
     return Policy(enforce, audit, warn)
 

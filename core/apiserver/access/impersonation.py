@@ -36,7 +36,7 @@ def impersonate(
         groups = groups or ANONYMOUS.groups
     elif AUTHENTICATED not in groups:
         groups = (*groups, AUTHENTICATED)
-    return User(name, tuple(groups), uid, is_instructor=user.is_instructor)
+    return User(name, tuple(groups), uid, is_instructor=user.is_instructor, impersonator=user)
 
 
 def _of_user(name: str) -> Attributes:

@@ -53,6 +53,8 @@ class Plugin:
     on_by_default: ClassVar[bool] = True
     is_built_in: ClassVar[bool] = False
     """Whether a real API server does the same without a plugin, so that nobody can do without it."""
+    needs_file: ClassVar[bool] = False
+    """Whether it needs `--admission-control-config-file`, and so the kubeadm layout."""
     writes_trace: ClassVar[bool] = False
     """Whether it adds its own lines to the trace (`verdicts.py`), and so none where nothing is configured."""
 

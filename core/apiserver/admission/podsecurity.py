@@ -1,7 +1,7 @@
 """PodSecurity: applies the Pod Security Standards that a namespace's labels select.
 
-`enforce` rejects Pods. `warn` and `audit` also look at the Pod templates of workloads, and reject nothing. The plugin has
-its default configuration: an unlabelled namespace is `privileged`, and nothing is exempt.
+`enforce` rejects Pods. `warn` and `audit` also look at the Pod templates of workloads, and reject nothing. Without a
+PodSecurityConfiguration, an unlabelled namespace is `privileged`, and nothing is exempt.
 Reference: pod-security-admission `admission/admission.go`.
 """
 
@@ -35,23 +35,37 @@ class PodSecurity(Plugin):
     writes_trace = True
 
     def validate(self, attempt: Attempt, batch: Batch) -> None:
-        """Does nothing in a namespace without the labels."""
+        """Does nothing in a namespace without the labels, unless the cluster has defaults."""
         is_namespace = attempt.row.name == "namespaces"
         namespace = attempt.obj if is_namespace else batch.find("namespaces", "", attempt.namespace)
-        if namespace is None or labels.LABELS.isdisjoint(labels_of(namespace)):
+        settings = batch.configuration.pod_security
+        if namespace is None or (not settings and labels.LABELS.isdisjoint(labels_of(namespace))):
             return
-        verdicts, policy = Verdicts(batch, Stage.VALIDATING, self.name), policy_of(labels_of(namespace))
+        verdicts = Verdicts(batch, Stage.VALIDATING, self.name)
+        policy = policy_of(labels_of(namespace), settings.get("defaults", {}))
         assert attempt.obj is not None
         if is_namespace:
             _check_namespace(attempt, attempt.obj, policy.enforce, verdicts)
+            return
+        template = attempt.obj
+        for name in TEMPLATES.get(attempt.row.name, ()):
+            template = template.get(name) or {}
+        if reason := _exemption(attempt, template, settings.get("exemptions", {})):
+            verdicts.audit(str(policy.enforce), f"{labels.PREFIX}exempt", reason)
         elif attempt.row.name != "pods":
-            template = attempt.obj
-            for name in TEMPLATES[attempt.row.name]:
-                template = template.get(name) or {}
             _report(template, policy, verdicts)
         elif attempt.old is None or _images(attempt.obj) != _images(attempt.old):
             _enforce(attempt, attempt.obj, policy.enforce, verdicts)
             _report(attempt.obj, policy, verdicts)
+
+
+def _exemption(attempt: Attempt, pod: Obj, exemptions: Obj) -> str:
+    if attempt.namespace in exemptions.get("namespaces", ()):
+        return "namespace"
+    if attempt.user.name in exemptions.get("usernames", ()):
+        return "user"
+    runtime_class = (pod.get("spec") or {}).get("runtimeClassName")
+    return "runtimeClass" if runtime_class in exemptions.get("runtimeClasses", ()) else ""
 
 
 def _images(pod: Obj) -> list[list[str]]:
@@ -80,7 +94,7 @@ def _check_namespace(attempt: Attempt, namespace: Obj, level: Level, verdicts: V
         raise invalid(attempt.row, attempt.name, causes)
     if attempt.old is None or level.name == PRIVILEGED:
         return
-    before = policy_of(labels_of(attempt.old)).enforce
+    before = policy_of(labels_of(attempt.old), verdicts.batch.configuration.pod_security.get("defaults", {})).enforce
     if level.version == before.version and labels.LEVELS.index(level.name) <= labels.LEVELS.index(before.name):
         return
     pods: dict[str, list[str]] = defaultdict(list)  # by their violations

@@ -12,6 +12,7 @@ from core.apiserver.admission.defaultingressclass import DefaultIngressClass
 from core.apiserver.admission.defaultstorageclass import DefaultStorageClass
 from core.apiserver.admission.defaulttolerationseconds import DefaultTolerationSeconds
 from core.apiserver.admission.escalation import RbacEscalation
+from core.apiserver.admission.imagepolicy import ImagePolicyWebhook
 from core.apiserver.admission.limitranger import LimitRanger
 from core.apiserver.admission.mutatingpolicy import MutatingAdmissionPolicy
 from core.apiserver.admission.namespacelifecycle import NamespaceLifecycle
@@ -34,6 +35,7 @@ PLUGINS: tuple[type[Plugin], ...] = (
     NodeRestriction,
     TaintNodesByCondition,
     AlwaysPullImages,
+    ImagePolicyWebhook,
     PodSecurity,
     Priority,
     DefaultTolerationSeconds,

@@ -65,7 +65,7 @@ def switch(cluster: Cluster, name: str, on: bool, *, by: str = "", now: Callable
             raise NotSwitched(ALREADY[on].format(name=name))
         if plugin.is_built_in:
             raise NotSwitched(BUILT_IN.format(name=name))
-        if row.is_kubeadm:
+        if row.is_kubeadm or plugin.needs_file:
             raise NotSwitched(BY_FLAG.format(flag=f"--{'enable' if on else 'disable'}-admission-plugins"))
         _store(section, plugin, on, by)
     announce(section)

@@ -41,7 +41,8 @@ class Verdicts:
         self.note(name, WARNED.format(message=message))
 
     def audit(self, name: str, key: str, value: str) -> None:
-        """Record an audit annotation. The trace takes the place of the audit log."""
+        """Record an audit annotation, for the trace and the audit log."""
+        self.batch.trace.annotations += ((key, value),)
         self.note(name, AUDITED.format(message=f"{key}={value}"))
 
     def refuse(self, name: str, error: ApiError) -> ApiError:

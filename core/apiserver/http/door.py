@@ -27,6 +27,7 @@ from core.apiserver.http.responses import Answer, Response, of_error, of_text, p
 from core.apiserver.section.batcher import Batcher
 from core.apiserver.section.trace import Stage
 from core.kube.errors import ApiError, NotFound, TooManyRequests, Unauthorized, Unavailable
+from core.kube.requests import Request
 from core.models import Cluster
 from core.models.refusals import NotWritable
 
@@ -129,8 +130,13 @@ class Door:
         if path is None:
             wanted = Attributes(incoming.method.lower(), path="/" + "/".join(parts))
             user = self.identities.acting_as(entry, incoming, user, wanted)
-            authorize(entry.server.authorizer, user, wanted)
-            return endpoints.answer(entry, parts, incoming, pretty)
+            request = Request(wanted.verb, "", user=user, user_agent=incoming.header(b"user-agent")[:256])
+            with entry.server.audit.of_url(request, wanted):
+                authorize(entry.server.authorizer, user, wanted)
+                response = endpoints.answer(entry, parts, incoming, pretty)
+                if isinstance(response, Response):
+                    request.code = response.code
+            return response
         verb = resources.verb_of(incoming, path)
         user = self.identities.acting_as(entry, incoming, user, resources.attributes(verb, path))
         if path.subresource == "proxy":  # its Accept header and its query are for the other server

@@ -212,6 +212,7 @@ def request_of(incoming: Incoming, path: ResourcePath, verb: str) -> Request:
         credential=credential_of(incoming),
         user_agent=incoming.header(b"user-agent")[:256],
         version="" if row else path.version,
+        query=incoming.query_string,
     )
 
 

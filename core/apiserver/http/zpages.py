@@ -10,7 +10,6 @@ from core.apiserver.access.tokens import ISSUER
 from core.apiserver.http.directory import Entry
 from core.apiserver.http.negotiation import JSON, Form
 from core.apiserver.http.responses import TEXT, Response, of_object
-from core.apiserver.strategies.services import NODE_PORTS
 from core.kube.errors import NotAcceptable
 from core.kube.objects import Obj
 from core.kube.times import timestamp
@@ -33,7 +32,6 @@ FLAGS = {
     "secure-port": str(API_SERVER_PORT),
     "service-account-issuer": f"[{ISSUER}]",
     "service-cluster-ip-range": SERVICE_RANGE,
-    "service-node-port-range": f"{NODE_PORTS[0]}-{NODE_PORTS[-1]}",
 }
 
 
@@ -73,9 +71,11 @@ def statusz(entry: Entry, accept: str, version: dict[str, str]) -> Response:
 
 def flagz(entry: Entry, accept: str) -> Response:
     """How the server was set up. Raises NotAcceptable."""
+    ports = entry.server.configuration.current().node_ports
+    flags = FLAGS | {"service-node-port-range": f"{ports[0]}-{ports[-1]}"}
     if api_version := _wanted("Flagz", accept):
-        return _structured("Flagz", api_version, {"flags": FLAGS})
-    lines = [HEAD.format(component=COMPONENT, page="flagz"), *(f"{name}={value}" for name, value in FLAGS.items()), ""]
+        return _structured("Flagz", api_version, {"flags": flags})
+    lines = [HEAD.format(component=COMPONENT, page="flagz"), *(f"{name}={value}" for name, value in flags.items()), ""]
     return Response(200, "\n".join(lines).encode(), TEXT)
 
 

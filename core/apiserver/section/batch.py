@@ -13,10 +13,12 @@ from typing import TypeVar, TypeVarTuple
 
 from core.apimachinery.customversions import convert
 from core.apiserver.access.authorization import Authorizer
+from core.apiserver.configuration import DEFAULT, Configuration
 from core.apiserver.section.admitted import AdmissionCache
 from core.apiserver.section.deferred import Call, Deferred, Work
 from core.apiserver.section.trace import Stage, Trace
 from core.apiserver.section.webhook_calls import PendingCall
+from core.apiserver.store.encryption import record_key
 from core.apiserver.store.kubelets import Kubelets
 from core.apiserver.store.watchcache import EVENTS, WatchCache
 from core.apiserver.verbs.decoding import check_size
@@ -60,6 +62,7 @@ class Batch:
     switched: tuple[tuple[str, bool], ...] = ()
     work: Work | None = None
     has_drawn: bool = False
+    configuration: Configuration = DEFAULT
     _shared_random: Random | None = None  # seeding takes a while, and updates draw nothing
     _own_random: Random | None = None
     _undo: list[tuple[str, Key, bool, Obj | None]] = field(default_factory=list)
@@ -168,6 +171,7 @@ class Batch:
         self.trace.at = Stage.ETCD
         meta = obj["metadata"]
         meta.pop("resourceVersion", None)
+        record_key(self.configuration, row, obj)
         value = packed(obj)
         check_size(value)
         if not self._quota.admits(len(value)):

@@ -73,6 +73,7 @@ class Trace:
     code: int = 0
     message: str = ""
     _last: int = 0
+    annotations: tuple[tuple[str, str], ...] = ()  # for the audit log
 
     def __post_init__(self) -> None:
         self._last = self.stopwatch()

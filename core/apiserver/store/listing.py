@@ -19,6 +19,7 @@ from core.apimachinery.customversions import from_storage
 from core.apimachinery.fieldselectors import custom_field_selector, field_selector
 from core.apimachinery.labelselectors import label_selector
 from core.apiserver.access.authorization import Authorizer
+from core.apiserver.configuration import Configuration
 from core.apiserver.section.trace import Trace
 from core.apiserver.store import listoptions
 from core.apiserver.store.kubelets import Kubelets
@@ -62,6 +63,7 @@ class ReadSource(Protocol):
     authorizer: Authorizer
     trace: Trace
     kubelets: Kubelets | None
+    configuration: Configuration
 
     @property
     def revision(self) -> int:

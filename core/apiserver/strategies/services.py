@@ -15,13 +15,10 @@ from core.kube.objects import Obj
 from core.kube.requests import Request
 from core.kube.services import HEADLESS
 
-NODE_PORTS = range(30000, 32768)
-STATIC_PORTS = 86
-
 TAKEN = "failed to allocate IP {ip}: provided IP is already allocated"
 OUT_OF_RANGE = "failed to allocate IP {ip}: the provided network does not match the current range"
 PORT_TAKEN = "provided port is already allocated"
-PORT_OUT_OF_RANGE = "provided port is not in the valid range. The range of valid ports is 30000-32767"
+PORT_OUT_OF_RANGE = "provided port is not in the valid range. The range of valid ports is {first}-{last}"
 
 
 class ServiceStrategy(Strategy):
@@ -97,10 +94,7 @@ def _allocate_ports(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
         if not port.get("nodePort"):
             port["nodePort"] = own.get((protocol, port.get("port"))) or _free_port(protocol, taken, batch)
         elif port["nodePort"] not in mine:
-            if port["nodePort"] not in NODE_PORTS:
-                raise _invalid(new, f"spec.ports[{index}].nodePort", str(port["nodePort"]), PORT_OUT_OF_RANGE)
-            if (protocol, port["nodePort"]) in taken:
-                raise _invalid(new, f"spec.ports[{index}].nodePort", str(port["nodePort"]), PORT_TAKEN)
+            _check_port(new, f"spec.ports[{index}].nodePort", (protocol, port["nodePort"]), taken, batch)
         taken.add((protocol, port["nodePort"]))
 
 
@@ -112,10 +106,16 @@ def _allocate_health_check(new: Obj, spec: Obj, before: Obj, batch: Batch) -> No
     known, asked = before.get("healthCheckNodePort"), spec.get("healthCheckNodePort")
     if not asked:
         spec["healthCheckNodePort"] = known or _free_port("TCP", taken, batch)
-    elif asked != known and asked not in NODE_PORTS:
-        raise _invalid(new, "spec.healthCheckNodePort", str(asked), PORT_OUT_OF_RANGE)
-    elif asked != known and ("TCP", asked) in taken:
-        raise _invalid(new, "spec.healthCheckNodePort", str(asked), PORT_TAKEN)
+    elif asked != known:
+        _check_port(new, "spec.healthCheckNodePort", ("TCP", asked), taken, batch)
+
+
+def _check_port(new: Obj, field: str, asked: tuple[str, int], taken: set[tuple[str, int]], batch: Batch) -> None:
+    ports, number = batch.configuration.node_ports, asked[1]
+    if number not in ports:
+        raise _invalid(new, field, str(number), PORT_OUT_OF_RANGE.format(first=ports[0], last=ports[-1]))
+    if asked in taken:
+        raise _invalid(new, field, str(number), PORT_TAKEN)
 
 
 def _taken_ports(new: Obj, batch: Batch) -> set[tuple[str, int]]:
@@ -134,8 +134,10 @@ def _taken_ports(new: Obj, batch: Batch) -> set[tuple[str, int]]:
 
 
 def _free_port(protocol: str, taken: set[tuple[str, int]], batch: Batch) -> int:
-    free = [port for port in NODE_PORTS[STATIC_PORTS:] if (protocol, port) not in taken]
-    free = free or [port for port in NODE_PORTS if (protocol, port) not in taken]
+    ports = batch.configuration.node_ports
+    static = min(max(16, len(ports) // 32), 128)  # the first ports are left to Services that ask for them
+    free = [port for port in ports[static:] if (protocol, port) not in taken]
+    free = free or [port for port in ports if (protocol, port) not in taken]
     if not free:
         raise ApiError("failed to allocate a nodePort: range is full", code=500)
     return batch.random.choice(free)

@@ -9,8 +9,10 @@ from dataclasses import dataclass
 from core.apimachinery.conversion import spoken_row
 from core.apimachinery.customversions import from_storage
 from core.apiserver.access.authorization import Authorizer
+from core.apiserver.configuration import DEFAULT, Configuration
 from core.apiserver.section.trace import Stage, Trace
 from core.apiserver.store import listing
+from core.apiserver.store.encryption import check_readable
 from core.apiserver.store.kubelets import Kubelets
 from core.apiserver.store.listing import ReadSource
 from core.apiserver.store.watchcache import WatchCache
@@ -31,6 +33,7 @@ class Glance:
     trace: Trace
     revision: int
     kubelets: Kubelets | None = None
+    configuration: Configuration = DEFAULT
 
     @property
     def registry(self) -> Registry:
@@ -58,9 +61,13 @@ def find(row: Resource, request: Request, view: ReadSource) -> Obj:
     found = view.find(row.name, request.namespace, request.name)
     if found is None:
         raise not_found(spoken_row(row, request).title, request.name)
+    if view.configuration.node:
+        check_readable(view.configuration, row, [found], in_list=False)
     return from_storage(row, found) if isinstance(row, CustomResource) else found
 
 
 def list_objects(row: Resource, request: Request, view: ReadSource) -> Obj:
     """What selectors, `limit` and `continue` leave."""
+    if view.configuration.node:
+        check_readable(view.configuration, row, view.all(row.name, request.namespace), in_list=True)
     return listing.answer(row, request, view)

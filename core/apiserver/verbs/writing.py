@@ -22,6 +22,7 @@ from core.apiserver.access.authorization import attributes_of, authorize
 from core.apiserver.admission import Attempt
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.trace import Stage
+from core.apiserver.store.encryption import record_key
 from core.apiserver.strategies import strategy_of
 from core.apiserver.verbs import decoding, effectless, ownership, podlimit
 from core.apiserver.verbs.customresources import check_create, finalizer_warnings
@@ -263,6 +264,7 @@ def replace(
     meta["resourceVersion"] = current["resourceVersion"]
     ownership.record(row, request, old, new, batch)
     update_record(row, request, old, new, batch.now)
+    record_key(batch.configuration, row, new)
     if new == old and not _needs_rewrite(row, request, batch, new):
         return old
     _validate(batch, validate_update, row, draft, old, subresource, new)

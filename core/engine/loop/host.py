@@ -40,6 +40,7 @@ from core.engine.loop.slow_writes import SlowWrites
 from core.engine.loop.transport import InProcess
 from core.engine.loop.units import Units
 from core.engine.nodes.account_files import AccountFiles
+from core.engine.nodes.audit_log import AuditLog
 from core.engine.nodes.control_plane import ControlPlane
 from core.engine.nodes.deleted_volumes import delete_files
 from core.engine.nodes.disks import Disks
@@ -121,6 +122,7 @@ class Host:
         self.streams = Streams(opener, lambda: self.transport.execute((), self.save))
         self.tasks.kernel.host = partial(serve, self)
         self.control_plane = ControlPlane(self.disks, self.tasks, self.now)
+        self.audit_log = AuditLog(cluster_id, self.control_plane)
         self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again)
         self.machines = Machines()
         self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
@@ -197,6 +199,8 @@ class Host:
             self._follow_topology()
             if CONTROL_PLANE in self.roles and isinstance(self.clock, WallClock):
                 schedule_skip_end(self.agenda, lambda: self.cluster)
+        if NODES in self.roles:
+            self.audit_log.catch_up(self.server.configuration.of(self.cluster), self.now())
         self.slow_writes.catch_up()
         if self.units:
             self._deliver()
@@ -242,6 +246,7 @@ class Host:
             self.usage.save(section, self.agenda.now, is_active=self.disks.have_changed)
         self.disks.save()
         self.contents.save()
+        self.audit_log.save()
         self.queues.note()
         self.notes.save(section)
         self.requests.save(section, self.agenda.now)

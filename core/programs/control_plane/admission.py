@@ -8,12 +8,12 @@ SIMULATED = (
     *("AlwaysPullImages", "CertificateApproval", "CertificateSigning", "CertificateSubjectRestriction"),
     *("DefaultIngressClass", "DefaultStorageClass", "DefaultTolerationSeconds", "LimitRanger", "NamespaceLifecycle"),
     *("NodeRestriction", "PersistentVolumeClaimResize", "Priority", "ResourceQuota", "RuntimeClass", "ServiceAccount"),
-    *("PodSecurity", "StorageObjectInUseProtection", "TaintNodesByCondition"),
+    *("ImagePolicyWebhook", "PodSecurity", "StorageObjectInUseProtection", "TaintNodesByCondition"),
     *("MutatingAdmissionPolicy", "MutatingAdmissionWebhook", "ValidatingAdmissionPolicy", "ValidatingAdmissionWebhook"),
 )
 NOT_SIMULATED = (
     *("AlwaysAdmit", "AlwaysDeny", "ClusterTrustBundleAttest", "DenyServiceExternalIPs", "EventRateLimit"),
-    *("ExtendedResourceToleration", "ImagePolicyWebhook", "LimitPodHardAntiAffinityTopology"),
+    *("ExtendedResourceToleration", "LimitPodHardAntiAffinityTopology"),
     *("NamespaceAutoProvision", "NamespaceExists", "OwnerReferencesPermissionEnforcement"),
     *("PodNodeSelector", "PodTolerationRestriction", "PodTopologyLabels"),
 )

@@ -12,12 +12,13 @@ from core.kube.controlplane import (
     API_ADDRESS,
     APISERVER,
     CLIENT_ERROR,
+    CONFIGURATION,
     CURRENT_TIME,
     REJECTED_BY_KUBELETS,
     UNAUTHORIZED,
 )
 from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
-from core.programs.control_plane import admission, component, credentials, etcd_client, flag_files
+from core.programs.control_plane import admission, apiserver_files, component, credentials, etcd_client, flag_files
 from core.programs.control_plane.component import HEALTH_PATHS, Condition, StartError
 from core.programs.control_plane.flags import Flags
 from core.programs.control_plane.formats import ERROR, FATAL, INFO, WARNING, klog, structured
@@ -69,13 +70,22 @@ def _start(system: System, flags: Flags) -> None:
     component.say(system, "server.go:150", f"Version: {component.version_of(system)}")
     credentials.checked(system, lambda: _check_files(system, flags))
     tls = _read_tls(system, flags)
+    configuration = credentials.checked(system, lambda: apiserver_files.read_settings(system, flags, plugins))
     flag_files.check(system, NAME, flags)
     component.report_unused(system, NAME, flags, {"advertise-address": system.address})
     missing = [name for name, is_on in plugins.items() if is_on and name not in admission.SIMULATED]
     report_ignored(system, "admission plugins", missing)
     component.serve_securely(system, flags, API_SERVER_PORT, "kube-apiserver/connection")
     plugins = {name: is_on for name, is_on in plugins.items() if name in admission.SIMULATED}
-    publish(system, tls=tls, admission=plugins, failing="etcd", started=system.time())
+    publish(
+        system,
+        tls=tls,
+        certificates={"": tls["serving"]},
+        admission=plugins,
+        configuration=configuration,
+        failing="etcd",
+        started=system.time(),
+    )
     start_running(system)
 
 
@@ -103,12 +113,14 @@ def _examine(system: System, flags: Flags, state: dict[str, Any]) -> Condition:
     tls = published(system, "tls")
     with suppress(StartError):
         if (reloaded := _read_tls(system, flags)) != tls:
-            publish(system, tls=(tls := reloaded))
+            publish(system, tls=(tls := reloaded), certificates={"": tls["serving"]})
             component.say(system, "dynamic_serving_content.go:116", structured("Loaded a new cert/key pair"))
     etcd_error = _keep_etcd_connection(system, flags, tls, state)
     component.set_failing_check(system, "etcd" if etcd_error else "")
     now = system.time()
     settings: dict[str, Any] = {ADMISSION: published(system, "admission"), "version": component.version_of(system)}
+    if configuration := published(system, "configuration"):
+        settings[CONFIGURATION] = configuration
     if etcd_error:
         if "fd" not in state and now >= published(system, "started") + ETCD_DEADLINE:
             component.say(system, "instance.go:232", NO_STORAGE, FATAL)

@@ -3,8 +3,12 @@
 from base64 import b64encode
 from typing import Any
 
+import orjson
+
+from core.apimachinery.serverconfig.encryption import simulated_ciphertext
 from core.kernel.calls import System
-from core.kernel.encoding import from_text, to_text
+from core.kernel.encoding import from_bytes, from_text, to_bytes, to_text
+from core.kube.timerecord import FIELD, encryption_key_of
 from core.programs.etcdctl import output
 from core.programs.etcdctl.client import Client, Response, consistency
 from core.programs.etcdctl.command_line import BAD_ARGUMENTS, INTERRUPTED, CommandError, Invocation
@@ -12,7 +16,10 @@ from core.programs.etcdctl.command_line import BAD_ARGUMENTS, INTERRUPTED, Comma
 LAST = "\U0010ffff"  # sorts after every key
 POLL_SECONDS = 1.0
 SORT_FIELDS = {"": "key", "KEY": "key", "CREATE": "create_revision", "MODIFY": "mod_revision", "VERSION": "version"}
-AS_JSON = "values are shown as JSON; a real API server stores most kinds as protobuf"
+AS_JSON = (
+    "values are shown as JSON; a real API server stores most kinds as protobuf, with a Secret's data in plain text. "
+    "The bytes after a k8s:enc: prefix are simulated"
+)
 
 
 def get(run: Invocation) -> None:
@@ -52,9 +59,9 @@ def get(run: Invocation) -> None:
         }
         output.print_json(run.system, {"header": response["header"]} | output.without_zeros(rest))
     elif run.is_set("print-value-only"):
-        run.system.write(from_text("".join(f"{each['value']}\n" for each in kvs)))
+        run.system.write("".join(f"{_value(each)}\n" for each in kvs))
     else:
-        run.system.write(from_text("".join(map(_lines, kvs))))
+        run.system.write("".join(map(_lines, kvs)))
 
 
 def watch(run: Invocation) -> None:
@@ -104,15 +111,24 @@ def _print_events(system: System, chosen: str, response: Response) -> None:
         f"{'PUT' if kv['version'] else 'DELETE'}\n{_lines(old) if old else ''}{_lines(kv)}"
         for kv, old in response["events"]
     )
-    system.write(from_text("".join(parts)))
+    system.write("".join(parts))
 
 
 def _lines(kv: dict[str, Any]) -> str:
-    return f"{kv['key']}\n{kv['value']}\n"
+    return f"{from_text(kv['key'])}\n{_value(kv)}\n"
+
+
+def _value(kv: dict[str, Any]) -> str:
+    """Return the value as a byte string, and as etcd holds it if the API server encrypts it."""
+    text = kv["value"]
+    if FIELD in text and (key := encryption_key_of(orjson.loads(text))):
+        return from_bytes(simulated_ciphertext(key, text.encode()))
+    return from_text(text)
 
 
 def _encoded(kv: dict[str, Any]) -> dict[str, Any]:
-    return output.without_zeros(kv | {name: b64encode(kv[name].encode()).decode() for name in ("key", "value")})
+    data = {"key": kv["key"].encode(), "value": to_bytes(_value(kv))}
+    return output.without_zeros(kv | {name: b64encode(each).decode() for name, each in data.items()})
 
 
 def _note_format(system: System) -> None:

@@ -1,13 +1,16 @@
 """The panel of a key of etcd, or of all that begin alike."""
 
+from core.apimachinery.serverconfig.encryption import prefix_of
 from core.dashboard.inspect.keys import facts, words
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.veil import is_veiled, veiled
 from core.dashboard.inspect.widgets.yaml import highlighted
+from core.kube.timerecord import encryption_key_of
 from core.language import marked, tr
 from core.readmodel.cluster_view import ClusterView
 
 ENTRIES_SHOWN = 200
+ENCRYPTED = marked("The value is shown decrypted. In etcd, it is encrypted and starts with {prefix}")
 PLAIN = marked(
     "Values are shown as YAML. A real API server stores most kinds as protobuf, which etcdctl prints without decoding."
 )
@@ -36,6 +39,7 @@ def panel(moment: ClusterView, found: facts.Folder | facts.Key, *, is_open: bool
             rows={"entries": found.entries[:ENTRIES_SHOWN], "more": max(0, len(found.entries) - ENTRIES_SHOWN)},
         )
     obj = found.shown.obj
+    key = encryption_key_of(obj) if obj else ""
     obj = obj and moment.served(obj)
     hides = obj is not None and is_veiled(obj) and not is_open
     return Panel(
@@ -43,7 +47,7 @@ def panel(moment: ClusterView, found: facts.Folder | facts.Key, *, is_open: bool
         title=found.path.rpartition("/")[2],
         tone="etcd",
         why=words.why(found),
-        notes=(tr(PLAIN), words.left(found)),
+        notes=(tr(ENCRYPTED, prefix=prefix_of(key)) if key else tr(PLAIN), words.left(found)),
         figures=(
             ("create_revision", found.shown.created or "–"),
             ("mod_revision", found.shown.revision),
