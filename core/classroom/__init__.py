@@ -12,6 +12,6 @@
 `core.labs.runs.activities` starts and scores the runs, and
 `core.dashboard.guards` keeps each student inside their own clusters.
 
-May import: `dashboard`, `engine`, `journal`, `kits`, `labs`, `language`, `models`, `processes`, `runtime`, `workstation`.
-Start with: `roster.py`.
+May import: `dashboard`, `engine`, `journal`, `kernel`, `kits`, `kube`, `kubectl`, `labs`, `language`, `models`,
+`processes`, `programs`, `runtime`, `workstation`. Start with: `roster.py`.
 """

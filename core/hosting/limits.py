@@ -7,6 +7,7 @@ from django.conf import settings
 
 from core.dashboard.api import paths as api
 from core.engine.history.clusterfile.reading import PLAIN_MAX
+from core.kits.folders import ZIP_MAX
 from core.labs.authoring.uploads import PACKED_MAX
 from core.language import marked, tr
 
@@ -34,6 +35,7 @@ MANIFEST = BodyLimit(
     settings.DATA_UPLOAD_MAX_MEMORY_SIZE, marked("the manifest is too large: the editor can send at most {limit}")
 )
 LAB_ZIP = BodyLimit(PACKED_MAX, marked("the zip is too large: the limit is {limit}"), FORM_OVERHEAD)
+KIT_ZIP = BodyLimit(ZIP_MAX, LAB_ZIP.message, FORM_OVERHEAD)
 ROSTER = BodyLimit(2 * MIB, DEFAULT.message)  # the preview sends the largest roster file back in Base64
 CLUSTER_FILE = BodyLimit(PLAIN_MAX, marked("the cluster file is too large: the limit is {limit}"), FORM_OVERHEAD)
 
@@ -41,6 +43,7 @@ ROUTES: Mapping[str, BodyLimit] = {
     **dict.fromkeys(("check", "do-apply", "do-save"), MANIFEST),
     **dict.fromkeys(("open-file", api.FILE), CLUSTER_FILE),
     "own-labs": LAB_ZIP,
+    "class-kit": KIT_ZIP,
     "import-roster": ROSTER,
 }
 """By route name. Every other route has DEFAULT."""

@@ -32,6 +32,13 @@ def kit_configmaps(digest: str | None) -> list[Obj]:
     return shared_configmaps(KIT, images, more={DIGEST_KEY: digest})
 
 
+def attach_to_class(course: Course, digest: str | None) -> None:
+    """Replace or remove the kit of a class."""
+    with turn():
+        StoredKit.objects.filter(pk=course.kit_id or "").update(used=WallClock().wall())
+        Course.objects.filter(pk=course.pk).update(kit=digest)
+
+
 def attach_to_cluster(cluster: Cluster, digest: str | None) -> None:
     """Replace or remove the kit of a cluster. Raises ApiError."""
     requests = [

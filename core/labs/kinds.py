@@ -17,6 +17,7 @@ KINDS = (
     "core.labs.exams.KIND",
     "core.labs.game_days.KIND",
     "core.labs.demos.KIND",
+    "core.labs.kinds.EMPTY_CLUSTER",
 )
 """In the order in which an instructor sees them."""
 
@@ -47,6 +48,7 @@ class Kind:
 
 
 LAB = Kind("lab", activity="core.labs.runs.activities.LabActivity")
+EMPTY_CLUSTER = Kind("cluster", activity="core.labs.runs.empty_cluster.EmptyClusterActivity")
 
 
 @cache

@@ -3,5 +3,5 @@
 Each file in `commands/` parses its arguments, calls the packages below, and prints the result. `make run` runs `up`.
 
 May import: `apiserver`, `classroom`, `cost`, `dashboard`, `engine`, `faults`, `hosting`, `impairments`, `journal`,
-`kits`, `labs`, `language`, `models`, `processes`, `readmodel`, `why`. Start with: `commands/up.py`.
+`kits`, `kube`, `labs`, `language`, `models`, `processes`, `readmodel`, `why`, `workstation`. Start with: `commands/up.py`.
 """

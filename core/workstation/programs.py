@@ -71,6 +71,12 @@ async def run_client(process: Program) -> None:
     await process.exit(status)
 
 
+def is_simulated(name: str) -> bool:
+    """Return whether one of PROGRAMS does more than say what to use instead."""
+    program = PROGRAMS[name]
+    return not (isinstance(program, partial) and program.func is _explain)
+
+
 async def _limited(main: Callable[[Any], Awaitable[int]], process: Program) -> int:
     """Run a program that costs the server memory and processor time outside the workstation's slices."""
     host = process.host

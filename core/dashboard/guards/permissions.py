@@ -31,7 +31,7 @@ BY_ROUTE: Mapping[str, Permission] = {
     ),
     **dict.fromkeys(("students", "import-roster", "access-words", "student-run"), Permission.TEACH),
     **dict.fromkeys(("open-assignment", "wait-for-cluster", "hand-in-assignment"), Permission.ENTER),
-    **dict.fromkeys(("own-labs-zip", "written-answers", "class-load"), Permission.TEACH),
+    **dict.fromkeys(("own-labs-zip", "written-answers", "class-load", "class-kit"), Permission.TEACH),
     **dict.fromkeys(("room-view", "new-poll", "do-poll"), Permission.TEACH),
     "ballot": Permission.ENTER,
     # in a cluster

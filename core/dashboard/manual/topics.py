@@ -28,6 +28,7 @@ TOPICS: Mapping[str, str] = {
     "my-labs": "classroom/#handing-in",
     "classes": "first-class/",
     "class": "classroom/#teach-a-lecture",
+    "class-kit": "kits/",
     "new-poll": "classroom/#ask-your-own-question",
     "students": "classroom/#the-roster",
     "import-roster": "files/#rosters",

@@ -3,16 +3,21 @@
 from dataclasses import replace
 
 from core.kits.attachment import kit_configmaps
+from core.kube.objects import Obj
 from core.labs.model.lab import Lab
-from core.models import Student
+from core.models import Course, Student
 from core.runtime.descriptions.configmaps import CLASS, shared_configmaps
+
+
+def class_configmaps(course: Course) -> list[Obj]:
+    """Return the ConfigMaps that each cluster of a class starts with."""
+    images = shared_configmaps(CLASS, course.images, known_images_only=course.has_known_images_only)
+    return [*images, *kit_configmaps(course.kit_id)]
 
 
 def with_class_images(lab: Lab, student: Student | None) -> Lab:
     """Return the lab, drill or game day with the class's ConfigMaps as its first objects."""
     if student is None:
         return lab
-    course = student.classroom.course
-    images = shared_configmaps(CLASS, course.images, known_images_only=course.has_known_images_only)
-    images += kit_configmaps(course.kit_id)
+    images = class_configmaps(student.classroom.course)
     return replace(lab, beginning=replace(lab.beginning, objects=(*images, *lab.beginning.objects)))

@@ -1,0 +1,126 @@
+"""Checks one command against the programs of the workstation and the nodes, and against their own parsers."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from functools import cache
+
+from django.conf import settings
+
+from core.classroom.kit_check import remotes
+from core.classroom.kit_check.course import Course
+from core.classroom.kit_check.findings import COMMAND, Problem
+from core.classroom.kit_check.manifests import check_image
+from core.kernel.inodes import EXECUTABLE
+from core.kits.addresses import WEB
+from core.kubectl.cli.grammar import parse_command
+from core.kubectl.cli.invocation import Failed
+from core.kubectl.cli.kustomize.loading import REMOTE
+from core.kubectl.cli.line import Refused
+from core.kubectl.cli.main import LOCAL
+from core.kubectl.cli.verbs.process_table import process_verb
+from core.kubectl.cli.verbs.table import check_supported
+from core.kubectl.helm.main import parse_helm
+from core.kubectl.helm.references import OCI
+from core.kubectl.helm.repositories import constraint_of
+from core.language import marked, tr
+from core.programs import registry
+from core.programs.clients.urls import Url
+from core.programs.shell.builtins.table import TABLE
+from core.programs.shell.flavors import names
+from core.runtime.layers import base_layer, release_of
+from core.workstation.git.main import GIT
+from core.workstation.home import HomeDirectory
+from core.workstation.image import spec_of
+from core.workstation.programs import PROGRAMS, is_simulated
+
+PROGRAM_NAME = re.compile(r"[a-z][a-z0-9_-]+")
+COMMON_TOOLS = names(
+    "ansible argocd aws az brew cfssl choco docker docker-compose doctl eksctl flux gcloud istioctl k3d k9s kind kops "
+    "kubectx kubens kubeseal kustomize linkerd microk8s minikube mvn npm oc pip pip3 podman python python3 skaffold "
+    "stern terraform trivy vagrant velero yum"
+)
+"""A line that starts with one of these is a command, even in a block that could be output."""
+PUBLIC_HOST = re.compile(
+    r".+\.(com|org|net|io|dev|sh|ly|co|me|app|info|edu|de)(?<!nip\.io)(?<!sslip\.io)(?<!localtest\.me)"
+)
+
+NO_PROGRAM = marked("this program is not simulated")
+
+
+def check_command(course: Course, words: tuple[str, ...], is_certain: bool) -> list[Problem]:
+    """Return the problems of a command, and of the URLs and images that it names."""
+    name, *args = words
+    if name not in simulated_programs():
+        is_command = (is_certain and PROGRAM_NAME.fullmatch(name)) or (name in COMMON_TOOLS and args)
+        return [Problem(COMMAND, name, tr(NO_PROGRAM))] if is_command and name not in course.commands else []
+    if name not in CHECKS or not args or not re.match("[a-z-]", args[0]) or args[0] == "help":
+        return []
+    problems: list[Problem] = []
+    try:
+        problems.extend(CHECKS[name](course, args))
+    except (Refused, Failed) as error:
+        problems.append(Problem(COMMAND, name, str(error).removeprefix("error: ").partition("\n")[0]))
+    return problems
+
+
+@cache
+def simulated_programs() -> frozenset[str]:
+    """Return the commands that work on the workstation or on a node. A course does not say where it runs each."""
+    layers = (*spec_of(HomeDirectory(0).mount(), (), ()).layers, base_layer("node", release_of("node", ())))
+    found = {*TABLE, *filter(is_simulated, PROGRAMS)}
+    for path, inode in (item for layer in layers for item in layer.tree.items()):
+        target = registry.PROGRAMS.get(inode.data.removeprefix(EXECUTABLE).strip())
+        if target and ".unavailable:" not in target:
+            found.add(path.rpartition("/")[2])
+    return frozenset(found)
+
+
+def _kubectl(course: Course, args: Sequence[str]) -> Iterator[Problem]:
+    command = parse_command(args)
+    for url in filter(WEB.match, command.listed("filename")):
+        yield from remotes.check_file(course.kit, url)
+    for url in filter(REMOTE.match, command.names if command.verb == "kustomize" else command.listed("kustomize")):
+        yield from remotes.check_kustomization(course.kit, url)
+    assignments = command.names if (command.verb, *command.names[:1]) == ("set", "image") else ()
+    for image in (*command.listed("image"), *(each.partition("=")[2] for each in assignments)):
+        yield from check_image(course, image)
+    if not (settings.KUBECTL or command.verb in ("", *LOCAL) or command.has("help") or process_verb(command)):
+        check_supported(command.with_flags(dict.fromkeys(RESOLVED_FLAGS, ())))
+
+
+def _helm(course: Course, args: Sequence[str]) -> Iterator[Problem]:
+    command = parse_helm(args)
+    for url in filter(WEB.match, command.listed("values")):
+        yield from remotes.check_file(course.kit, url)
+    reference = "".join(command.names[-1:])
+    prefix, _, tagged = reference.rpartition("/")
+    name, _, tag = tagged.partition(":")
+    if WEB.match(reference):
+        yield from (remotes.check_chart if command.verb == "repo" else remotes.check_file)(course.kit, reference)
+    elif url := command.value("repo") or (prefix if prefix.startswith(OCI) else course.repositories.get(prefix)):
+        yield from remotes.check_chart(course.kit, url, name, tag or constraint_of(command))
+
+
+def _git(course: Course, args: Sequence[str]) -> Iterator[Problem]:
+    command = GIT.parse(args)
+    if command.verb == "clone" and command.names:
+        yield from remotes.check_remote(course.kit, command.names[0], command.value("branch"))
+
+
+def _download(course: Course, args: Sequence[str]) -> Iterator[Problem]:
+    """Most requests of a course go to its own Services and Ingresses."""
+    for word in args if "--resolve" not in args else ():
+        url = Url.parse(word)
+        is_public = PUBLIC_HOST.fullmatch(url.host) or (url.scheme == "https" and url.target.endswith((".yaml", ".sh")))
+        if is_public and "/" in word and " " not in word and "$" not in url.host and url.host not in course.hosts:
+            yield from remotes.check_file(course.kit, str(url))
+
+
+RESOLVED_FLAGS = names("context from-env-file kubeconfig kustomize patch-file recursive template")
+"""kubectl replaces these before the built-in implementation gets a command."""
+CHECKS: dict[str, Callable[[Course, Sequence[str]], Iterator[Problem]]] = {
+    **dict.fromkeys(("kubectl", "k"), _kubectl),
+    **dict.fromkeys(("curl", "wget"), _download),
+    "helm": _helm,
+    "git": _git,
+}

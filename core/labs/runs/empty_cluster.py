@@ -1,0 +1,40 @@
+"""An assignment without a lesson or points: a cluster in which students follow the instructor's own course."""
+
+from typing import ClassVar
+
+from django.urls import reverse
+
+from core.engine.creation import clusters
+from core.labs.runs.activities import Activity, Choice, Score, assign_cluster
+from core.labs.runs.class_images import class_configmaps
+from core.language import marked, tr
+from core.models import Cluster, Student
+
+TITLES = {
+    Cluster.Layout.MANAGED.value: marked("Empty cluster"),
+    Cluster.Layout.KUBEADM.value: marked("Empty cluster with the kubeadm layout"),
+}
+
+
+class EmptyClusterActivity(Activity):
+    """The name of a choice is the cluster's layout."""
+
+    kind: ClassVar[str] = "cluster"
+    label: ClassVar[str] = marked("Cluster")
+
+    def choices(self) -> list[Choice]:
+        """Return a choice for each layout."""
+        return [Choice(layout, tr(title), 0) for layout, title in TITLES.items()]
+
+    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+        """Create a cluster with one etcd member and three workers."""
+        configmaps = class_configmaps(student.classroom.course)
+        assign_cluster(student, clusters.create(cluster_name, members=1, seed=seed, layout=name, configmaps=configmaps))
+
+    def url(self, student: Student) -> str | None:
+        """Return the dashboard of the student's cluster."""
+        return reverse("stage", args=[student.cluster.name]) if student.cluster else None
+
+    def score(self, student: Student) -> Score | None:
+        """There are no points to earn."""
+        return Score(0, 0) if student.cluster else None

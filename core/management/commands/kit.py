@@ -1,0 +1,80 @@
+"""`manage.py kit check|attach`."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import CommandError
+
+from core.classroom import courses
+from core.classroom.kit_check.report import check_kit
+from core.kits.attachment import attach_to_class, attach_to_cluster
+from core.kits.entries import BadFiles
+from core.kits.kit import Kit, read_kit
+from core.kits.storage import store
+from core.kube.errors import ApiError
+from core.management.commands._command import ClusterCommand, named, save
+from core.models import Student
+from core.processes.wakeups import line
+from core.workstation.screen import printable
+
+
+class Command(ClusterCommand):
+    help = "Check a course kit, or attach it to a class or a cluster."
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        verbs = parser.add_subparsers(dest="verb", required=True, metavar="ACTION")
+
+        def action(verb: str, text: str) -> ArgumentParser:
+            subparser = verbs.add_parser(verb, help=text, description=text)
+            subparser.add_argument("path", type=Path, metavar="PATH", help="the course's folder or zip")
+            return subparser
+
+        check = action("check", "List what will not work, and draft a `kit.toml`. Exits with 1 if it finds a problem.")
+        check.add_argument(
+            "--draft", type=Path, metavar="FILE", help="write the draft to a file instead of printing it"
+        )
+        target = action("attach", "Add or replace the kit of a class or a cluster.").add_mutually_exclusive_group(
+            required=True
+        )
+        target.add_argument("--class", dest="code", metavar="CODE", help="code of the class")
+        target.add_argument("--cluster", metavar="NAME", help="name of the cluster")
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        try:
+            kit = read_kit(options["path"])
+            if options["verb"] == "check":
+                self.report(kit, options["draft"])
+            else:
+                self.attach(kit, options["code"], options["cluster"])
+        except (BadFiles, ApiError) as error:
+            raise CommandError(printable(str(error))) from None
+
+    def report(self, kit: Kit, draft: Path | None) -> None:
+        report = check_kit(kit)
+        for message in (*report.notices, *report.findings):
+            self.stdout.write(printable(str(message)))
+        if draft:
+            save(draft, report.draft.encode())
+        elif any(finding.problem.entry for finding in report.findings):
+            self.stdout.write("\n".join(["", "# Draft of kit.toml", *map(printable, report.draft.split("\n"))]))
+        summary = f"{kit.name}: files checked: {report.checked}, findings: {len(report.findings)}"
+        if report.findings:
+            self.stdout.flush()
+            self.stderr.write(summary)
+            raise SystemExit(1)
+        self.stdout.write(summary)
+
+    def attach(self, kit: Kit, code: str | None, name: str) -> None:
+        if code is not None:
+            if (course := courses.find(code)) is None:
+                raise CommandError(courses.UNKNOWN.format(code=code))
+            attach_to_class(course, store(kit))
+        else:
+            line()
+            if Student.owning((cluster := named(name)).pk):
+                raise CommandError(f"{name} is a student's cluster, which has the kit of its class; use --class")
+            attach_to_cluster(cluster, store(kit))
+        if kit.folder.left_out:
+            self.stdout.write(kit.folder.notice)
+        self.stdout.write(f"kit {kit.name} attached to {code or name}")
