@@ -29,6 +29,7 @@ class Errno(IntEnum):
     EROFS = 30
     EPIPE = 32
     ENAMETOOLONG = 36
+    ENOSYS = 38
     ENOTEMPTY = 39
     ELOOP = 40
     EADDRINUSE = 98
@@ -64,6 +65,7 @@ MESSAGES = {
     Errno.EROFS: "Read-only file system",
     Errno.EPIPE: "Broken pipe",
     Errno.ENAMETOOLONG: "File name too long",
+    Errno.ENOSYS: "Function not implemented",
     Errno.ENOTEMPTY: "Directory not empty",
     Errno.ELOOP: "Too many levels of symbolic links",
     Errno.EADDRINUSE: "Address already in use",

@@ -3,9 +3,10 @@
 Every method raises SystemCallError as the system call of the same name fails. There are no hard links.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+from core.kernel.confinement import is_denied
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.inodes import DEVICE, DIRECTORY, FILE, SYMLINK, Inode, child_of, parent_of
 from core.kernel.limits import CONTENT_MAX, DEPTH_MAX, LOOKUPS_MAX, NAME_MAX, PATH_MAX, SYMLINKS_MAX
@@ -67,6 +68,8 @@ class FileSystem:
         """Return whether the user has the permission bits `wanted`."""
         if self._has("CAP_DAC_OVERRIDE"):
             return not wanted & EXECUTE or inode.kind == DIRECTORY or bool(inode.mode & 0o111)
+        if (wanted == READ or (inode.kind == DIRECTORY and not wanted & WRITE)) and self._has("CAP_DAC_READ_SEARCH"):
+            return True
         shift = 6 if inode.uid == self.uid else 3 if self._is_in(inode.gid) else 0
         return inode.mode >> shift & wanted == wanted
 
@@ -75,6 +78,8 @@ class FileSystem:
         real, inode = self.find(path)
         if wanted & WRITE and inode.kind != DEVICE:
             self._check_writable(real)
+        if wanted & READ:
+            self._check_profile(self.overlay.spec.unreadable, real)
         if not self.allows(inode, wanted):
             raise SystemCallError(Errno.EACCES)
         return real, inode
@@ -95,6 +100,10 @@ class FileSystem:
             return real, self._create(real, FILE, mode & ~self.umask)
         if exclusive:
             raise SystemCallError(Errno.EEXIST)
+        if inode.kind == FILE and self._write_handler(real):
+            if not (inode.mode & 0o200 and self.allows(inode, WRITE)):
+                raise SystemCallError(Errno.EACCES)
+            return real, inode
         self.check(real, WRITE)
         if truncate and inode.kind == FILE:
             self.overlay.put(real, inode := replace(inode, data="", zeros=0, mtime=self.now))
@@ -105,6 +114,9 @@ class FileSystem:
         inode = self.overlay.get(real)
         if inode is None or inode.kind != FILE:
             return 0  # the file was deleted while it was open
+        if handler := self._write_handler(real):
+            handler(real, data)
+            return 0
         start = inode.size if offset is None else offset
         end, content = start + len(data) + zeros, inode.data
         data += "\0" * min(zeros, len(content) - start)
@@ -156,6 +168,7 @@ class FileSystem:
         if target.startswith(f"{source}/"):
             raise SystemCallError(Errno.EINVAL)
         self.check(parent_of(target), WRITE | EXECUTE)
+        self._check_profile(overlay.spec.unwritable, target)
         if replaced is not None:
             self._check_replaceable(target, replaced, directory=is_directory)
         elif new.endswith("/") and not is_directory:
@@ -222,6 +235,7 @@ class FileSystem:
 
     def _check_removable(self, real: str, inode: Inode) -> None:
         _, directory = self.check(parent_of(real), WRITE | EXECUTE)
+        self._check_profile(self.overlay.spec.unwritable, real)
         if real == "/" or real in self.overlay.mounts:
             raise SystemCallError(Errno.EBUSY)
         if directory.mode & STICKY and self.uid not in (inode.uid, directory.uid) and not self._has("CAP_FOWNER"):
@@ -237,6 +251,17 @@ class FileSystem:
     def _check_writable(self, real: str) -> None:
         if self.overlay.is_read_only(real):
             raise SystemCallError(Errno.EROFS)
+        self._check_profile(self.overlay.spec.unwritable, real)
+
+    def _check_profile(self, denied: Sequence[str], real: str) -> None:
+        if denied:
+            self.overlay.steps += len(denied) * (1 + len(real) // 16)
+            if is_denied(denied, real):
+                raise SystemCallError(Errno.EACCES)
+
+    def _write_handler(self, real: str) -> Callable[[str, str], None] | None:
+        mount = self.overlay.mount_of(real)
+        return None if mount is None else mount.write
 
     def _has(self, capability: str) -> bool:
         return self.uid == 0 and capability in self.overlay.spec.capabilities

@@ -22,6 +22,7 @@ class Mount:
     is_generated  `tree` can differ without a change, as for /proc
     inodes_max  how many files it holds;  when_full  the simulator's message if they or the capacity are used up
     chroot      for a mount of a node's whole file system, returns the spec of a process that makes it its root
+    write       receives the path and the data of a write to a generated file whose mode allows it
     """
 
     path: str
@@ -38,6 +39,7 @@ class Mount:
     inodes_max: int = INODES_MAX
     when_full: str = ""
     chroot: Callable[[], "Spec"] | None = None
+    write: Callable[[str, str], None] | None = None
 
     @property
     def is_memory(self) -> bool:
@@ -60,6 +62,8 @@ class Spec:
     settings        the Pod's `cluster-viz.dev/` annotations
     replaced_builtins  shell builtins in whose place the executable of the same name runs
     root            on a node, the file system that takes the place of the writable layer
+    blocked_calls   by seccomp, each with its error number;  unreadable, unwritable  path patterns that AppArmor denies
+    unprivileged_port_start   returns the first port that needs no CAP_NET_BIND_SERVICE
     """
 
     name: str
@@ -89,3 +93,7 @@ class Spec:
     settings: Mapping[str, float] = field(default_factory=dict)
     replaced_builtins: frozenset[str] = frozenset()
     root: Mount | None = None
+    blocked_calls: Mapping[str, int] = field(default_factory=dict)
+    unreadable: Sequence[str] = ()
+    unwritable: Sequence[str] = ()
+    unprivileged_port_start: Callable[[], int] = lambda: 0

@@ -39,6 +39,7 @@ from core.kubelet.pod.status import pod_status, rejected_status
 from core.kubelet.pod_network import check_cni, check_resolv_conf, missing_network, needs_sandbox
 from core.kubelet.static.mirror import MirrorPods
 from core.kubelet.static.source import StaticPods
+from core.kubelet.sysctls import refuse_sysctls
 from core.kubelet.volumemanager import VolumeManager
 from core.language import noted
 from core.runtime import NodeContext
@@ -315,6 +316,8 @@ class PodWorkers(Reconciler):
         return [pod for pod in (*bound, *self.static.running.values()) if not is_finished(pod)]
 
     def _refuse(self, pod: Obj, demand: Demand) -> Rejection | None:
+        if forbidden := refuse_sysctls(pod, self.disk.settings.unsafe_sysctls):
+            return forbidden
         under_pressure = refuse_under_pressure(pod, pressures_of(self.disk, self.now))
         return under_pressure or admit(pod, demand, self.nodes.get("", self.node), self.allocatable, self.occupancy)
 

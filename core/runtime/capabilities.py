@@ -19,17 +19,25 @@ DEFAULT_CAPABILITIES = (
     "CAP_KILL",
     "CAP_AUDIT_WRITE",
 )
-CAPABILITY_NUMBERS = dict(zip(DEFAULT_CAPABILITIES, (0, 1, 4, 3, 27, 13, 6, 7, 31, 8, 10, 18, 5, 29), strict=True))
-"""Their bits in the masks of /proc/PID/status."""
+NAMES = """
+    CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE
+    NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN
+    SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE
+    MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE
+"""
+CAPABILITY_NUMBERS = {f"CAP_{name}": number for number, name in enumerate(NAMES.split())}
+"""Every capability, with its bit in the masks of /proc/PID/status."""
 
 
 def kept(context: Mapping[str, Any]) -> list[str]:
-    """Those that the processes of a container with this security context can ever have."""
+    """Return the bounding set for a security context. As in containerd, a name wins over `ALL`, and `drop` over `add`."""
+    if context.get("privileged"):
+        return list(CAPABILITY_NUMBERS)
     changes = context.get("capabilities") or {}
-    named = {kind: [_full(name) for name in changes.get(kind) or ()] for kind in ("add", "drop")}
-    usual = [] if "CAP_ALL" in named["drop"] else [name for name in DEFAULT_CAPABILITIES if name not in named["drop"]]
-    return usual + [name for name in named["add"] if name not in usual and name != "CAP_ALL"]
+    added, dropped = ([_full(name) for name in changes.get(kind) or ()] for kind in ("add", "drop"))
+    base = () if "CAP_ALL" in dropped else CAPABILITY_NUMBERS if "CAP_ALL" in added else DEFAULT_CAPABILITIES
+    return [name for name in dict.fromkeys([*base, *added]) if name in CAPABILITY_NUMBERS and name not in dropped]
 
 
 def _full(name: str) -> str:
-    return name if name.startswith("CAP_") else f"CAP_{name}"
+    return f"CAP_{name.upper().removeprefix('CAP_')}"

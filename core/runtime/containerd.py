@@ -1,5 +1,6 @@
 """The start of containerd: reads /etc/containerd/config.toml. Also what it logs about its containers."""
 
+import re
 import tomllib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -20,7 +21,9 @@ TOO_LARGE = f"cluster-viz: the file can have {SIZE_MAX >> 10} KiB and lines of {
 CRI_PLUGINS = ("cri", "io.containerd.grpc.v1.cri", "io.containerd.cri.v1.runtime")
 USED = {"version": int, "disabled_plugins": list, "grpc.address": str}
 USED |= {f"plugins.{plugin}.cni.conf_dir": str for plugin in CRI_PLUGINS[1:]}
-SIMULATED = {"SystemdCgroup": True, "runtime_type": "io.containerd.runc.v2", "bin_dirs": ["/opt/cni/bin"]}
+RUNC = "io.containerd.runc.v2"
+RUNTIME_TYPE = re.compile(r"plugins\.(.+)\.containerd\.runtimes\.([-a-z0-9]+)\.runtime_type")
+SIMULATED = {"SystemdCgroup": True, "runtime_type": RUNC, "bin_dirs": ["/opt/cni/bin"]}
 """The values that describe the simulated runtime, by the last part of their key."""
 
 
@@ -47,6 +50,7 @@ def start_containerd(files: FileTree, settings: Settings, arguments: Sequence[st
         message = "failed to load cni during init, please check CRI plugin status before setting up network for pods"
         lines.append(logrus("error", message, error=error))
     lines += [logrus("info", "serving...", address=socket), logrus("info", "containerd successfully booted")]
+    settings = replace(settings, runtimes=_runtimes(values))
     return Started(replace(settings, socket=socket, has_cri=not disabled, cni_directory=directory), lines)
 
 
@@ -66,6 +70,12 @@ def container_entries(disk: Disk) -> Iterator[Entry]:
         if each.exits_at is not None:
             message = f'received exit event container_id:"{each.id}" exit_status:{each.code}'
             yield Entry(CONTAINERD, each.exits_at, (logrus("info", message),))
+
+
+def _runtimes(values: dict[str, Any]) -> dict[str, str]:
+    """Return the type of each runtime handler that the file adds."""
+    keys = [key for key in map(RUNTIME_TYPE.fullmatch, values) if key and key[1] in CRI_PLUGINS and key[2] != "runc"]
+    return {key[2]: str(values[key[0]]).replace("\0", "") for key in keys}
 
 
 def _read(text: str, path: str) -> dict[str, Any]:

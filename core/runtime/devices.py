@@ -1,5 +1,6 @@
 """The files in /dev that every process has."""
 
+from core.kernel.calls.files import HARDWARE
 from core.kernel.inodes import DEVICE, SYMLINK, Inode, Layer, with_parents
 
 DEVICES = {name: name for name in ("null", "zero", "full", "random", "urandom", "tty")}
@@ -9,3 +10,9 @@ RUNTIME_LAYER = Layer(
     "container runtime", with_parents(DEVICE_FILES | {"/dev/fd": Inode(SYMLINK, "/proc/self/fd", 0o777)})
 )
 """Lies above the layers of every image."""
+NODE_DEVICES = ("fuse", "kmsg", "loop-control", "loop0", "mem", "net/tun", "port", "rtc0", "ttyS0", "vda", "vda1")
+PRIVILEGED_LAYER = Layer(
+    RUNTIME_LAYER.name,
+    with_parents({**RUNTIME_LAYER.tree, **{f"/dev/{name}": Inode(DEVICE, HARDWARE, 0o660) for name in NODE_DEVICES}}),
+)
+"""Takes its place on a node and in a privileged container."""

@@ -89,6 +89,7 @@ class MountTable:
                 read_only=True,
                 capacity=0,
                 is_generated=True,
+                write=self._proc().parameters.write if config.security and config.security.is_privileged else None,
             ),
             Mount(
                 "/sys/fs/cgroup",
@@ -152,11 +153,12 @@ class MountTable:
         room = counts_of(self.node)["ephemeral-storage"]
         return Mount(mount_point(layers, path), KUBELET, tree, root=path, read_only=read_only, capacity=room)
 
+    def _proc(self) -> ProcFiles:
+        return ProcFiles(self.task, self.volumes.disks[self.node], self.kernel)
+
     def _generated(self, name: str) -> Tree:
         if name not in self._trees:
-            self._trees[name] = generated(
-                getattr(ProcFiles(self.task, self.volumes.disks[self.node], self.kernel), name)
-            )
+            self._trees[name] = generated(getattr(self._proc(), name))
         return self._trees[name]
 
     def _account(self, mount: VolumeMount) -> Tree:
@@ -193,7 +195,7 @@ def mount_point(layers: tuple[Layer, ...], path: str) -> str:
 
 def mount_error(container: Container, spec: Spec) -> str:
     """Return why runc cannot mount the volumes: a directory and a file cannot replace each other."""
-    layers = tuple(layer for layer in spec.layers if layer is not RUNTIME_LAYER)
+    layers = tuple(layer for layer in spec.layers if layer.name != RUNTIME_LAYER.name)
     for mount in container.config.volume_mounts:
         path = mount_point(layers, mount.path)
         if (target := _in_image(layers, path)) is not None:

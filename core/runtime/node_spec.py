@@ -4,14 +4,15 @@ They form one task, which has the node's address, and whose root is the tree tha
 """
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import cache
 
 from core.kernel.processes import DEFAULT_PATH
 from core.kernel.scheduler import Kernel
 from core.kernel.spec import DEBIAN, Mount, Spec
 from core.kernel.task import Task
-from core.runtime.capabilities import DEFAULT_CAPABILITIES
-from core.runtime.devices import RUNTIME_LAYER
+from core.runtime.capabilities import CAPABILITY_NUMBERS
+from core.runtime.devices import PRIVILEGED_LAYER
 from core.runtime.layers import base_layer, release_of
 from core.runtime.log_files import CONTAINERS, PODS, LogFiles
 from core.runtime.machine import counts_of
@@ -20,7 +21,7 @@ from core.runtime.volume_mounts import NODE
 from core.runtime.volumes import Content, Volumes
 
 IMAGE, INIT, HOME = "node", "node/init", "/root"
-CAPABILITIES = frozenset({*DEFAULT_CAPABILITIES, "CAP_SYS_ADMIN", "CAP_NET_ADMIN"})
+CAPABILITIES = frozenset(CAPABILITY_NUMBERS)
 
 
 def node_task_id(node: str) -> str:
@@ -39,6 +40,7 @@ def node_spec(task: Task, volumes: Volumes, kernel: Kernel, read_only: bool = Fa
     key, capacity, is_own = node_task_id(node), counts_of(node)["ephemeral-storage"], is_node_task(task)
     unchanged = cache(lambda: volumes.content(key, node))
     logs = LogFiles(task, disk := volumes.disks[node], kernel)
+    proc = ProcFiles(task, disk, kernel)
 
     def content() -> Content:
         return volumes.get(key) or unchanged()
@@ -56,9 +58,9 @@ def node_spec(task: Task, volumes: Volumes, kernel: Kernel, read_only: bool = Fa
         family=DEBIAN,
         hostname=hostname,
         env={"PATH": DEFAULT_PATH, "HOME": HOME, "USER": "root", "LOGNAME": "root", "SHELL": "/bin/bash"},
-        layers=(base_layer(IMAGE, release_of(IMAGE, ())), RUNTIME_LAYER),
+        layers=(base_layer(IMAGE, release_of(IMAGE, ())), PRIVILEGED_LAYER),
         mounts=(
-            _generated("/proc", "proc", ProcFiles(task, disk, kernel).proc),
+            replace(_generated("/proc", "proc", proc.proc), write=None if read_only else proc.parameters.write),
             _generated(PODS, "logs", logs.pods),
             _generated(CONTAINERS, "logs", logs.containers),
         ),
@@ -69,6 +71,8 @@ def node_spec(task: Task, volumes: Volumes, kernel: Kernel, read_only: bool = Fa
         capacity=capacity,
         cwd=HOME,
         capabilities=CAPABILITIES if is_own else task.spec.capabilities,
+        unreadable=() if is_own else task.spec.unreadable,
+        unwritable=() if is_own else task.spec.unwritable,
         reserve=volumes.quota.reserve,
     )
 

@@ -1,17 +1,19 @@
 """The bundle's `config.json`: what the high level hands to the low level, in the OCI runtime specification's form (1.2).
 
 Built on demand from the container's record, as the kernel's view of it is. The Pod supplies only what the simulated kernel
-does not enforce, such as security profiles and host namespaces. Those fields cannot change during a Pod's life.
+does not enforce, such as SELinux labels and host namespaces. Those fields cannot change during a Pod's life.
 """
 
 from collections.abc import Mapping
 from typing import Any
 
+from core.kube.apparmor import DEFAULT_PROFILE
 from core.kube.objects import Obj
+from core.runtime import seccomp
 from core.runtime.capabilities import kept
 from core.runtime.cgroups import PERIOD, PIDS_MAX, Limits, applied_limits, oci_path
 from core.runtime.mounts import SHARED_MEMORY, kubelet_files, source_path
-from core.runtime.records import Container, StoredImage, User
+from core.runtime.records import DEFAULT_SECURITY, Container, Security, StoredImage, User
 from core.runtime.snapshots import mount_of
 from core.runtime.specs import Process, process_of
 
@@ -60,6 +62,7 @@ SECCOMP_DEFAULT = {
 def config(made: Container, stored: StoredImage, pod_spec: Obj, context: Obj, qos: str, oom_score_adj: int) -> Obj:
     """Return the `config.json` of a created container. `context` is its security context."""
     process, privileged = process_of(made), bool(context.get("privileged"))
+    security = made.config.security or DEFAULT_SECURITY
     namespace, _, pod_name = made.pod.partition("/")
     return {
         "ociVersion": "1.2.1",
@@ -70,7 +73,7 @@ def config(made: Container, stored: StoredImage, pod_spec: Obj, context: Obj, qo
             "rlimits": [{"type": "RLIMIT_NOFILE", "hard": 1048576, "soft": 1048576}],
             "noNewPrivileges": context.get("allowPrivilegeEscalation") is False,
             "oomScoreAdj": oom_score_adj,
-            **_labels(context),
+            **_labels(context, security),
         },
         "root": {
             "path": mount_of(made, stored).merged,
@@ -92,7 +95,7 @@ def config(made: Container, stored: StoredImage, pod_spec: Obj, context: Obj, qo
             "cgroupsPath": oci_path(qos, made.pod_uid, made.id),
             "maskedPaths": [] if privileged else list(MASKED),
             "readonlyPaths": [] if privileged else list(READ_ONLY),
-            **({} if privileged or not _confined(context) else {"seccomp": SECCOMP_DEFAULT}),
+            **_seccomp(security.seccomp),
         },
     }
 
@@ -115,20 +118,14 @@ def _capabilities(context: Mapping[str, Any], user: User) -> Obj:
     return {"bounding": bounding, "effective": effective, "permitted": effective}
 
 
-def _confined(context: Mapping[str, Any]) -> bool:
-    """Kubernetes' default is Unconfined, unless the pod asks for a profile (or the kubelet runs with seccompDefault)."""
-    profile: Mapping[str, str] = context.get("seccompProfile") or {}
-    return profile.get("type", "Unconfined") != "Unconfined"
+def _seccomp(profile: str) -> Obj:
+    if not profile:
+        return {}
+    return {"seccomp": SECCOMP_DEFAULT if profile == seccomp.RUNTIME_DEFAULT else seccomp.parse(profile)}
 
 
-def _labels(context: Mapping[str, Any]) -> Obj:
-    profile = context.get("appArmorProfile") or {}
-    names = {"Localhost": profile.get("localhostProfile", ""), "Unconfined": "unconfined"}
-    labels = (
-        {}
-        if context.get("privileged")
-        else {"apparmorProfile": names.get(profile.get("type", ""), "cri-containerd.apparmor.d")}
-    )
+def _labels(context: Mapping[str, Any], security: Security) -> Obj:
+    labels = {} if context.get("privileged") else {"apparmorProfile": security.apparmor or DEFAULT_PROFILE}
     selinux = context.get("seLinuxOptions")
     if selinux:
         parts = [

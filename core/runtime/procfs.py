@@ -16,13 +16,15 @@ from core.kernel.spec import Spec
 from core.kernel.state import Process
 from core.kernel.task import Task
 from core.kernel.version import KERNEL_BUILD, KERNEL_VERSION
+from core.kube.apparmor import DEFAULT_PROFILE, UNCONFINED
 from core.runtime.capabilities import CAPABILITY_NUMBERS
 from core.runtime.cgroups import applied_limits
 from core.runtime.disk import Disk
 from core.runtime.machine import SYSTEM_MEMORY, counts_of
 from core.runtime.processor import cpu_stat
-from core.runtime.records import KubeletStart, Taken
+from core.runtime.records import DEFAULT_SECURITY, KubeletStart, Security, Taken
 from core.runtime.stats import usage
+from core.runtime.sysctls import Parameters
 
 Entry = str | Inode | Mapping[str, "Entry"] | Callable[[], "Entry"]
 """A file's text, an inode, a directory, or a function that returns one of these."""
@@ -33,14 +35,6 @@ CPU = (
     "processor\t: {0}\nvendor_id\t: GenuineIntel\nmodel name\t: cluster-viz simulated CPU @ 2.50GHz\n"
     "cpu MHz\t\t: 2500.000\ncore id\t\t: {0}\ncpu cores\t: {1}\n\n"
 )
-SYSCTLS: dict[str, Entry] = {
-    "fs": {"file-max": "9223372036854775807\n"},
-    "net": {
-        "core": {"somaxconn": "4096\n"},
-        "ipv4": {"ip_forward": "1\n", "ip_local_port_range": "32768\t60999\n", "ip_unprivileged_port_start": "0\n"},
-    },
-    "vm": {"max_map_count": "1048576\n", "overcommit_memory": "1\n", "swappiness": "60\n"},
-}
 
 
 def generated(root: Callable[[], Entry]) -> GeneratedTree:
@@ -88,17 +82,43 @@ class ProcFiles:
 
     @cached_property
     def _fixed(self) -> dict[str, Entry]:
-        kernel = {"hostname": f"{self.task.spec.hostname}\n", "osrelease": f"{KERNEL_VERSION}\n", "ostype": "Linux\n"}
         return {
             "cpuinfo": lambda: "".join(CPU.format(core, self._cores) for core in range(self._cores)),
             "loadavg": self._load,
             "meminfo": self._memory,
             "mounts": Inode(SYMLINK, "self/mounts", 0o777),
             "self": lambda: Inode(SYMLINK, str(self.task.caller if self.task.caller > 0 else 1), 0o777),
-            "sys": {**SYSCTLS, "kernel": kernel | {"pid_max": "32768\n"}},
+            "sys": self._sysctls,
             "uptime": lambda: f"{self._uptime():.2f} {self._uptime() * self._cores * 0.9:.2f}\n",
             "version": f"Linux version {KERNEL_VERSION} (debian-kernel@lists.debian.org) {KERNEL_BUILD}\n",
         }
+
+    @cached_property
+    def parameters(self) -> Parameters:
+        """The values in /proc/sys."""
+        return Parameters(self.task, self.disk, self.kernel, self._security(self.task).sysctls)
+
+    def _sysctls(self) -> Entry:
+        fixed = {"hostname": f"{self.task.spec.hostname}\n", "osrelease": f"{KERNEL_VERSION}\n", "ostype": "Linux\n"}
+        root: dict[str, Any] = {"kernel": fixed}
+        for name, value in self.parameters.all().items():
+            *parents, file = name.split(".")
+            directory = root
+            for parent in parents:
+                below = directory.setdefault(parent, {})
+                directory = below if isinstance(below, dict) else {}
+            directory.setdefault(file, Inode(FILE, f"{value}\n"))
+            self.task.overlay.steps += 2
+        return root
+
+    def _security(self, task: Task) -> Security:
+        container = self.disk.containers.records.get(task.id)
+        return Security(apparmor=UNCONFINED) if container is None else container.config.security or DEFAULT_SECURITY
+
+    def _attributes(self, task: Task) -> Entry:
+        profile = self._security(task).apparmor or DEFAULT_PROFILE
+        current = {"current": f"{profile}\n" if profile == UNCONFINED else f"{profile} (enforce)\n"}
+        return {**current, "apparmor": current}
 
     @property
     def _cores(self) -> int:
@@ -127,6 +147,7 @@ class ProcFiles:
     def _process(self, task: Task, process: Process) -> Entry:
         env = task.spec.env if process.env is None else process.env
         return {
+            "attr": lambda: self._attributes(task),
             "cgroup": "0::/\n",
             "cmdline": lambda: "".join(f"{word}\0" for word in process.argv),
             "comm": f"{_name(process)}\n",
@@ -136,7 +157,7 @@ class ProcFiles:
             ),
             "fd": lambda: {fd: self._descriptor(task, process, fd) for fd in process.fds},
             "mounts": lambda: _mounts(task.overlay_at(process.root).spec),
-            "status": lambda: _status(task, process),
+            "status": lambda: _status(task, process, self._security(task)),
             **({"root": Inode(SYMLINK, "/", 0o777)} if task is self.task else {}),
         }
 
@@ -184,7 +205,7 @@ def _mounts(spec: Spec) -> str:
     return "".join(f"{device} {path} {kind} {'ro' if ro else 'rw'},relatime 0 0\n" for device, path, kind, ro in rows)
 
 
-def _status(task: Task, process: Process) -> str:
+def _status(task: Task, process: Process, security: Security) -> str:
     is_running = process.computing or process.pid == task.caller
     condition = "T (stopped)" if process.stopped else "R (running)" if is_running else "S (sleeping)"
     bounding = sum(1 << number for name, number in CAPABILITY_NUMBERS.items() if name in task.spec.capabilities)
@@ -205,5 +226,8 @@ def _status(task: Task, process: Process) -> str:
         "CapEff": held,
         "CapBnd": f"{bounding:016x}",
         "CapAmb": f"{0:016x}",
+        "NoNewPrivs": int(security.no_new_privileges),
+        "Seccomp": 2 if security.seccomp else 0,
+        "Seccomp_filters": 1 if security.seccomp else 0,
     }
     return "".join(f"{name}:\t{value}\n" for name, value in fields.items())

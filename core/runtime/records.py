@@ -12,6 +12,7 @@ from enum import StrEnum
 from typing import Any, ClassVar, Self
 
 from core.kernel.state import TaskState
+from core.runtime.seccomp import blocked_calls
 from core.runtime.systemd.records import Journal, Settings, UnitStates
 from core.runtime.volume_mounts import VolumeMount
 
@@ -33,6 +34,36 @@ class User:
 
 
 ROOT = User()
+
+
+@dataclass(frozen=True, slots=True)
+class Security:
+    """A container's privileges and profiles, as they were when it was created.
+
+    added     the capabilities beyond the default ones;  sysctls  those of its Pod
+    seccomp   empty for none, `RuntimeDefault`, or a profile in JSON
+    apparmor  the profile's name, or empty for the runtime's default;  unreadable, unwritable  what it denies
+    notices   say which of the settings the simulator does not enforce
+    """
+
+    added: tuple[str, ...] = ()
+    is_privileged: bool = False
+    no_new_privileges: bool = False
+    sysctls: dict[str, str] = field(default_factory=dict)
+    seccomp: str = ""
+    apparmor: str = ""
+    unreadable: tuple[str, ...] = ()
+    unwritable: tuple[str, ...] = ()
+    notices: tuple[str, ...] = ()
+
+    @classmethod
+    def from_row(cls, row: Row) -> Self:
+        """Return the value that was stored as `row`. Raises ValueError if an imported file has an invalid profile."""
+        blocked_calls(row["seccomp"])
+        return cls(**{name: _value(value) for name, value in row.items()})
+
+
+DEFAULT_SECURITY = Security()
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,6 +185,7 @@ class Config:
     oom_score_adj: int | None = None  # None in records of earlier releases
     any_port_except: tuple[int, ...] | None = None  # its stand-in accepts all ports but these; None: only `ports`
     is_batch: bool = False  # it is an init container or a Job's, so it is no server
+    security: Security | None = None  # None: DEFAULT_SECURITY
 
     @classmethod
     def from_row(cls, row: Row) -> Self:
@@ -161,6 +193,8 @@ class Config:
         words = {name: tuple(row.get(name, ())) for name in ("command", "args", "ports")}
         mounts = tuple(map(VolumeMount.from_row, row["volume_mounts"]))
         user = row["user"] and User(**{name: _value(value) for name, value in row["user"].items()})
+        if security := row.get("security"):
+            row = row | {"security": Security.from_row(security)}
         excepted = _value(row.get("any_port_except"))
         return cls(**row | words | {"volume_mounts": mounts, "user": user, "any_port_except": excepted})
 
@@ -362,6 +396,15 @@ class RemovedCpuTime:
 
 
 @dataclass(frozen=True, slots=True)
+class Sysctls:
+    """The kernel parameters that processes have set since a boot: by the ID of a sandbox, or `node` for its own."""
+
+    boot: int
+    values: dict[str, dict[str, str]]
+    key: ClassVar[str] = "sysctls"
+
+
+@dataclass(frozen=True, slots=True)
 class Portals:
     """What a kube-proxy in its historical userspace mode has in memory, and loses with its process.
 
@@ -425,6 +468,7 @@ Note = (
     | KubeletStart
     | Pressures
     | RemovedCpuTime
+    | Sysctls
     | Taken
     | Portals
     | Journal
@@ -443,5 +487,5 @@ def note_from_row(key: str, row: Row) -> Note:
     for nested in (Journal, Settings, UnitStates):
         if key == nested.key:
             return nested.from_row(row)
-    kinds = (Balancing, Rules, KubeletStart, Pressures, RemovedCpuTime, Taken, Portals)
+    kinds = (Balancing, Rules, KubeletStart, Pressures, RemovedCpuTime, Sysctls, Taken, Portals)
     return {kind.key: kind for kind in kinds}[key](**row)

@@ -11,13 +11,15 @@ from core.kernel.task import Task
 from core.runtime.accounts import accounts_of
 from core.runtime.capabilities import DEFAULT_CAPABILITIES
 from core.runtime.descriptions.variables import with_variables
-from core.runtime.devices import RUNTIME_LAYER
+from core.runtime.devices import PRIVILEGED_LAYER, RUNTIME_LAYER
 from core.runtime.images import Image, image_of
 from core.runtime.machine import counts_of
 from core.runtime.mounts import MountTable
-from core.runtime.records import ROOT, Config, Container, User
+from core.runtime.records import DEFAULT_SECURITY, ROOT, Config, Container, User
 from core.runtime.rootfs import fallback_program, layers_of
+from core.runtime.seccomp import blocked_calls
 from core.runtime.service_links import service_variables
+from core.runtime.sysctls import Parameters
 from core.runtime.volume_mounts import PROJECTIONS
 from core.runtime.volumes import Volumes
 
@@ -46,6 +48,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
     """Return the container's spec."""
     config, image = container.config, image_of(container.image, container.config.image_description)
     _, env, cwd, user, hostname = process_of(container)
+    security = config.security or DEFAULT_SECURITY
     projected = [mount.path.rstrip("/") for mount in config.volume_mounts if mount.kind in PROJECTIONS]
     return Spec(
         name=container.name,
@@ -53,7 +56,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         family=image.family,
         hostname=hostname,
         env={from_text(name): from_text(value) for name, value in env.items()},
-        layers=(*layers_of(image), RUNTIME_LAYER),
+        layers=(*layers_of(image), PRIVILEGED_LAYER if security.is_privileged else RUNTIME_LAYER),
         mounts=MountTable(container, task, volumes, kernel).mounts(layers_of(image), hostname),
         read_only=config.read_only,
         writable=("/dev", *image.volumes),
@@ -62,7 +65,13 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         uid=user.uid,
         gid=user.gid,
         groups=user.groups,
-        capabilities=frozenset(DEFAULT_CAPABILITIES).difference(user.lacks),
+        capabilities=frozenset(DEFAULT_CAPABILITIES).difference(user.lacks).union(security.added),
+        blocked_calls=blocked_calls(security.seccomp),
+        unreadable=security.unreadable,
+        unwritable=security.unwritable,
+        unprivileged_port_start=lambda: Parameters(
+            task, volumes.disks[task.pod.node], kernel, security.sysctls
+        ).unprivileged_port_start(),
         cpu_limit=config.cpu_limit,
         memory_limit=config.memory_limit,
         ports=config.ports,

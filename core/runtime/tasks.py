@@ -35,6 +35,7 @@ from core.runtime.mounts import mount_error
 from core.runtime.node_spec import INIT, is_node_task, node_spec, node_task_id
 from core.runtime.processor import available, counted, counted_rate, rates_on_node
 from core.runtime.records import Container, LogChunk, NodeProcesses
+from core.runtime.seccomp import start_error
 from core.runtime.specs import command_line, spec_of
 from core.runtime.trees import real_path
 from core.runtime.volumes import Volumes
@@ -142,10 +143,14 @@ class Tasks:
         )
         self.kernel.enter(task.pod, now)
         try:
-            if not (why := "" if program else mount_error(container, task.spec)):
+            if not (
+                why := "" if program else mount_error(container, task.spec) or start_error(task.spec.blocked_calls)
+            ):
                 words = [from_text(word) for word in argv]
                 _create_working_directory(task)
                 outside.start(self.kernel, task, words, at, stdin=config.stdin, tty=config.tty, program=program)
+                for notice in config.security.notices if config.security else ():
+                    self.kernel.warn(task, notice)
         except SystemCallError as error:
             why = exec_error(argv[0] if argv else "", error)
         if why:

@@ -53,7 +53,7 @@ POD = tuple(
         (NO_FILES, ("volumes.*.image.pullPolicy",)),
         (NO_MOUNTS, ("containers.*.volumeMounts.*.mountPropagation",)),
         (NO_MOUNTS, ("containers.*.volumeMounts.*.bindMountOptions",)),
-        (NO_HOST, ("securityContext.sysctls", "securityContext.windowsOptions", "hostUsers")),
+        (NO_HOST, ("securityContext.windowsOptions", "hostUsers")),
         (NO_HOST, ("containers.*.securityContext.windowsOptions", "containers.*.securityContext.procMount")),
         (noted("devices are not simulated"), ("resourceClaims",)),
         (noted("gang scheduling is not simulated"), ("schedulingGroup",)),

@@ -11,7 +11,7 @@ from core.kernel.state import DEVICE, FILE, LOG, OpenFile
 
 DESCRIPTOR, CONTAINER_LOG = "fd/", "log/"
 """A device named `fd/1` is the opener's own descriptor 1, as /dev/stdout is. `log/1` is that stream of the log."""
-TERMINAL = "tty"
+TERMINAL, HARDWARE = "tty", "hardware"
 
 
 class Stat(NamedTuple):
@@ -233,6 +233,8 @@ class FileCalls(DescriptorCalls):
             real, inode = files.open_for_writing(path, truncate=mode == "w", exclusive=mode == "x", mode=permissions)
         kind, name = (DEVICE, inode.data) if inode.kind == inodes.DEVICE else (FILE, real)
         self._note_generated(real)
+        if kind == DEVICE and name == HARDWARE:
+            raise SystemCallError(Errno.ENXIO, f"the device {real} is not simulated")
         if kind == DEVICE and name == TERMINAL:
             return self._install(self._terminal(), fd)
         if kind == DEVICE and name.startswith(DESCRIPTOR):

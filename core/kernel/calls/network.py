@@ -56,6 +56,8 @@ class NetworkCalls(DescriptorCalls):
                 raise SystemCallError(Errno.EINVAL)
             if address not in (ANY_ADDRESS, pod.address) and not address.startswith(LOOPBACK):
                 raise SystemCallError(Errno.EADDRNOTAVAIL)
+            if not self.has_capability("CAP_NET_BIND_SERVICE") and port < self.task.spec.unprivileged_port_start():
+                raise SystemCallError(Errno.EACCES)
             for _, other in (found for each in sockets.namespace_of(self.kernel, pod) for found in each.listeners()):
                 overlaps = address == other.address or ANY_ADDRESS in (address, other.address)
                 if (other.protocol, other.port) == (protocol, port) and overlaps:

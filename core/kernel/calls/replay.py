@@ -19,6 +19,7 @@ import orjson
 
 from core.kernel import usage
 from core.kernel.clock import SECOND
+from core.kernel.confinement import FILTERED_CALLS, KILL, SIGSYS
 from core.kernel.errors import SIGNALED, Signal, SystemCallError
 from core.kernel.limits import (
     BYTES_PER_UNIT,
@@ -106,11 +107,18 @@ class Replay:
         """In a thread, the state of the process that listens. Read it inside `once`, and change it inside `update`."""
         return self.task.processes[self.process.parent].state if self.process.is_thread else self.process.state
 
+    def has_capability(self, name: str) -> bool:
+        """Return whether a capability is effective. Only root has any, because no file grants one."""
+        return self.process.uid == 0 and name in self.spec.capabilities
+
     def once(self, action: Callable[[], T], name: str = "once") -> T:
         """Run `action` and record its result, which must be JSON. It may make calls that do not block.
 
         Use it for work that is costly, or that reads something that can change. A tuple comes back as a list.
         """
+        if name in FILTERED_CALLS and name in self.task.spec.blocked_calls and not self.process.hidden:
+            error = self.task.spec.blocked_calls[name]
+            raise Exited(SIGNALED + SIGSYS) if error == KILL else SystemCallError(error)
         if self._is_nested:
             self.work(1)
             return action()

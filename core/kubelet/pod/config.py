@@ -15,6 +15,7 @@ from core.kubelet.pod.assumed_ports import any_port_except, assumed_ports
 from core.kubelet.pod.files import mounts_of
 from core.kubelet.pod.look import Kind, Look, Slot, policy_of
 from core.kubelet.pod.refusals import Refused, check_paths, check_security, security_of
+from core.kubelet.pod.security import security_for
 from core.network.pod_files import hosts_file, resolv_conf
 from core.runtime.accounts import user_of
 from core.runtime.annotations import settings_of, settings_of_image
@@ -55,6 +56,7 @@ def config_of(look: Look, slot: Slot) -> Config:
         cwd=normpath(f"/{spec['workingDir'].lstrip('/')}") if spec.get("workingDir") else "",
         read_only=bool(context.get("readOnlyRootFilesystem")),
         user=user_of(image, context) or ROOT,
+        security=security_for(look, spec),
         stdin=spec.get("stdin", False),
         stdin_once=spec.get("stdinOnce", False),
         tty=spec.get("tty", False),

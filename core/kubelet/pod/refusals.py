@@ -1,4 +1,4 @@
-"""Why a container is not created as its spec asks: users, profiles and paths that the node cannot or may not give. Pure.
+"""Why a container is not created as its spec asks: users and paths that the node cannot or may not give. Pure.
 
 Reference: kubelet `kuberuntime/security_context.go` (verifyRunAsNonRoot), `kubelet_pods.go` (makeMounts), containerd's CRI.
 """
@@ -11,15 +11,6 @@ from core.kubelet.environment import REFERENCE, expand
 from core.runtime.images import Image
 
 CONFIG_ERROR, CREATE_ERROR = "CreateContainerConfigError", "CreateContainerError"
-SECCOMP_FOLDER = "/var/lib/kubelet/seccomp/"
-# No node has any profile of its own: nothing could have put it there.
-NO_SECCOMP = (
-    'failed to create containerd container: cannot load seccomp profile "{path}": '
-    "open {path}: no such file or directory"
-)
-NO_APPARMOR = (
-    "failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found {name}"
-)
 ROOT_IMAGE = 'container has runAsNonRoot and image will run as root (pod: "{pod}", container: {name})'
 ROOT_ASKED = 'container\'s runAsUser breaks non-root policy (pod: "{pod}", container: {name})'
 NOT_NUMERIC = (
@@ -46,14 +37,7 @@ def security_of(pod: Obj, container: Obj) -> dict[str, Any]:
 
 def check_security(pod: Obj, container: Obj, image: Image) -> None:
     """Raises Refused."""
-    context = security_of(pod, container)
-    _check_user(pod, container, image, context)
-    seccomp, apparmor = context.get("seccompProfile") or {}, context.get("appArmorProfile") or {}
-    if seccomp.get("type") == "Localhost":
-        path = SECCOMP_FOLDER + seccomp.get("localhostProfile", "")
-        raise Refused(NO_SECCOMP.format(path=path), CREATE_ERROR)
-    if apparmor.get("type") == "Localhost":
-        raise Refused(NO_APPARMOR.format(name=apparmor.get("localhostProfile", "")), CREATE_ERROR)
+    _check_user(pod, container, image, security_of(pod, container))
 
 
 def check_paths(container: Obj, variables: Mapping[str, str]) -> None:

@@ -11,6 +11,7 @@ from core.kubelet.startup.credentials import ApiServer, BadKubeconfig, api_error
 from core.kubelet.startup.options import CLIENT_CA, OptionError, Options, read_options
 from core.kubelet.startup.resources import with_resources
 from core.kubelet.startup.validation import validate
+from core.kubelet.sysctls import allowlist_error
 from core.runtime.machine import capacity
 from core.runtime.node_files import FileTree
 from core.runtime.systemd.journal import klog
@@ -90,8 +91,13 @@ def _settings(options: Options, before: Settings, node: str, files: FileTree) ->
         if name.startswith("node-role.kubernetes.io/"):
             why = f"unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [{name}]"
             raise OptionError(f"failed to validate kubelet flags: {why}")
+    unsafe_sysctls = tuple(options["allowedUnsafeSysctls"] or ())
+    if why := allowlist_error(unsafe_sysctls):
+        raise OptionError(f"failed to run Kubelet: failed to create kubelet: {why}")
     return replace(
         before,
+        unsafe_sysctls=unsafe_sysctls,
+        seccomp_default=bool(options["seccompDefault"]),
         static_pod_path=values.get("staticPodPath", ""),
         max_pods=max_pods if max_pods and str(max_pods) != capacity(node)["pods"] else None,
         cluster_dns=tuple(filter(pki.is_address, values.get("clusterDNS", ())))[:NAMESERVERS_MAX],

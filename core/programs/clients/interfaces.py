@@ -4,8 +4,10 @@ from ipaddress import IPv4Interface
 from typing import NamedTuple
 
 from core.kernel.calls import System
+from core.programs.clients.connecting import has_network_tools
 from core.programs.options import fail, parse
 
+CHANGES = ("add", "append", "change", "del", "delete", "flush", "replace", "set")
 LOOPBACK_MAC = "00:00:00:00:00:00"
 
 
@@ -26,6 +28,8 @@ def ip(system: System) -> int:
     """Show addresses, links or routes."""
     options = parse(system, "4o")
     subject, *rest = options.operands or [""]
+    if rest and rest[0] in CHANGES:
+        _require_net_admin(system, "RTNETLINK answers", 2)
     rest = rest[1:] if rest and ("show".startswith(rest[0]) or "list".startswith(rest[0])) else rest
     rest = rest[1:] if rest[:1] == ["dev"] else rest
     kind = next((name for name in ("address", "route", "link") if subject and name.startswith(subject)), "")
@@ -54,6 +58,7 @@ def ifconfig(system: System) -> int:
     """Show the interfaces. The simulator does not count their packets."""
     names = parse(system, "a").operands
     if len(names) > 1:
+        _require_net_admin(system, "SIOCSIFFLAGS" if names[1] in ("up", "down") else "SIOCSIFADDR", 1)
         system.not_simulated("changing an interface")
     for _, each in reversed(_chosen(system, names, "{}: error fetching interface information: Device not found")):
         address, is_loopback = each.address, each.name == "lo"
@@ -71,6 +76,7 @@ def route(system: System) -> int:
     """Show the routing table."""
     options = parse(system, "n")
     if options.operands:
+        _require_net_admin(system, "SIOCADDRT" if options.operands[0] == "add" else "SIOCDELRT", 1)
         system.not_simulated("changing a route")
     system.write(routing_table(system, is_numeric="n" in options))
     return 0
@@ -87,13 +93,20 @@ def routing_table(system: System, *, is_numeric: bool) -> str:
     return "Kernel IP routing table\n" + "".join("{!s:16}{!s:16}{!s:16}{:6}{}\n".format(*row) for row in rows)
 
 
+def _require_net_admin(system: System, request: str, status: int) -> None:
+    if not system.has_capability("CAP_NET_ADMIN"):
+        prefix = "" if has_network_tools(system) else f"{system.name}: "
+        system.print(f"{prefix}{request}: Operation not permitted", 2)
+        system.exit(status)
+
+
 def _interfaces(system: System) -> list[Interface]:
     own = IPv4Interface(f"{system.address}/{15 if system.task.pod.host_network else 24}")
     return [Interface("lo", IPv4Interface("127.0.0.1/8"), 65536), Interface("eth0", own, 1500)]
 
 
 def _chosen(system: System, names: list[str], missing: str) -> list[tuple[int, Interface]]:
-    if names and names[0] in ("add", "del", "delete", "set", "flush"):
+    if names and names[0] in CHANGES:
         system.not_simulated("changing an interface")
     found = [(index, each) for index, each in enumerate(_interfaces(system), 1) if not names or each.name in names]
     if not found:

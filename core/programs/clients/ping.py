@@ -31,6 +31,8 @@ def main(system: System) -> int:
     system.print(
         f"PING {host} ({address})" + (f" {size}({size + 28}) bytes of data." if is_iputils else f": {size} data bytes")
     )
+    if not (is_iputils or system.has_capability("CAP_NET_RAW") or _has_ping_sockets(system)):
+        fail(system, "permission denied (are you root?)")
     system.signal(Signal.INT, CATCH)
     for state in system.loop(sent=0, received=0, least=1e9, most=0.0, total=0.0):
         took = _echo(system, address)
@@ -50,6 +52,11 @@ def main(system: System) -> int:
             break
     system.print(f"\n--- {host} ping statistics ---\n{_summary(state, is_iputils)}")
     return int(not state["received"])
+
+
+def _has_ping_sockets(system: System) -> bool:
+    """Alpine's BusyBox needs no raw socket."""
+    return any("/etc/alpine-release" in layer.tree for layer in system.spec.layers)
 
 
 def _echo(system: System, address: str) -> float | None:

@@ -62,7 +62,7 @@ def mount(tool: Tool, system: System) -> None:
     if not options.operands:
         chosen = (each for each in system.mounts() if each.type in options.get("t", each.type).split(","))
         system.write("".join(f"{each.device} on {each.path} type {each.type} ({_options(each)})\n" for each in chosen))
-    elif "CAP_SYS_ADMIN" in system.spec.capabilities:
+    elif system.has_capability("CAP_SYS_ADMIN"):
         system.not_simulated("mounting a file system from inside a container")
     else:
         gnu = f"{options.operands[-1]}: permission denied."
@@ -74,7 +74,7 @@ def umount(tool: Tool, system: System) -> None:
     """Refuse, as for a container without CAP_SYS_ADMIN."""
     if not (paths := parse(system, "lf").operands):
         tool.usage("[-rlfda] [-t FSTYPE] FILESYSTEM|DIRECTORY", "bad usage")
-    if "CAP_SYS_ADMIN" in system.spec.capabilities:
+    if system.has_capability("CAP_SYS_ADMIN"):
         system.not_simulated("unmounting a file system from inside a container")
     gnu = f"{paths[0]}: must be superuser to unmount."
     tool.fail(f"can't unmount {paths[0]}: Operation not permitted", gnu, tool.choose(1, 32))

@@ -4,6 +4,8 @@ Start with: `systemctl.py`.
 """
 
 PROGRAMS: dict[str, str] = {
+    "node/aa-status": "apparmor:status",
+    "node/apparmor_parser": "apparmor:parser",
     "node/containerd": "daemons:containerd",
     "node/crictl": "crictl:main",
     "node/crictl-exec": "crictl_exec:in_container",

@@ -43,7 +43,7 @@ PROGRAMS: dict[str, str] = {
     "stress": "stress:main",
     "su": "users:su",
     "su-exec": "users:gosu",
-    "sysctl": "resources:sysctl",
+    "sysctl": "sysctl:main",
     "time": "supervisors:time",
     "timeout": "supervisors:timeout",
     "tini": "supervisors:tini",

@@ -50,7 +50,7 @@ def main(tool: Tool, system: System) -> None:
             tool.fail(f"invalid date '{text}'")
         seconds = parsed
     if setting:
-        if "CAP_SYS_TIME" in system.spec.capabilities:
+        if system.has_capability("CAP_SYS_TIME"):
             system.not_simulated("setting the node's clock")
         denied = "set date: Operation not permitted"
         tool.complain(f"can't {denied}", f"cannot {denied}", tool.choose(0, 1))

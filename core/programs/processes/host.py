@@ -26,7 +26,7 @@ def hostname(tool: Tool, system: System) -> None:
     long = {"short": "s", "fqdn": "f", "long": "f", "domain": "d", "ip-address": "i", "all-ip-addresses": "I"}
     options, name = parse(system, tool.choose("sfdi", "sfdiI"), long), system.spec.hostname
     if options.operands:
-        if "CAP_SYS_ADMIN" in system.spec.capabilities:
+        if system.has_capability("CAP_SYS_ADMIN"):
             system.not_simulated("changing the hostname")
         tool.fail("sethostname: Operation not permitted", "you must be root to change the host name")
     wanted = options.given[-1][0] if options.given else "d" if system.name == "dnsdomainname" else ""

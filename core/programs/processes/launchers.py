@@ -57,7 +57,7 @@ def nice(tool: Tool, system: System) -> None:
         return
     text = options.get("n", "10")
     adjustment = tool.integer(text, f"invalid adjustment '{text}'", least=-(1 << 31), status=OWN_FAILURE)
-    if adjustment < 0 and "CAP_SYS_NICE" not in system.spec.capabilities:
+    if adjustment < 0 and not system.has_capability("CAP_SYS_NICE"):
         tool.complain(f"setpriority({adjustment}): Permission denied", "cannot set niceness: Permission denied")
         if tool.is_busybox:
             return

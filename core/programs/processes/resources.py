@@ -1,18 +1,15 @@
-"""free, uptime, nproc and sysctl: show what /proc says. As on Linux, that describes the node and not the container."""
+"""free, uptime and nproc: show what /proc says. As on Linux, that describes the node and not the container."""
 
 import re
 from typing import NamedTuple
 
 from core.kernel.calls import System
 from core.kernel.errors import SystemCallError
-from core.kernel.inodes import FILE
-from core.programs.files.walk import walk
 from core.programs.options import parse
 from core.programs.sizes import human_size
 from core.programs.times import format_time
 from core.programs.tool import Tool, program
 
-SETTINGS = "/proc/sys"
 SHIFTS = {"b": 0, "k": 10, "m": 20, "g": 30}
 
 
@@ -91,32 +88,6 @@ def nproc(system: System) -> None:
     """Print the number of processors. A CPU limit does not change it."""
     parse(system, "", {"all": "all"})
     system.print(str(processors(system)))
-
-
-@program
-def sysctl(tool: Tool, system: System) -> None:
-    """Print kernel parameters. /proc/sys is read-only unless the container is privileged."""
-    options = parse(system, "anwqe", {"all": "a", "values": "n", "write": "w"})
-    if not options.operands and "a" not in options:
-        tool.usage("[-enq] { -a | -p [FILE]... | [-w] [KEY[=VALUE]]... }", "no variables specified")
-    for word in tool.each(options.operands or [""]):
-        key, is_setting, value = word.partition("=")
-        root = f"{SETTINGS}/{key.replace('.', '/')}".rstrip("/")
-        if is_setting and "CAP_SYS_ADMIN" in system.spec.capabilities:
-            system.warn(f"sysctl {key} has no effect on the simulated node")
-            system.write(f"{key} = {value}\n" * ("q" not in options))
-        elif not system.kind_of(root):
-            if "e" not in options:
-                tool.complain(f"error: '{key}' is an unknown key", f"cannot stat {root}: No such file or directory")
-        elif is_setting:
-            tool.complain(
-                f"error setting key '{key}': Read-only file system", f'setting key "{key}": Read-only file system'
-            )
-        else:
-            for entry in walk(tool, root):
-                if entry.stat.kind == FILE:
-                    name = entry.path[len(SETTINGS) + 1 :].replace("/", ".")
-                    system.write(f"{name} = " * ("n" not in options) + system.read_file(entry.path))
 
 
 def _read(system: System, name: str) -> str:

@@ -31,6 +31,7 @@ class Settings:
     socket      on which containerd listens;  has_cri  whether it serves the CRI there
     reserved    for the system and the kubelet, in millicores and bytes;  limits_pods  whether Pods cannot use it
     eviction_hard, eviction_soft   a quantity or a percentage, by signal; None: the defaults
+    runtimes    the `runtime_type` of each handler in containerd's file but `runc`, which always exists
     image_gc    the low and the high threshold, in percent;  notices  about settings that are not simulated
     """
 
@@ -56,6 +57,9 @@ class Settings:
     pressure_transition: float = 300.0
     image_gc: tuple[int, int] = (80, 85)
     notices: tuple[str, ...] = ()
+    unsafe_sysctls: tuple[str, ...] = ()
+    seccomp_default: bool = False
+    runtimes: dict[str, str] = field(default_factory=dict)
     key: ClassVar[str] = "settings"
 
     @property

@@ -11,6 +11,7 @@ from core.kubelet.pod.plan import plan
 from core.runtime.cri import Runtime
 from core.runtime.disk import Disk
 from core.runtime.records import Config, Container, Said, Sandbox
+from core.runtime.volumes import Content
 from tests.kubelet.pods import make_pod
 
 NOW = 1000.0
@@ -63,8 +64,9 @@ def look(
         disk.sandboxes.put(replace(sandbox, said={**sandbox.said, **(said or {})}))
     for each in containers:
         disk.containers.put(each)
+    node = {"node/worker-1": Content("node/worker-1", "worker-1", {})}
     there = objects or {}
-    return look_at(of or pod(), disk, now, lambda kind, name: there.get((kind, name)), tuple, said)
+    return look_at(of or pod(), disk, now, lambda kind, name: there.get((kind, name)), tuple, said, node.get)
 
 
 def told(actions: list[Action]) -> list[str]:

@@ -7,18 +7,42 @@ from collections.abc import Iterator
 
 from core.kubelet.pod.actions import Action, CreateSandbox, Tell, Wait
 from core.kubelet.pod.look import Look
+from core.kubelet.pod.rules.start import CONFIG_RETRY
+from core.kubelet.pod.security import runtime_handler
+from core.kubelet.sysctls import value_error
 from core.language import noted
+from core.runtime.tasks import CANNOT_START
 
+RPC_ERROR = "rpc error: code = Unknown desc = "
+FAILED = "FailedCreatePodSandBox"
 CHANGED = "Pod sandbox changed, it will be killed and re-created."
 
 
 def prepare(look: Look) -> Iterator[Action]:
     """Nothing when containers can be made."""
     sandbox = look.sandbox
-    if sandbox is None:
+    if (sandbox is None or sandbox.stopped_at is not None) and (error := _creation_error(look)):
+        yield _report(look, f"Failed to create pod sandbox: {error}")
+    elif sandbox is None:
         yield CreateSandbox(noted("the Pod needs a sandbox to hold its namespaces and IP address"))
     elif sandbox.stopped_at is not None:
         yield Tell("Normal", "SandboxChanged", CHANGED)
         yield CreateSandbox(noted("the previous sandbox did not survive the node's reboot"))
     elif look.now < sandbox.ready_at:
         yield Wait(sandbox.ready_at, noted("the sandbox network is being set up"))
+
+
+def _creation_error(look: Look) -> str:
+    if (handler := runtime_handler(look)) is None:
+        return f'runtimeclass.node.k8s.io "{look.pod["spec"]["runtimeClassName"]}" not found'
+    if handler != "runc" and handler not in look.settings.runtimes:
+        return f'{RPC_ERROR}failed to get sandbox runtime: no runtime for "{handler}" is configured'
+    why = value_error(look.pod)
+    return RPC_ERROR + CANNOT_START.format(why=why) if why else ""
+
+
+def _report(look: Look, message: str) -> Action:
+    reported = look.said.get(FAILED)
+    if reported is None or look.now >= reported.at + CONFIG_RETRY:
+        return Tell("Warning", FAILED, message, topic=FAILED, at=look.now)
+    return Wait(reported.at + CONFIG_RETRY, message)
