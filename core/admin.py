@@ -41,6 +41,7 @@ from core.models import (
     Failure,
     Fault,
     Image,
+    ImageRecord,
     JournalEntry,
     KernelTable,
     LabRun,
@@ -391,6 +392,14 @@ class VolumeContents(LookOnly):
     list_display = ("key", "cluster", "node")
     list_filter = ("cluster",)
     search_fields = ("key", "node")
+
+
+@admin.register(ImageRecord)
+class ImageRecords(LookOnly):
+    written_by = "docker and podman in the terminal"
+    list_display = ("name", "kind", "cluster")
+    list_filter = ("cluster", "kind")
+    search_fields = ("name",)
 
 
 @admin.register(Failure)

@@ -76,7 +76,7 @@ def inspect(
     uid, spec = runtime_uid(pod), pod["spec"]
     container = next((each for group in GROUPS for each in spec.get(group) or () if each["name"] == name), None)
     attempts = [each for each in disk.containers.of_pod(str(key_of(pod))) if (each.pod_uid, each.name) == (uid, name)]
-    stored = disk.images.get(attempts[-1].image) if attempts else None
+    stored = disk.images.get(attempts[-1].image_id) or disk.images.get(attempts[-1].image) if attempts else None
     if container is None or stored is None:
         return None
     made, qos = attempts[-1], qos_class(spec)

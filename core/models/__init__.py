@@ -9,6 +9,7 @@
 - `SavedCheckpoint`, `Programme` and `Prediction` are checkpoints, chaos experiments and predictions.
 - `Home` and `HomeFile` are a learner's files in the terminal. `StoredKit` holds the files of a course.
 - `WebhookCall` and `AuditBatch` carry a call of an admission webhook and audit events to the worker that runs the nodes.
+- `ImageRecord` holds the images that a learner builds.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -51,6 +52,7 @@ from core.models.faults import (
 )
 from core.models.fields import adapt_text
 from core.models.homes import Home, HomeFile, StudentHome
+from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
 from core.models.kits import StoredKit
 from core.models.labs import ExperimentRun, LabRun, Showing
@@ -100,6 +102,7 @@ __all__ = [
     "Home",
     "HomeFile",
     "Image",
+    "ImageRecord",
     "JournalEntry",
     "KernelTable",
     "LabRun",

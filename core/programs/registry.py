@@ -23,6 +23,7 @@ from core.programs import (
     shell,
     text,
 )
+from core.programs.languages import is_language_tool, suggest_description
 
 PROGRAMS: dict[str, str] = {
     name: f"{package.__name__}.{target}"
@@ -52,6 +53,8 @@ def find_program(name: str) -> Program:
 
 def not_simulated(system: System) -> int:
     """Refuse to run."""
+    if is_language_tool(system.name):
+        suggest_description(system)
     system.not_simulated(f"the program {system.name}")
 
 

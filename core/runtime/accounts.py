@@ -9,6 +9,7 @@ from functools import lru_cache
 from typing import Any
 
 from core.programs.accounts import GROUP, PASSWD, Accounts, parse_accounts
+from core.runtime.built.images import base_of
 from core.runtime.capabilities import DEFAULT_CAPABILITIES, kept
 from core.runtime.images import Image
 from core.runtime.records import User
@@ -18,7 +19,8 @@ from core.runtime.rootfs import file_of
 @lru_cache(maxsize=256)
 def accounts_of(image: Image) -> Accounts:
     """Return the users and groups in an image's /etc/passwd and /etc/group."""
-    return parse_accounts(file_of(image, PASSWD), file_of(image, GROUP))
+    base, changed = (base_of(image.manifest), image.manifest.accounts) if image.manifest else (image, {})
+    return parse_accounts(*(changed.get(path, file_of(base, path)) for path in (PASSWD, GROUP)))
 
 
 def user_of(image: Image, context: Mapping[str, Any]) -> User | None:

@@ -12,9 +12,10 @@ from math import inf
 
 from core.kernel.inodes import Tree
 from core.language import noted, noted_n
+from core.runtime.built.images import container_image
 from core.runtime.cpu_totals import keep_cpu_time
 from core.runtime.disk import Disk
-from core.runtime.images import full_name, pull, resolve
+from core.runtime.images import Image
 from core.runtime.latencies import PROFILES
 from core.runtime.processor import counted
 from core.runtime.records import Config, Container, Sandbox, State, StoredImage, StoredLayer
@@ -94,7 +95,7 @@ class Runtime:
         self, sandbox: Sandbox, name: str, config: Config, now: float, *, attempt: int = 0, backoff: float = 0.0
     ) -> Container:
         """A snapshot on top of the image's layers and a bundle with its `config.json`; nothing runs yet."""
-        image = resolve(full_name(config.image))
+        image = container_image(config)
         container = Container(
             id=_id(sandbox.pod_uid, name, attempt, now),
             sandbox_id=sandbox.id,
@@ -136,7 +137,7 @@ class Runtime:
         kills_at = min(now + max(grace, 0.0), container.kills_at or inf)
         container = self.disk.containers.put(replace(container, kills_at=kills_at))
         if container.state(now) is State.RUNNING and kills_at > now:
-            signal = signal or resolve(container.image).stop_signal
+            signal = signal or container_image(container.config).stop_signal
             self.tasks.stop(container, now, signal, now + self.latencies.stop, kills_at)
         else:
             self.kill_container(container, now)
@@ -184,10 +185,15 @@ class Runtime:
 
         Only layers that no image on the node has are fetched, one after the other.
         """
-        wanted = pull(image, description, logins)
-        known = self.disk.images.get(wanted.name)
-        if known is not None:
-            return known
+        return self.store_image(self.disk.registry.pull(image, description, logins), now)
+
+    def store_image(self, wanted: Image, now: float) -> StoredImage:
+        """Add an image to the node. One that had its tag stays there under its digest."""
+        manifest = wanted.manifest.text if wanted.manifest else ""
+        if (known := self.disk.images.get(wanted.name)) is not None:
+            if known.manifest == manifest:
+                return known
+            self.disk.images.put(replace(known, name=known.id))
         present = {layer.digest: layer for stored in self.disk.images for layer in stored.layers}
         done, layers = now + self.latencies.resolve, []
         for layer in wanted.layers:
@@ -203,7 +209,9 @@ class Runtime:
             noted_n("{count} layer, {size} bytes", "{count} layers, {size} bytes", len(layers), size=wanted.size),
             done - now,
         )
-        return self.disk.images.put(StoredImage(wanted.name, wanted.id, wanted.size, now, done, tuple(layers)))
+        return self.disk.images.put(
+            StoredImage(wanted.name, wanted.id, wanted.size, now, done, tuple(layers), manifest)
+        )
 
     def remove_image(self, image: StoredImage) -> None:
         """Delete it; layers that other images have stay."""

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any, Generic, Protocol, TypeVar
 
 from core.kube.wellknown import NODE_RESOLV_CONF
+from core.runtime.built.registry import EMPTY_REGISTRY, Registry
 from core.runtime.records import (
     Balancing,
     Container,
@@ -150,6 +151,7 @@ class Disk:
     changed   what was put or deleted since it was saved last
     read_log_chunks   returns a container's saved chunks by key; logs are not kept in memory
     read_component_log   returns the lines that a control plane container's work has logged since a time, with their times
+    registry  has the cluster's built images, and the files of their layers
     """
 
     node: str
@@ -160,6 +162,7 @@ class Disk:
     changed: Changes = field(default_factory=dict)
     read_log_chunks: Callable[[str], dict[str, LogChunk]] = lambda container_id: {}
     read_component_log: Callable[[Container, float], list[tuple[float, str]]] = lambda container, since: []
+    registry: Registry = EMPTY_REGISTRY
     sandboxes: PodShelf[Sandbox] = field(init=False)
     containers: PodShelf[Container] = field(init=False)
     images: Shelf[StoredImage] = field(init=False)

@@ -2,7 +2,7 @@
 
 The catalog (`catalogue.toml`) holds the well-known images, and the names of all others that Docker Hub calls official, so a
 typo in a short name fails. Other images are described (`descriptions/`), or contain a stand-in (`unknown_images.py`).
-Simplified: there is one platform (linux/amd64), a tag never moves, and a pinned digest is not checked.
+Simplified: there is one platform (linux/amd64), the tags of these images never move, and a pinned digest is not checked.
 """
 
 import hashlib
@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 from core.kernel.errors import Signal
 from core.kernel.processes import DEFAULT_PATH
 from core.kube.remembering import remembered
+from core.runtime.built.manifest import SCRATCH, Manifest
 from core.runtime.descriptions.configmaps import LAB, SOURCES, Find, description_in, nothing_found
 from core.runtime.descriptions.library import shipped_descriptions
 from core.runtime.descriptions.parser import KEY, configmap_name, entry_of
@@ -80,6 +81,7 @@ class Image:
     program        the file name of its own server
     volumes        paths that stay writable on a read-only root file system
     application    its table in the catalog, which its programs read
+    manifest       only a built image has one (`built/`)
     """
 
     name: str
@@ -98,6 +100,7 @@ class Image:
     volumes: tuple[str, ...]
     program: str
     application: Entry
+    manifest: Manifest | None = None
 
     @property
     def id(self) -> str:
@@ -131,6 +134,12 @@ def resolve(reference: str) -> Image:
     parsed = _parse(reference)
     entry = _entry(_repository(parsed))
     return _build(parsed, _for_tag(entry, parsed.tag) if entry else assumed_entry(parsed), known=entry is not None)
+
+
+@cache
+def empty_image() -> Image:
+    """Return the image that `FROM scratch` starts with."""
+    return _build(_parse(SCRATCH), {"base": SCRATCH, "size": 0, "layers": 0, "has": [], "ports": []}, known=True)
 
 
 def find_description(reference: str, find: Find, find_shared: Find = nothing_found) -> str:

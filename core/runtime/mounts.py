@@ -15,6 +15,7 @@ from core.kernel.inodes import DIRECTORY, FILE, Inode, Layer, Tree
 from core.kernel.scheduler import Kernel
 from core.kernel.spec import Mount, Spec
 from core.kernel.task import Task
+from core.runtime.built.layers import BuiltLayer
 from core.runtime.devices import RUNTIME_LAYER
 from core.runtime.machine import counts_of
 from core.runtime.node_spec import node_spec
@@ -187,10 +188,17 @@ class MountTable:
         self.volumes.will_change(content)
 
 
-@lru_cache(maxsize=1024)
 def mount_point(layers: tuple[Layer, ...], path: str) -> str:
     """Return where a mount lands. Like runc, follow the image's symbolic links."""
+    is_built = isinstance(layers[-1], BuiltLayer)  # the cache would keep its files in memory
+    return (_mount_point if is_built else _cached_mount_point)(layers, path)
+
+
+def _mount_point(layers: tuple[Layer, ...], path: str) -> str:
     return real_path(partial(_in_image, layers), from_text(path)) or from_text(path)
+
+
+_cached_mount_point = lru_cache(maxsize=1024)(_mount_point)
 
 
 def mount_error(container: Container, spec: Spec) -> str:

@@ -186,6 +186,7 @@ class Config:
     any_port_except: tuple[int, ...] | None = None  # its stand-in accepts all ports but these; None: only `ports`
     is_batch: bool = False  # it is an init container or a Job's, so it is no server
     security: Security | None = None  # None: DEFAULT_SECURITY
+    image_manifest: str = ""  # of a built image, as the node had it when the container was created
 
     @classmethod
     def from_row(cls, row: Row) -> Self:
@@ -333,6 +334,7 @@ class StoredImage:
     started_at: float
     done_at: float
     layers: tuple[StoredLayer, ...]
+    manifest: str = ""  # of a built image
 
     @property
     def key(self) -> str:

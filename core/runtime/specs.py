@@ -9,10 +9,12 @@ from core.kernel.scheduler import Kernel
 from core.kernel.spec import Spec
 from core.kernel.task import Task
 from core.runtime.accounts import accounts_of
+from core.runtime.built.images import container_image
+from core.runtime.built.layers import stacked_layers
 from core.runtime.capabilities import DEFAULT_CAPABILITIES
 from core.runtime.descriptions.variables import with_variables
 from core.runtime.devices import PRIVILEGED_LAYER, RUNTIME_LAYER
-from core.runtime.images import Image, image_of
+from core.runtime.images import Image
 from core.runtime.machine import counts_of
 from core.runtime.mounts import MountTable
 from core.runtime.records import DEFAULT_SECURITY, ROOT, Config, Container, User
@@ -36,7 +38,7 @@ class Process(NamedTuple):
 
 def process_of(container: Container) -> Process:
     """Return what the container's stored configuration and its image make of its process."""
-    config, image = container.config, image_of(container.image, container.config.image_description)
+    config, image = container.config, container_image(container.config)
     user, hostname = config.user or ROOT, config.hostname or container.pod.partition("/")[2]
     env = {"PATH": DEFAULT_PATH, "HOSTNAME": hostname, **dict(image.env)}
     env |= {**service_variables(config.services), **config.env}
@@ -46,18 +48,21 @@ def process_of(container: Container) -> Process:
 
 def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) -> Spec:
     """Return the container's spec."""
-    config, image = container.config, image_of(container.image, container.config.image_description)
+    config, image = container.config, container_image(container.config)
     _, env, cwd, user, hostname = process_of(container)
     security = config.security or DEFAULT_SECURITY
     projected = [mount.path.rstrip("/") for mount in config.volume_mounts if mount.kind in PROJECTIONS]
+    layers = (
+        stacked_layers(image.manifest, volumes.disks[task.pod.node].registry) if image.manifest else layers_of(image)
+    )
     return Spec(
         name=container.name,
         image=image.name,
         family=image.family,
         hostname=hostname,
         env={from_text(name): from_text(value) for name, value in env.items()},
-        layers=(*layers_of(image), PRIVILEGED_LAYER if security.is_privileged else RUNTIME_LAYER),
-        mounts=MountTable(container, task, volumes, kernel).mounts(layers_of(image), hostname),
+        layers=(*layers, PRIVILEGED_LAYER if security.is_privileged else RUNTIME_LAYER),
+        mounts=MountTable(container, task, volumes, kernel).mounts(layers, hostname),
         read_only=config.read_only,
         writable=("/dev", *image.volumes),
         capacity=counts_of(task.pod.node)["ephemeral-storage"],

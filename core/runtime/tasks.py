@@ -28,8 +28,8 @@ from core.programs.kubelet import ANNOTATIONS, LINGER, STOPPER
 from core.programs.kubelet.runc import exec_error
 from core.programs.registry import find_program
 from core.programs.servers.lifecycle import RUNNING, has_assumed_memory, memory_of
+from core.runtime.built.images import container_image
 from core.runtime.disk import Disk
-from core.runtime.images import image_of
 from core.runtime.machine import SYSTEM_MILLIS, counts_of
 from core.runtime.mounts import mount_error
 from core.runtime.node_spec import INIT, is_node_task, node_spec, node_task_id
@@ -139,7 +139,7 @@ class Tasks:
         )
         task, argv = (
             self._task(disk, container, state),
-            command_line(image_of(container.image, config.image_description), config),
+            command_line(container_image(config), config),
         )
         self.kernel.enter(task.pod, now)
         try:
@@ -147,7 +147,7 @@ class Tasks:
                 why := "" if program else mount_error(container, task.spec) or start_error(task.spec.blocked_calls)
             ):
                 words = [from_text(word) for word in argv]
-                _create_working_directory(task)
+                create_working_directory(task)
                 outside.start(self.kernel, task, words, at, stdin=config.stdin, tty=config.tty, program=program)
                 for notice in config.security.notices if config.security else ():
                     self.kernel.warn(task, notice)
@@ -345,7 +345,7 @@ def _share_cpu(disk: Disk, now: float) -> None:
             disk.containers.put(replace(container, cpu_time=replace(counted(container, now), rate=rate)))
 
 
-def _create_working_directory(task: Task) -> None:
+def create_working_directory(task: Task) -> None:
     """runc creates it if it is missing."""
     names = (real_path(task.overlay.get, task.spec.cwd) or "").split("/") if task.spec.cwd != "/" else []
     for path in ("/".join(names[:end]) for end in range(2, len(names) + 1)):

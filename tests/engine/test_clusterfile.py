@@ -144,8 +144,9 @@ def test_files_of_this_version_can_still_be_opened(request, rewrite):
         examine(read(file)[1])
 
 
-def test_files_of_version_1_can_still_be_opened():
-    with Path(__file__).with_name("version-1.cvz").open("rb") as file:
+@pytest.mark.parametrize("version", range(1, VERSION))
+def test_files_of_earlier_versions_can_still_be_opened(version):
+    with Path(__file__).with_name(f"version-{version}.cvz").open("rb") as file:
         examine(upgrade_nodes(read(file)[1]))
 
 

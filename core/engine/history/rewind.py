@@ -23,6 +23,7 @@ from core.models import (
     Component,
     EtcdMember,
     Fault,
+    ImageRecord,
     JournalEntry,
     Revision,
     SavedCheckpoint,
@@ -56,11 +57,19 @@ def rewound(cluster: Cluster, time: float) -> Rewound:
         ClusterObject: table_of(objects_of(changes)),
         JournalEntry: table_of(happened),
         **{model: disks.get(model, NOTHING) for model in ON_DISKS},
+        ImageRecord: images_of(present.parts[ImageRecord], disks.get(ImageRecord, NOTHING)),
         EtcdMember: table_of(map(row_of_member, members)),
         Component: table_of(map(row_of, rows_then(Component, cluster, then))),
         Fault: table_of(faults_of(present.parts[Fault], time)),
     }
     return Rewound(Checkpoint(time, own_then(present.cluster, cluster, then), parts), kept.time if kept else None)
+
+
+def images_of(present: Table, earlier: Table) -> Table:
+    """Return today's built images, which have no history, with the layers that the earlier disks may need."""
+    layers = (row for row in earlier if row["kind"] == ImageRecord.Kind.LAYER)
+    contents = {(row["kind"], row["name"]): row["content"] for row in (*layers, *present)}
+    return Table(("kind", "name", "content"), tuple((*key, content) for key, content in contents.items()))
 
 
 def node_files_of(present: Checkpoint) -> dict[type[Model], Table]:

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from core import models
 from core.engine.host_calls.call import Call
+from core.engine.nodes.image_store import ImageStore, Kind
 from core.kernel import outside
 from core.kernel.errors import HostCallError, SystemCallError
 from core.kernel.interfaces import Wait
@@ -12,8 +13,10 @@ from core.kernel.version import CONTAINERD_VERSION
 from core.kube.podlogs import LogCursor, LogOptions
 from core.programs.kubelet.runc import exec_error
 from core.runtime import logs
+from core.runtime.built.images import built_image
 from core.runtime.cri import UNKNOWN, UNKNOWN_CODE, Runtime
 from core.runtime.images import PullError, full_name
+from core.runtime.latencies import PROFILES
 from core.runtime.mounts import source_path
 from core.runtime.oci import host_pid, process_fields
 from core.runtime.records import Container, Sandbox, State
@@ -128,6 +131,16 @@ def pull(call: Call, image: str) -> Json | Wait:
     except PullError as error:
         raise HostCallError(f"pulling image: {error.message}") from None
     return _digest(stored.id) if stored.done_at <= call.now else Wait(stored.done_at - call.now)
+
+
+def load(call: Call, image: str) -> None:
+    """Add one of the workstation's images to the node at once."""
+    store = ImageStore(call.engine.cluster.pk)
+    if not (manifest := store.get(image, Kind.LOCAL, Kind.PULLED)):
+        raise HostCallError(f"the workstation has no image {image}")
+    runtime = _runtime(call)
+    runtime.latencies = PROFILES["instant"]
+    runtime.store_image(built_image(image, manifest), call.now)
 
 
 def remove_image(call: Call, image: str) -> list[str]:

@@ -15,6 +15,7 @@ FOR_ROOT: dict[str, str] = {
     "cri/exec": "containers:execute",
     "cri/inspect": "containers:inspect",
     "cri/list": "containers:list_all",
+    "cri/load": "containers:load",
     "cri/log": "containers:read_log",
     "cri/pull": "containers:pull",
     "cri/remove": "containers:remove",

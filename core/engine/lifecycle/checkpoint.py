@@ -22,6 +22,7 @@ from core.models import (
     Failure,
     Fault,
     Image,
+    ImageRecord,
     JournalEntry,
     KernelTable,
     LogChunk,
@@ -38,7 +39,7 @@ from core.models.turns import turn
 
 PARTS: tuple[type[Model], ...] = (
     *(Revision, ClusterObject, JournalEntry, Container, Sandbox, Image, KernelTable, VolumeContent, LogChunk),
-    *(EtcdMember, Component, Fault, Programme, Prediction),
+    *(ImageRecord, EtcdMember, Component, Fault, Programme, Prediction),
 )
 """The models whose rows a cluster consists of, the big ones first. The others that belong to it say who may come in, and who
 of our own machine drives it: of these a copy gets its own."""

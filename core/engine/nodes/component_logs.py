@@ -38,7 +38,7 @@ from core.kube.resources import LEASES, REGISTRY
 from core.kube.times import is_timestamp, parse_timestamp
 from core.models import Cluster, Revision, State
 from core.programs.control_plane.formats import ERROR, INFO, WARNING, klog, structured, zap
-from core.runtime.images import image_of
+from core.runtime.built.images import container_image
 from core.runtime.records import Container
 
 LINES_MAX = 400  # from each source
@@ -107,7 +107,7 @@ def component_lines(cluster_id: int, node: str, container: Container, since: flo
     """Return the lines of a container from the time `since` on, as byte strings. Other containers have none."""
     if not container.config.host_network or container.started_at is None:
         return []
-    kind = KINDS.get(image_of(container.image, container.config.image_description).program)
+    kind = KINDS.get(container_image(container.config).program)
     if kind is None or not (kind == KUBE_PROXY or is_control_plane(node)):
         return []
     if not (cluster := Cluster.read(cluster_id)).is_kubeadm:

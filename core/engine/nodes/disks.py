@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from django.db import connection
 
 from core.engine.nodes.component_logs import component_lines
+from core.engine.nodes.image_store import ImageStore
 from core.models import Container, Image, KernelTable, LogChunk, Sandbox
 from core.models.fields import dump_json, load_json
 from core.runtime import Disk, records
@@ -125,7 +126,7 @@ def load_container(cluster_id: int, node: str, container_id: str) -> Disk:
 
 def _empty_disk(cluster_id: int, node: str) -> Disk:
     chunks, lines = partial(_load_log_chunks, cluster_id, node), partial(component_lines, cluster_id, node)
-    return Disk(node, read_log_chunks=chunks, read_component_log=lines)
+    return Disk(node, read_log_chunks=chunks, read_component_log=lines, registry=ImageStore(cluster_id))
 
 
 def _load_log_chunks(cluster_id: int, node: str, container_id: str) -> dict[str, records.LogChunk]:

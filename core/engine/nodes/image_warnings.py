@@ -5,6 +5,7 @@ from contextlib import suppress
 
 from core.kube.objects import Obj
 from core.kube.pods import TEMPLATES, containers_of
+from core.runtime.built.registry import EMPTY_REGISTRY, Registry
 from core.runtime.descriptions.configmaps import SHARED_NAMESPACE, Find, refuses_unknown_images
 from core.runtime.descriptions.parser import KEY, PREFIX, parse
 from core.runtime.images import PullError, find_description, pull, resolve
@@ -19,7 +20,13 @@ INVALID = "cluster-viz: {key} is invalid, so containers of this image will not s
 WARNINGS_MAX = 8
 
 
-def image_warnings(resource: str, new: Obj, old: Obj | None, find: Callable[[str, str, str], Obj | None]) -> list[str]:
+def image_warnings(
+    resource: str,
+    new: Obj,
+    old: Obj | None,
+    find: Callable[[str, str, str], Obj | None],
+    registry: Registry = EMPTY_REGISTRY,
+) -> list[str]:
     """Return the warnings for what a valid object has that `old` lacks."""
     if resource == "configmaps":
         return _description_warnings(new)
@@ -30,7 +37,7 @@ def image_warnings(resource: str, new: Obj, old: Obj | None, find: Callable[[str
         return lambda resource, name: find(resource, namespace, name)
 
     own, shared = within(new["metadata"].get("namespace", "")), within(SHARED_NAMESPACE)
-    return [warning for image in added if (warning := _warning(image, own, shared))]
+    return [warning for image in added if (warning := _warning(image, own, shared)) and not registry.is_own(image)]
 
 
 def _images(resource: str, obj: Obj) -> list[str]:

@@ -12,6 +12,7 @@ from core.apiserver.availability import serving_settings
 from core.apiserver.store.kubelets import Find
 from core.engine.nodes.account_files import stored_object
 from core.engine.nodes.disks import load_container, load_disk
+from core.engine.nodes.image_store import ImageStore
 from core.engine.nodes.image_warnings import image_warnings
 from core.engine.nodes.volume_contents import volumes_beside
 from core.kube.addons import METRICS_SERVER
@@ -37,11 +38,15 @@ NO_HOST, REFUSED, TIMEOUT = "connect: no route to host", "connect: connection re
 class Kubelets:
     """`now`: the virtual time of a cluster."""
 
-    image_warnings = staticmethod(image_warnings)
-
     def __init__(self, cluster_id: int, now: Callable[[Cluster], float]) -> None:
         self.cluster_id = cluster_id
         self.now = now
+
+    def image_warnings(
+        self, resource: str, new: Obj, old: Obj | None, find: Callable[[str, str, str], Obj | None]
+    ) -> list[str]:
+        """Return the warnings about the images that an object adds."""
+        return image_warnings(resource, new, old, find, ImageStore(self.cluster_id))
 
     def container_logs(self, pod: Obj, container: str, options: LogOptions) -> LogPiece:
         """What a container of a bound pod printed. Raises ApiError: the kubelet's refusal, or that it is not reached."""

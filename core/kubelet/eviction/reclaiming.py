@@ -23,7 +23,7 @@ def remove_dead_containers(runtime: Runtime, living: Collection[str], now: float
 
 def remove_unused_images(runtime: Runtime, now: float, least: int = 0) -> None:
     """At least so many bytes of them, or all for 0."""
-    used = {container.image for container in runtime.disk.containers}
+    used = {name for container in runtime.disk.containers for name in (container.image, container.image_id)}
     freed = 0
     for image in sorted(runtime.disk.images, key=lambda image: image.done_at):
         if image.name not in used and image.done_at + AGE_LEAST <= now and not (least and freed >= least):

@@ -9,7 +9,7 @@ from core.kube.pods import FINISHED
 from core.kube.unknown_images import STAND_IN, UNKNOWN_IMAGE, message_for
 from core.kubelet.pod.look import Kind, Slot
 from core.kubelet.pod.standing import ContainerFacts, inits_of, mains_of
-from core.runtime.images import resolve
+from core.runtime.built.images import container_image
 
 SUCCEEDED, FAILED = FINISHED
 COMPLETED = ("PodCompleted", "")
@@ -89,4 +89,4 @@ def conditions_of(
 def _has_unknown_image(slot: Slot) -> bool:
     """A debug container does not make its Pod a stand-in."""
     record = None if slot.kind is Kind.EPHEMERAL else slot.record
-    return record is not None and not record.config.image_description and not resolve(record.image).known
+    return record is not None and not container_image(record.config).known

@@ -14,13 +14,14 @@ from core.kubelet.node import internal_ip
 from core.kubelet.pod.assumed_ports import any_port_except, assumed_ports
 from core.kubelet.pod.files import mounts_of
 from core.kubelet.pod.look import Kind, Look, Slot, policy_of
-from core.kubelet.pod.refusals import Refused, check_paths, check_security, security_of
+from core.kubelet.pod.refusals import Refused, check_built_image, check_paths, check_security, security_of
 from core.kubelet.pod.security import security_for
 from core.network.pod_files import hosts_file, resolv_conf
 from core.runtime.accounts import user_of
 from core.runtime.annotations import settings_of, settings_of_image
+from core.runtime.built.images import container_image, effective_manifest, find_image
 from core.runtime.cgroups import limits_of
-from core.runtime.images import Image, PullError, find_description, image_of
+from core.runtime.images import Image, PullError, find_description, full_name
 from core.runtime.machine import counts_of
 from core.runtime.records import ROOT, TERMINATION_LOG, Config
 from core.runtime.service_links import links_of
@@ -32,10 +33,15 @@ def config_of(look: Look, slot: Slot) -> Config:
     """The container as it is asked for now. Raises Refused; the image must be one that exists."""
     pod, spec = look.pod, slot.spec
     try:
-        image = image_of(spec["image"], description := find_description(spec["image"], look.find, look.find_shared))
+        description = find_description(spec["image"], look.find, look.find_shared)
+        stored = look.images.get(full_name(spec["image"]))
+        manifest = effective_manifest(stored.manifest if stored else "", description)
+        image = find_image(spec["image"], description, manifest)
     except PullError as error:
         raise Refused(error.message) from None
     check_security(pod, spec, image)
+    if manifest:
+        check_built_image(pod, spec, image)
     context, host_network = security_of(pod, spec), bool(pod["spec"].get("hostNetwork"))
     host, links = look.node if host_network else hostname(pod), links_of(linked_services(pod, look.services()))
     given, ip = given_variables(host, links), look.sandbox.ip if look.sandbox is not None else ""
@@ -48,6 +54,7 @@ def config_of(look: Look, slot: Slot) -> Config:
     return Config(
         image=spec["image"],
         image_description=description,
+        image_manifest=manifest,
         command=tuple(expand(word, variables) for word in spec.get("command") or ()),
         args=tuple(expand(word, variables) for word in spec.get("args") or ()),
         env=env,
@@ -87,7 +94,7 @@ def _resolv_conf(look: Look) -> str:
 
 def updated(config: Config, look: Look, slot: Slot) -> Config:
     """`config` with what may change while the process runs as the pod has it now."""
-    wanted = _changeable(look, slot, image_of(config.image, config.image_description))
+    wanted = _changeable(look, slot, container_image(config))
     is_same = all(getattr(config, name) == value for name, value in wanted.items())
     return config if is_same else replace(config, **wanted)
 

@@ -7,6 +7,7 @@ from enum import StrEnum
 from core.kube.objects import Obj, key_of
 from core.kube.pods import grace_period, is_sidecar, runtime_uid
 from core.kube.wellknown import NODE_RESOLV_CONF
+from core.runtime.built.registry import EMPTY_REGISTRY, Registry
 from core.runtime.descriptions.configmaps import nothing_found
 from core.runtime.disk import Disk
 from core.runtime.records import Container, Said, Sandbox, State, StoredImage
@@ -81,6 +82,7 @@ class Look:
     tokens: Mapping[str, str]
     has_room: Callable[[int], bool] = lambda size: True
     settings: Settings = DEFAULT_SETTINGS
+    registry: Registry = EMPTY_REGISTRY
     find_shared: Find = nothing_found
     resolv_conf: str = NODE_RESOLV_CONF
 
@@ -158,6 +160,7 @@ def look_at(
         tokens=tokens or {},
         has_room=has_room,
         settings=disk.settings,
+        registry=disk.registry,
         find_shared=find_shared,
         resolv_conf=disk.resolv_conf or "",
     )

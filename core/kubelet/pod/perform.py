@@ -133,7 +133,7 @@ class Performer:
         try:
             logins = logins_for(what.image, look.pod, look.find)
             description = find_description(what.image, look.find, look.find_shared)
-            if refuses_unknown_images(look.find_shared):
+            if refuses_unknown_images(look.find_shared) and not look.registry.is_own(what.image):
                 require_known(what.image, description)
             image = self.runtime.pull_image(what.image, now, description, logins)
             pull = Pull(what.image, now, max(image.done_at, answered))

@@ -8,6 +8,7 @@ from typing import Any
 
 from core.kube.objects import Obj
 from core.kubelet.environment import REFERENCE, expand
+from core.runtime.accounts import user_of
 from core.runtime.images import Image
 
 CONFIG_ERROR, CREATE_ERROR = "CreateContainerConfigError", "CreateContainerError"
@@ -38,6 +39,14 @@ def security_of(pod: Obj, container: Obj) -> dict[str, Any]:
 def check_security(pod: Obj, container: Obj, image: Image) -> None:
     """Raises Refused."""
     _check_user(pod, container, image, security_of(pod, container))
+
+
+def check_built_image(pod: Obj, container: Obj, image: Image) -> None:
+    """Raises Refused if a Dockerfile has left the container without a command, or names a user that does not exist."""
+    if not (image.entrypoint or image.cmd or container.get("command") or container.get("args")):
+        raise Refused("failed to generate spec: no command specified", CREATE_ERROR)
+    if image.known and user_of(image, security_of(pod, container)) is None:
+        raise Refused("failed to create containerd container: mount callback failed: no users found", CREATE_ERROR)
 
 
 def check_paths(container: Obj, variables: Mapping[str, str]) -> None:

@@ -16,6 +16,7 @@ PROGRAMS: dict[str, str] = {
     "node/iptables-save": "iptables:save",
     "node/journalctl": "journalctl:main",
     "node/kubelet": "daemons:kubelet",
+    "node/load-image": "load_image:main",
     "node/power": "machine:power",
     "node/service": "systemctl:service",
     "node/sudo": "sudo:main",

@@ -5,6 +5,7 @@ from decimal import Decimal, localcontext
 
 from core.kernel.calls import System
 from core.kernel.calls.processes import EXEC
+from core.programs.languages import suggest_description
 from core.programs.servers import OWN_BINARY
 
 PI = re.compile(r"perl -Mbignum=bpi -w?(l?)w?e print bpi\(([1-9][0-9]{0,8})\);?")
@@ -25,6 +26,7 @@ def main(system: System) -> int:
             return 0
     elif _starts_own_application(system, arguments):
         system.exec(system.argv, program=OWN_BINARY)
+    suggest_description(system)
     system.not_simulated(f"running code in {system.name}")
 
 

@@ -22,6 +22,7 @@ from core.apimachinery.validation import validate_stored
 from core.apiserver.admission.registry import PLUGINS
 from core.engine.clock import SPEEDS
 from core.engine.history.clusterfile.customresources import can_be_served, is_custom, is_custom_object, metadata_errors
+from core.engine.history.clusterfile.images import is_valid_image_record, is_valid_manifest
 from core.engine.history.clusterfile.layout import PARTS, fields_of
 from core.engine.history.clusterfile.reading import BadFile, WrongValue, taker
 from core.engine.history.clusterfile.tasks import are_log_lines, is_valid_task, is_valid_tree
@@ -57,6 +58,7 @@ from core.models import (
     EtcdMember,
     Fault,
     Image,
+    ImageRecord,
     JournalEntry,
     KernelTable,
     LogChunk,
@@ -389,7 +391,18 @@ def check_volume_content(row: Row, known: _Known) -> None:
         raise _Nonsense(noted("the record does not match its row"))
 
 
+def check_image_record(row: Row, known: _Known) -> None:
+    """Check a layer, a tag or an entry of the build cache."""
+    if not is_valid_image_record(row["kind"], row["name"], row["content"]):
+        raise _Nonsense(noted("the record is invalid"))
+
+
 def _can_run(record: Any) -> bool:
+    if isinstance(record, records.StoredImage):
+        return not record.manifest or is_valid_manifest(record.manifest)
+    manifest = record.config.image_manifest if isinstance(record, records.Container) else ""
+    if manifest and not is_valid_manifest(manifest):
+        return False
     if isinstance(record, records.LogChunk):
         return are_log_lines(record.lines)
     if isinstance(record, records.NodeProcesses):
@@ -439,4 +452,5 @@ JUDGES: dict[type[Model], Judge] = {
     KernelTable: check_disk_records("notes"),
     LogChunk: check_disk_records("logs"),
     VolumeContent: check_volume_content,
+    ImageRecord: check_image_record,
 }

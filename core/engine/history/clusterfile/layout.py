@@ -13,6 +13,7 @@ from core.models import (
     EtcdMember,
     Fault,
     Image,
+    ImageRecord,
     JournalEntry,
     KernelTable,
     LogChunk,
@@ -21,7 +22,7 @@ from core.models import (
     VolumeContent,
 )
 
-FORMAT, VERSION, SUFFIX = "cluster-viz", 2, ".cvz"
+FORMAT, VERSION, SUFFIX = "cluster-viz", 3, ".cvz"
 
 PARTS: dict[str, type[Model]] = {
     "members": EtcdMember,
@@ -36,11 +37,12 @@ PARTS: dict[str, type[Model]] = {
     "kernel": KernelTable,
     "volumes": VolumeContent,
     "logs": LogChunk,
+    "builds": ImageRecord,
 }
 """In the order of the file: what others refer to comes first. What people were just trying on the cluster stays with them: a
 chaos programme of a stranger's file would break things by itself."""
 
-ADDED_IN: dict[type[Model], int] = {LogChunk: 2}
+ADDED_IN: dict[type[Model], int] = {LogChunk: 2, ImageRecord: 3}
 """The version that introduced a part. In an older file, it is empty."""
 
 OF_THE_CLUSTER = (

@@ -36,7 +36,7 @@ from core.engine.history.clusterfile.layout import (
 )
 from core.engine.lifecycle.checkpoint import Checkpoint, Table
 from core.language import noted
-from core.models import Cluster, Container, VolumeContent
+from core.models import Cluster, Container, ImageRecord, VolumeContent
 from core.models.fields import escape
 
 __all__ = ["PLAIN_MAX", "BadFile", "Source", "WrongValue", "read", "taker", "unpacked"]
@@ -209,7 +209,7 @@ def _table(lines: _Lines, model: type[Model], fields: list[str], count: int) -> 
     defaults = [_default(known[name]) for name in lacking]
     rows = []
     for _ in range(count):
-        row = lines.next(FILES_LINE_MAX if model in (Container, VolumeContent) else LINE_MAX)
+        row = lines.next(FILES_LINE_MAX if model in (Container, VolumeContent, ImageRecord) else LINE_MAX)
         if not isinstance(row, list) or len(row) != len(fields):
             raise lines.wrong(noted("each row of this section must have {count} values", count=len(fields)))
         values = [_value(lines, name, take, value) for (name, take), value in zip(takers, row, strict=True)]

@@ -11,7 +11,7 @@ from core.kubelet.pod.actions import Action, PullImage, Tell, Wait
 from core.kubelet.pod.look import Look, Slot
 from core.kubelet.pod.pull_secrets import missing_secrets
 from core.language import noted
-from core.runtime.images import INVALID_IMAGE_NAME, PullError, full_name
+from core.runtime.images import INVALID_IMAGE_NAME, PullError, find_description, full_name
 from core.runtime.records import Pull, StoredImage
 
 PULLING = 'Pulling image "{image}"'
@@ -60,7 +60,8 @@ def _ask(look: Look, slot: Slot, why: str) -> Iterator[Action]:
     if not _is_name(image):
         yield PullImage(slot.name, image, why)  # the runtime says what is wrong with it, before anybody is asked
         return
-    is_present = _stored(look, slot) is not None
+    stored = _stored(look, slot)
+    is_present = stored is not None and not _is_obsolete_stand_in(look, stored)
     if is_present and policy != "Always":
         return
     if policy == "Never":
@@ -112,6 +113,13 @@ def _stored(look: Look, slot: Slot) -> StoredImage | None:
     """The container's image, if it is on the node."""
     stored = look.images.get(full_name(slot.spec["image"]))
     return stored if stored is not None and stored.done_at <= look.now else None
+
+
+def _is_obsolete_stand_in(look: Look, stored: StoredImage) -> bool:
+    """A real node could not have pulled an image before the learner built it, so its stand-in does not count."""
+    if stored.manifest or find_description(stored.name, look.find, look.find_shared):
+        return False
+    return look.registry.is_own(stored.name)
 
 
 def _is_name(image: str) -> bool:
