@@ -63,11 +63,37 @@ class NewConnection(NamedTuple):
     process: Process
 
 
-class WorkstationSystem(System):
+class LimitedSystem(System):
+    """System calls within a workstation's limits."""
+
+    run_units_max = RUN_UNITS_MAX
+
+    def _create_child(self, program: str, argv: list[str], fds: Descriptors) -> Process:
+        if len(self.task.processes) >= PROCESSES_MAX:
+            raise SystemCallError(Errno.EAGAIN, TOO_MANY_PROCESSES)
+        return super()._create_child(program, argv, fds)
+
+    def _share_processor(self) -> None:
+        self.settle()
+        self._session.delay = 0
+        if self._run_units > SLICE_UNITS:
+            self._block(wake=self.kernel.now)
+
+
+class ContainerSystem(LimitedSystem):
+    """The system calls in a container that docker runs."""
+
+    def connect(self, address: str, port: int, **options: Any) -> int:
+        """Connect only within the container."""
+        if sockets.local_route(self.task.pod, address, port) is None:
+            self.not_simulated("network access from a container on the workstation")
+        return super().connect(address, port, **options)
+
+
+class WorkstationSystem(LimitedSystem):
     """The system calls of a workstation's programs."""
 
     kernel: "WorkstationKernel"
-    run_units_max = RUN_UNITS_MAX
 
     def write_prompt(self, text: str, *, is_continuation: bool) -> None:
         """Leave the prompt to the terminal."""
@@ -170,17 +196,6 @@ class WorkstationSystem(System):
         elif connection.result[0]:
             _fail(*connection.result[:2])
 
-    def _create_child(self, program: str, argv: list[str], fds: Descriptors) -> Process:
-        if len(self.task.processes) >= PROCESSES_MAX:
-            raise SystemCallError(Errno.EAGAIN, TOO_MANY_PROCESSES)
-        return super()._create_child(program, argv, fds)
-
-    def _share_processor(self) -> None:
-        self.settle()
-        self._session.delay = 0
-        if self._run_units > SLICE_UNITS:
-            self._block(wake=self.kernel.now)
-
 
 class DirectSystem(WorkstationSystem):
     """The system calls of a client program. Nothing is recorded, because its coroutine keeps its own place."""
@@ -201,19 +216,19 @@ class DirectSystem(WorkstationSystem):
 
 
 class WorkstationKernel(Kernel):
-    """A kernel with one task.
+    """A kernel with one task, and one more for each container that docker runs.
 
+    containers  those of `docker run`, by name
     prompts     by the key of the terminal that they are for
     forwarded   the ports on which client programs listen
     """
-
-    system_class = WorkstationSystem
 
     def __init__(self, spec: Spec) -> None:
         super().__init__(self._find_program, NoSupervisor())
         self.prompts: dict[str, Prompt] = {}
         self.forwarded: dict[int, Connect] = {}
         self.has_web_host: Callable[[str], bool] = lambda name: False
+        self.containers: dict[str, Any] = {}
         self.new_clients: list[Process] = []
         self.new_connections: list[NewConnection] = []
         self._wall_clock = 0
@@ -228,6 +243,7 @@ class WorkstationKernel(Kernel):
 
     def _step(self, task: Task, process: Process) -> None:
         self.now = self._wall_clock  # a process that is always ready queues up behind those that have waited
+        self.system_class = WorkstationSystem if task is self.task else ContainerSystem
         super()._step(task, process)
 
     def _find_program(self, name: str) -> Program:
@@ -238,6 +254,8 @@ class WorkstationKernel(Kernel):
             self.new_clients.append(system.process)
             self.note_change(self.task)  # so that a loop of commands is never sampled
 
+        if system.task is not self.task:
+            system.not_simulated(f"the workstation's {system.name} in a container")
         system.once(announce)
         system.sleep(None)
 

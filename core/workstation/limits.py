@@ -7,6 +7,7 @@ EDITED_BYTES = 512 << 10  # of a file that the editor opens
 PASTED_MAX = 2 << 20  # characters that wait for a shell
 TERMINALS_MAX = 12  # of one workstation
 PROCESSES_MAX = 128
+CONTAINERS_MAX, RUNNING_CONTAINERS_MAX = 12, 4  # of docker and podman
 CLIENTS_MAX = 8  # kubectl and Helm processes that run at a time; others wait
 CLIENT_WAIT_SECONDS = 30.0
 CLEANUP_SECONDS = 10.0  # that one gets after a signal

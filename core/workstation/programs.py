@@ -15,6 +15,8 @@ from core.kubectl.helm import helm
 from core.language import marked, tr
 from core.models.refusals import refusal
 from core.workstation import history
+from core.workstation.docker.local_clusters import kind_load
+from core.workstation.docker.main import docker
 from core.workstation.editor import edit
 from core.workstation.git.main import git
 from core.workstation.limits import CLIENT_WAIT_SECONDS, CLIENTS_MAX, CLIENTS_PER_SECOND, HOME_BYTES, HOME_FILES
@@ -37,9 +39,6 @@ HELP = marked("""This is a simulated bash on a workstation outside the cluster.
 Your home directory, with ~/.bashrc, is kept. It holds {size} MiB in {count} files.
 Tab completes, the arrow keys recall commands, and Ctrl-C ends a command.
 """)
-NO_DOCKER = marked(
-    "the workstation has no container engine. To run an image in the cluster, use: kubectl run NAME --image=IMAGE"
-)
 ON_CONTROL_PLANE = marked(
     "this tool is on the nodes of a cluster with the kubeadm layout. To log in, use: ssh control-plane-1"
 )
@@ -147,6 +146,12 @@ async def _unknown(process: Program) -> int:
     return NOT_SIMULATED
 
 
+async def _kind(process: ClientProcess) -> int:
+    if process.args and process.args[0] == "load":
+        return await kind_load(process, process.args[1:])
+    return await _explain(ALREADY_RUNNING, process)
+
+
 async def _explain(message: str, process: ClientProcess) -> int:
     await process.write_error(f"{process.name}: {tr(message)}\n".encode())
     return NOT_FOUND
@@ -161,13 +166,14 @@ PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     "complete": _complete,
     "help": _help,
     "history": _history,
-    **dict.fromkeys(("docker", "podman"), partial(_explain, NO_DOCKER)),
+    **dict.fromkeys(("docker", "podman"), partial(_limited, docker)),
     **dict.fromkeys(("etcdctl", "etcdutl", "kubeadm"), partial(_explain, ON_CONTROL_PLANE)),
     **dict.fromkeys(("crictl", "journalctl", "systemctl"), partial(_explain, ON_NODE)),
     "ssh": partial(_paced, ssh),
     "scp": partial(_paced, scp),
     "minikube": partial(_limited, minikube),
-    **dict.fromkeys(("kind", "k3d"), partial(_explain, ALREADY_RUNNING)),
+    "kind": partial(_limited, _kind),
+    "k3d": partial(_explain, ALREADY_RUNNING),
     **dict.fromkeys(("apt", "apt-get"), partial(_explain, NO_PACKAGES)),
 }
 FOR_NODES: dict[str, Callable[[Any], Awaitable[int]]] = {

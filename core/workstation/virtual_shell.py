@@ -29,6 +29,7 @@ from core.kubectl.cli.running import TIMED_OUT, report_failure
 from core.kubectl.client import Client
 from core.workstation import network
 from core.workstation.buckets import TokenBucket
+from core.workstation.docker.main import docker
 from core.workstation.home import HomeDirectory
 from core.workstation.image import spec_of
 from core.workstation.kernel import WorkstationKernel
@@ -45,7 +46,7 @@ T = TypeVar("T")
 SECONDS_MAX = 600.0  # virtual seconds that a command may take
 STEP_MIN, STEP_MAX = 0.001, 1.0  # virtual seconds that pass at once while a command waits
 OUTPUT_MAX = 1 << 20  # characters
-CLIENTS = ("kubectl", "k", "ssh", "scp")
+CLIENTS = ("kubectl", "k", "ssh", "scp", "docker", "podman")
 NO_EDITOR = "error: a script cannot use an editor; use sed -i"
 
 
@@ -126,6 +127,8 @@ class VirtualShell:
         async def run() -> int:
             if process.name in ("ssh", "scp"):
                 return await (ssh if process.name == "ssh" else scp)(process)
+            if process.name in ("docker", "podman") and isinstance(process, ClientProcess):
+                return await docker(process)
             if process.name not in CLIENTS:
                 raise Failed(NO_EDITOR)
             if process.node:

@@ -14,6 +14,7 @@ from core.kubectl.threads import in_thread
 from core.language import marked, tr
 from core.network.addresses import MINIKUBE_ADDRESS
 from core.programs.shell.flavors import names
+from core.workstation.docker.local_clusters import docker_env, minikube_image
 from core.workstation.minikube.addons import addons, tunnel
 from core.workstation.minikube.arguments import parse
 from core.workstation.minikube.services import service
@@ -21,7 +22,7 @@ from core.workstation.process import ClientProcess
 from core.workstation.ssh.client import ssh
 
 OTHER_COMMANDS = names(
-    "cache completion config cp dashboard delete docker-env image license logs mount options pause podman-env profile "
+    "cache completion config cp dashboard delete license logs mount options pause podman-env profile "
     "ssh-host ssh-key stop unpause update-check update-context"
 )
 UNKNOWN = 'Error: unknown command "{name}" for "minikube"\nRun \'minikube --help\' for usage.'
@@ -43,7 +44,8 @@ async def minikube(process: ClientProcess) -> int:
 
 
 async def _run(process: ClientProcess) -> int:
-    name, *args = process.args or ["help"]
+    names_default_profile = list(process.args[:2]) == ["-p", "minikube"]
+    name, *args = process.args[2 if names_default_profile else 0 :] or ["help"]
     if name in ("help", "--help", "-h") or args in (["--help"], ["-h"]):
         lines = "".join(f"  {word:<12}{each.summary}\n" for word, each in sorted(SUBCOMMANDS.items()))
         await process.write(f"Usage: minikube COMMAND\n\ncluster-viz simulates these commands:\n{lines}".encode())
@@ -110,6 +112,8 @@ async def _nodes(process: ClientProcess) -> list[Obj]:
 
 SUBCOMMANDS: dict[str, Subcommand] = {
     "addons": Subcommand(addons, "List the add-ons, or check for one: list, enable NAME"),
+    "docker-env": Subcommand(docker_env, "Print the variable that makes docker build for the nodes: [-u]"),
+    "image": Subcommand(minikube_image, "Bring images to the nodes: load IMAGE, build -t NAME PATH, ls"),
     "ip": Subcommand(_ip, "Print an address that reaches node ports and Ingresses"),
     "kubectl": Subcommand(_kubectl, "Run kubectl: -- ARGUMENTS"),
     "node": Subcommand(_node, "List the nodes: list"),

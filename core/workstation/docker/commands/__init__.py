@@ -1,0 +1,1 @@
+"""The subcommands of docker and podman. Each takes a `Client` and its options, and raises DockerError."""

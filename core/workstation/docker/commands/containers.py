@@ -1,0 +1,144 @@
+"""The commands for containers that `docker run` has created."""
+
+import asyncio
+from contextlib import suppress
+from functools import partial
+
+from core.engine.streams.kinds import AttachStream, ExecStream
+from core.kernel import outside
+from core.kernel.encoding import from_text, to_bytes
+from core.kernel.errors import SystemCallError
+from core.programs.options import Options
+from core.workstation.docker.client import Client
+from core.workstation.docker.commands.images import is_confirmed
+from core.workstation.docker.connection import LocalConnection, relay
+from core.workstation.docker.containers import LocalContainer, remove_stopped, start_error
+from core.workstation.docker.errors import daemon_error
+from core.workstation.docker.formatting import age_text, listing, short_id, truncated
+
+HEADINGS = {
+    "ID": "CONTAINER ID",
+    "Image": "IMAGE",
+    "Command": "COMMAND",
+    "RunningFor": "CREATED",
+    "Status": "STATUS",
+    "Ports": "PORTS",
+    "Names": "NAMES",
+}
+
+
+def find_container(client: Client, name: str) -> LocalContainer | None:
+    """Return the container with a name, or with an ID that starts so."""
+    containers: dict[str, LocalContainer] = dict(client.host.kernel.containers)
+    return containers.get(name) or next(
+        (each for each in containers.values() if name and each.id.startswith(name)), None
+    )
+
+
+def _get(client: Client, name: str) -> LocalContainer:
+    if (container := find_container(client, name)) is None:
+        raise daemon_error(f"No such container: {name}")
+    return container
+
+
+async def list_containers(client: Client, options: Options) -> None:
+    """List containers."""
+    containers = list(client.host.kernel.containers.values())[::-1]
+    rows = [
+        _row(each, client.now) for each in containers if each.status is None or "all" in options or "latest" in options
+    ]
+    template = "{{.ID}}" if "quiet" in options else options.get("format")
+    await client.print(*listing(rows[:1] if "latest" in options else rows, HEADINGS, template))
+
+
+def _row(container: LocalContainer, now: float) -> dict[str, str]:
+    age, is_running = age_text(now - container.changed), container.status is None
+    return {
+        "ID": short_id(container.id),
+        "Image": container.config.image,
+        "Command": f'"{truncated(" ".join(container.command), 20)}"',
+        "RunningFor": f"{age_text(now - container.created)} ago",
+        "Status": f"Up {age}" if is_running else f"Exited ({container.status}) {age} ago",
+        "Ports": ", ".join(f"0.0.0.0:{port}->{own}/tcp" for port, own in container.ports.items() if is_running),
+        "Names": container.name,
+    }
+
+
+async def logs(client: Client, options: Options) -> None:
+    """Show the output of a container."""
+    container, tail = _get(client, options.operands[0]), int(options.get("tail", "-1"))
+
+    def read() -> tuple[str, AttachStream | None]:
+        if "follow" not in options or container.status is not None:
+            return container.log, None
+        return container.log, AttachStream(container.kernel, container.task, container.config, stdin=False)
+
+    log, stream = await client.call(read)
+    lines = to_bytes(log).splitlines(keepends=True)
+    await client.process.write(b"".join(lines if tail < 0 else lines[max(len(lines) - tail, 0) :]))
+    if stream is not None:
+        await relay(client.process, LocalConnection(container.runner, stream), stdin=False, tty=False)
+
+
+async def execute(client: Client, options: Options) -> int:
+    """Run a command in a running container."""
+    name, *command = options.operands
+    container, stdin, tty = _get(client, name), "interactive" in options, "tty" in options
+
+    def start_command() -> ExecStream:
+        if container.status is not None:
+            raise daemon_error(f"container {container.id} is not running")
+        argv = [from_text(word) for word in command]
+        try:
+            return ExecStream(outside.Command(container.kernel, container.task, argv, stdin=stdin, tty=tty), tty=tty)
+        except SystemCallError as error:
+            raise start_error(command[0], error) from None
+
+    connection = LocalConnection(container.runner, await client.call(start_command))
+    return (await relay(client.process, connection, stdin=stdin, tty=tty)).code or 0
+
+
+async def start(client: Client, options: Options) -> None:
+    """Start stopped containers."""
+    for name in options.operands:
+        if (container := _get(client, name)).status is not None:
+            await client.call(container.start)
+        await client.print(name)
+
+
+async def stop(client: Client, options: Options) -> None:
+    """Stop containers."""
+    for name in options.operands:
+        container = _get(client, name)
+        await client.call(partial(container.signal, container.image.stop_signal))
+        with suppress(TimeoutError):
+            async with asyncio.timeout(int(options.get("timeout", "10"))):
+                await client.host.runner.call(container.wait)
+        await client.call(container.kill)
+        await client.print(name)
+
+
+async def kill(client: Client, options: Options) -> None:
+    """Kill containers."""
+    for name in options.operands:
+        await client.call(_get(client, name).kill)
+        await client.print(name)
+
+
+async def remove(client: Client, options: Options) -> None:
+    """Remove containers."""
+    for name in options.operands:
+        container = _get(client, name)
+        if container.status is None and "force" not in options:
+            raise daemon_error(
+                f'cannot remove container "{name}": container is running: stop the container before removing or force remove'
+            )
+        await client.call(container.kill)
+        await client.call(partial(container.kernel.containers.pop, container.name, None))
+        await client.print(name)
+
+
+async def prune(client: Client, options: Options) -> None:
+    """Remove stopped containers."""
+    if await is_confirmed(client, options, "stopped containers"):
+        await client.print("Deleted Containers:", *await client.call(partial(remove_stopped, client.host.kernel)))
