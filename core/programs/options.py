@@ -5,6 +5,11 @@ from dataclasses import dataclass, field
 from typing import NoReturn
 
 from core.kernel.calls import System
+from core.kernel.spec import BUSYBOX
+from core.programs.manual import help_text, real_options, real_program
+from core.programs.tool import BUSYBOX_BANNER
+
+NO_APPLETS = ("curl", "jq", "yq")  # these have their own parsers, also in an image with BusyBox
 
 
 @dataclass(slots=True)
@@ -41,7 +46,7 @@ def parse(
     long      name → the short name or its own name, followed by `:` if it takes a value: `{"lines": "n:"}`
     permute   options may follow operands;  status  of the process if a value is missing
 
-    The simulator cannot tell an option that it lacks from one that does not exist, so it refuses both as not simulated.
+    `--help` lists these options. See `reject` for any other.
     """
     words, found = list(system.argv[1:] if arguments is None else arguments)[::-1], Options()
 
@@ -58,22 +63,48 @@ def parse(
                 break
         elif word.startswith("--"):
             name, has_value, value = word[2:].partition("=")
-            target = (long or {}).get(name, "")
+            target = (long or {}).get(name) or (long or {}).get(_unabbreviated(system, name), "")
+            if not target and word == "--help":
+                system.write(help_text(system.name, short, long))
+                system.exit(0)
             if not target or (has_value and not target.endswith(":")):
-                system.not_simulated(f"the option {word} of {system.name}")
+                reject(system, word)
             found.given.append(
                 (target.rstrip(":"), value_of(name) if target.endswith(":") and not has_value else value)
             )
         else:
             for position, letter in enumerate(word[1:], 2):
                 if letter == ":" or letter not in short:
-                    system.not_simulated(f"the option -{letter} of {system.name}")
+                    reject(system, f"-{letter}")
                 if f"{letter}:" in short:
                     found.given.append((letter, word[position:] or value_of(letter)))
                     break
                 found.given.append((letter, ""))
     found.operands += reversed(words)
     return found
+
+
+def reject(system: System, option: str) -> NoReturn:
+    """End with the real program's error if it is known to lack the option too, and otherwise with a refusal."""
+    real, is_long = real_program(system.name), option.startswith("--")
+    name = option[2:] if is_long else option[1:]
+    stem = name.partition("=")[0].removeprefix("no-")  # curl and wget can negate each option
+    prefixes = (f"--{stem}", f"--no-{stem}") if is_long else (option,)
+    if "status" not in real or any(each.startswith(prefixes) for each in real_options(system.name)):
+        system.not_simulated(f"the option {option} of {system.name}")
+    if system.spec.family != BUSYBOX or system.name in NO_APPLETS:
+        system.print(real["long" if is_long else "short"].replace("{}", name), 2)
+        system.exit(real["status"])
+    message = f"unrecognized option '{option}'" if is_long else f"invalid option -- '{name}'"
+    if system.kind_of("/etc/alpine-release"):
+        message = f"unrecognized option: {name}"
+    fail(system, f"{message}\n{BUSYBOX_BANNER}\n\n{help_text(system.name)}".rstrip())
+
+
+def _unabbreviated(system: System, name: str) -> str:
+    """Return the only long option of the real program that starts with `name`, or nothing."""
+    found = [each[2:] for each in real_options(system.name) if each.startswith(f"--{name}")]
+    return found[0] if len(found) == 1 and system.name not in NO_APPLETS else ""
 
 
 def fail(system: System, message: str, status: int = 1) -> NoReturn:

@@ -7,6 +7,7 @@ PROGRAMS: dict[str, str] = {
     **dict.fromkeys(("awk", "gawk", "mawk", "nawk"), "awk.main:main"),
     "base64": "encode:base64",
     "cmp": "compare:cmp",
+    "column": "column:main",
     "comm": "compare:comm",
     "cut": "cut:main",
     "diff": "compare:diff",
