@@ -263,6 +263,8 @@ MOVED = {
     "processes.oracle": "processes.prediction_client",
     "processes.rests": "processes.role_backoff",
     "processes.seer": "processes.prediction_server",
+    "programs.kubeadm.certificate_text": "programs.openssl.certificate_text",
+    "programs.kubeadm.openssl": "programs.openssl.main",
     "runtime.custom_images": "runtime.descriptions.parser",
     "why.deeds": "why.last_fault",
 }

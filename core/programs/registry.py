@@ -4,7 +4,7 @@ An executable file in an image names its program. A name with a slash, such as `
 another program. Stored processes refer to these names, so do not change one.
 """
 
-from functools import cache
+from functools import cache, partial
 from importlib import import_module
 
 from core.kernel.calls import System
@@ -17,7 +17,9 @@ from core.programs import (
     files,
     kubeadm,
     kubelet,
+    manual,
     node,
+    openssl,
     processes,
     servers,
     shell,
@@ -39,16 +41,28 @@ PROGRAMS: dict[str, str] = {
         control_plane,
         etcdctl,
         kubeadm,
+        openssl,
+        manual,
         coredns,
     )
     for name, target in package.PROGRAMS.items()
 }
 """Name → `module:function`."""
+OWN_SYNTAX = frozenset(
+    (
+        *("ash", "bash", "dash", "dd", "dig", "dnsdomainname", "expr", "find", "gosu", "nano", "nslookup", "sh"),
+        *("apt", "apt-get", "sleep", "su-exec", "usleep", "vi", "vim", "yes"),
+    )
+)
+"""The programs that do not get `--help` from `options.parse`."""
 
 
 def find_program(name: str) -> Program:
     """Return a program. One that a real image has and the simulator lacks fails visibly."""
-    return _load(PROGRAMS[name]) if name in PROGRAMS else not_simulated
+    if name not in PROGRAMS:
+        return not_simulated
+    program = _load(PROGRAMS[name])
+    return partial(_with_help, program) if name in OWN_SYNTAX else program
 
 
 def not_simulated(system: System) -> int:
@@ -56,6 +70,13 @@ def not_simulated(system: System) -> int:
     if is_language_tool(system.name):
         suggest_description(system)
     system.not_simulated(f"the program {system.name}")
+
+
+def _with_help(program: Program, system: System) -> int | None:
+    if len(system.argv) != 2 or system.argv[1] != "--help":
+        return program(system)
+    system.write(manual.help_text(system.name))
+    return 0
 
 
 @cache

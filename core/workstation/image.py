@@ -9,6 +9,7 @@ from core.kernel.processes import DEFAULT_PATH
 from core.kernel.spec import DEBIAN, Mount, Spec
 from core.kubelet.node import internal_ip
 from core.programs.accounts import GROUP, PASSWD
+from core.programs.openssl import config as openssl_config
 from core.programs.resolver import STUB_SERVER
 from core.programs.shell.flavors import names
 from core.runtime.devices import DEVICE_FILES
@@ -19,7 +20,9 @@ USER, UID, HOSTNAME = "learner", 1000, "workstation"
 HOME = f"/home/{USER}"
 NAME_SERVER = STUB_SERVER
 SUDO = "node/sudo"
-TOOLS = names("ab curl envsubst hexdump jq killall less nc pgrep pkill ps telnet tree watch wget xxd")
+TOOLS = names(
+    "ab column curl envsubst hexdump htpasswd jq killall less man nc openssl pgrep pkill ps telnet tree watch wget xxd"
+)
 REPLACED_BUILTINS = names("builtin complete help history")
 CLIENT = "client/"  # starts the kernel's name of each program in `programs.py`
 BASHRC = r"""PS1='\[\e[34m\]\w\[\e[0m\]\$ '
@@ -66,6 +69,7 @@ def _layers(clients: tuple[str, ...]) -> tuple[Layer, Layer]:
         "/etc/hostname": f"{HOSTNAME}\n",
         "/etc/resolv.conf": f"nameserver {NAME_SERVER}\noptions attempts:1\n",
         "/etc/bash.bashrc": BASHRC,
+        openssl_config.DEFAULT_PATH: openssl_config.DEFAULT,
         "/etc/profile": ". /etc/bash.bashrc\n",
     }
     files |= addon_files()

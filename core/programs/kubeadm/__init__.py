@@ -1,4 +1,4 @@
-"""kubeadm, and the tools that its procedures use on a node: APT and OpenSSL. `core.kubeadm` has the rules and files.
+"""kubeadm, and APT, which its procedures use on a node. `core.kubeadm` has the rules and files.
 
 Start with: `main.py`.
 """
@@ -8,5 +8,4 @@ PROGRAMS: dict[str, str] = {
     "node/apt-get": "apt:apt_get",
     "node/apt-mark": "apt:apt_mark",
     "node/kubeadm": "main:main",
-    "node/openssl": "openssl:main",
 }

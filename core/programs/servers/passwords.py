@@ -29,7 +29,7 @@ def is_password(system: System, password: str, stored: str) -> bool | None:
     if stored.startswith("{PLAIN}"):
         return stored == f"{{PLAIN}}{password}"
     if stored.startswith("{SHA}"):
-        return stored[5:] == b64encode(sha1(to_bytes(password), usedforsecurity=False).digest()).decode()
+        return stored == sha1_hash(password)
     if not stored.startswith(("$apr1$", "$1$")):
         return None
     _, scheme, salt, *rest = stored.split("$")
@@ -51,3 +51,15 @@ def _md5_crypt(password: bytes, magic: bytes, salt: bytes) -> str:
     ordered = bytes(result[position] for position in BYTE_ORDER)
     groups = [(int.from_bytes(ordered[start : start + 3]), 4) for start in range(0, 15, 3)] + [(result[11], 2)]
     return "".join(DIGITS[value >> 6 * place & 63] for value, places in groups for place in range(places))
+
+
+def md5_hash(system: System, password: str, scheme: str, salt: str) -> str:
+    """Return a password's hash in the scheme `1` or `apr1`."""
+    system.work(60)
+    digest = _md5_crypt(to_bytes(password[:PASSWORD_MAX]), to_bytes(f"${scheme}$"), to_bytes(salt[:8]))
+    return f"${scheme}${salt[:8]}${digest}"
+
+
+def sha1_hash(password: str) -> str:
+    """Return a password's hash in the scheme `{SHA}`."""
+    return "{SHA}" + b64encode(sha1(to_bytes(password), usedforsecurity=False).digest()).decode()

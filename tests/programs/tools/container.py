@@ -6,7 +6,7 @@ from tests.kernel.node import Node
 BUSYBOX, GNU = "busybox", "debian"
 SELDOM_INSTALLED = (
     "ps top free uptime pgrep pkill killall watch sysctl tree findmnt envsubst flock "
-    "stress tini dumb-init gosu su-exec apk pip nano"
+    "stress tini dumb-init gosu su-exec apk pip nano openssl htpasswd man column yq"
 )
 
 

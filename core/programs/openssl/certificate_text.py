@@ -1,13 +1,16 @@
-"""Formats the parts of a certificate as OpenSSL 3.5 prints them."""
+"""Formats the parts of a certificate or a request as OpenSSL 3.5 prints them."""
 
+from collections.abc import Callable
 from datetime import UTC, datetime
 
 from cryptography import x509
-from cryptography.hazmat.primitives.asymmetric import ec, rsa
+from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-from cryptography.x509.oid import ExtendedKeyUsageOID, ExtensionOID, SignatureAlgorithmOID
+from cryptography.x509.oid import ExtendedKeyUsageOID, ExtensionOID, NameOID, SignatureAlgorithmOID
 
 from core.programs.times import MONTHS
+
+Signed = x509.Certificate | x509.CertificateSigningRequest
 
 EXTENSIONS = {
     # OID → the name for `-ext`, and the heading
@@ -31,7 +34,13 @@ NAMES = {
     ExtendedKeyUsageOID.SERVER_AUTH: "TLS Web Server Authentication",
     ExtendedKeyUsageOID.CLIENT_AUTH: "TLS Web Client Authentication",
     SignatureAlgorithmOID.ECDSA_WITH_SHA256: "ecdsa-with-SHA256",
+    SignatureAlgorithmOID.ECDSA_WITH_SHA384: "ecdsa-with-SHA384",
+    SignatureAlgorithmOID.ECDSA_WITH_SHA512: "ecdsa-with-SHA512",
     SignatureAlgorithmOID.RSA_WITH_SHA256: "sha256WithRSAEncryption",
+    SignatureAlgorithmOID.RSA_WITH_SHA384: "sha384WithRSAEncryption",
+    SignatureAlgorithmOID.RSA_WITH_SHA512: "sha512WithRSAEncryption",
+    SignatureAlgorithmOID.ED25519: "ED25519",
+    NameOID.EMAIL_ADDRESS: "emailAddress",
 }
 GENERAL_NAMES: dict[type, str] = {
     x509.DNSName: "DNS",
@@ -39,6 +48,14 @@ GENERAL_NAMES: dict[type, str] = {
     x509.RFC822Name: "email",
     x509.UniformResourceIdentifier: "URI",
 }
+COMMON_FIELDS: dict[str, Callable[[Signed], list[str]]] = {
+    "pubkey": lambda each: (
+        each.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode().splitlines()
+    ),
+    "subject": lambda each: [f"subject={name(each.subject)}"],
+    "modulus": lambda each: [modulus(each.public_key())],
+}
+CURVES = {"secp256r1": "prime256v1", "secp384r1": "secp384r1", "secp521r1": "secp521r1"}
 NOT_DECODED = "<cluster-viz does not decode this>"
 
 
@@ -65,7 +82,30 @@ def full_text(certificate: x509.Certificate) -> list[str]:
     return ["Certificate:", *_indent(["Data:", *_indent(data), *signature])]
 
 
-def extensions(certificate: x509.Certificate, wanted: list[str] | None = None) -> list[str]:
+def request_text(request: x509.CertificateSigningRequest) -> list[str]:
+    """Return the lines of `-text` for a request."""
+    listed = extensions(request)
+    data = [
+        "Version: 1 (0x0)",
+        f"Subject: {name(request.subject)}",
+        "Subject Public Key Info:",
+        *_indent(_public_key(request)),
+        "Attributes:",
+        *_indent([*([] if listed else ["(none)"]), "Requested Extensions:", *_indent(listed)]),
+    ]
+    algorithm = f"Signature Algorithm: {_oid_name(request.signature_algorithm_oid)}"
+    signature = [algorithm, "Signature Value:", *_hex_block(request.signature, 18)]
+    return ["Certificate Request:", *_indent(["Data:", *_indent(data), *signature])]
+
+
+def modulus(key: object) -> str:
+    """Return the line of `-modulus` for a public key."""
+    if isinstance(key, rsa.RSAPublicKey):
+        return f"Modulus={key.public_numbers().n:X}"
+    return "Modulus=No modulus for this public key type"
+
+
+def extensions(certificate: Signed, wanted: list[str] | None = None) -> list[str]:
     """Return two lines for each extension, or for those whose names are `wanted`."""
     lines = []
     for extension in certificate.extensions:
@@ -77,7 +117,7 @@ def extensions(certificate: x509.Certificate, wanted: list[str] | None = None) -
 
 def name(distinguished: x509.Name) -> str:
     """Return `O=system:nodes, CN=system:node:worker-1`."""
-    return ", ".join(f"{each.rfc4514_attribute_name}={each.value!s}" for each in distinguished)
+    return ", ".join(f"{NAMES.get(each.oid, each.rfc4514_attribute_name)}={each.value!s}" for each in distinguished)
 
 
 def date(seconds: float) -> str:
@@ -115,17 +155,21 @@ def _general_name(general: x509.GeneralName) -> str:
     return f"{GENERAL_NAMES[type(general)]}:{text}"
 
 
-def _public_key(certificate: x509.Certificate) -> list[str]:
+def _public_key(certificate: Signed) -> list[str]:
     key = certificate.public_key()
     if isinstance(key, rsa.RSAPublicKey):
         numbers = key.public_numbers()
         modulus = _hex_block(numbers.n.to_bytes(key.key_size // 8 + 1), 15)
         lines = [f"Public-Key: ({key.key_size} bit)", "Modulus:", *modulus, f"Exponent: {numbers.e} ({numbers.e:#x})"]
         return ["Public Key Algorithm: rsaEncryption", *_indent(lines)]
-    if isinstance(key, ec.EllipticCurvePublicKey) and isinstance(key.curve, ec.SECP256R1):
+    if isinstance(key, ec.EllipticCurvePublicKey) and key.curve.name in CURVES:
         point = _hex_block(key.public_bytes(Encoding.X962, PublicFormat.UncompressedPoint), 15)
-        lines = ["Public-Key: (256 bit)", "pub:", *point, "ASN1 OID: prime256v1", "NIST CURVE: P-256"]
+        curve = [f"ASN1 OID: {CURVES[key.curve.name]}", f"NIST CURVE: P-{key.key_size}"]
+        lines = [f"Public-Key: ({key.key_size} bit)", "pub:", *point, *curve]
         return ["Public Key Algorithm: id-ecPublicKey", *_indent(lines)]
+    if isinstance(key, ed25519.Ed25519PublicKey):
+        lines = ["ED25519 Public-Key:", "pub:", *_hex_block(key.public_bytes_raw(), 15)]
+        return ["Public Key Algorithm: ED25519", *_indent(lines)]
     return [NOT_DECODED]
 
 
