@@ -134,15 +134,19 @@ def read_request(system: System, fd: int, timeout: float | None = None) -> Reque
     return _read(system, fd, timeout, lambda data, at_end: parse_request(data))
 
 
-def read_response(system: System, fd: int, timeout: float | None = None, method: str = "GET") -> Response | None:
+def read_response(
+    system: System, fd: int, timeout: float | None = None, method: str = "GET", received: str = ""
+) -> Response | None:
     """Return a connection's response, or None if the server sends nothing. Raises HttpError or SystemCallError."""
-    return _read(system, fd, timeout, lambda data, at_end: parse_response(data, method, at_end=at_end))
+    return _read(system, fd, timeout, lambda data, at_end: parse_response(data, method, at_end=at_end), received)
 
 
-def _read(system: System, fd: int, timeout: float | None, parse: Callable[[str, bool], T | None]) -> T | None:
+def _read(
+    system: System, fd: int, timeout: float | None, parse: Callable[[str, bool], T | None], received: str = ""
+) -> T | None:
     data = ""
     for _ in range(READS_MAX):
-        piece = system.read(fd, STRING_MAX, timeout=timeout)
+        piece = received if received and not data else system.read(fd, STRING_MAX, timeout=timeout)
         data += piece
         system.work(len(data) // BYTES_PER_UNIT // 16)
         if not data:

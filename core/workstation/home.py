@@ -14,12 +14,13 @@ from django.db import transaction
 from django.db.models import F
 
 from core.kernel.encoding import from_bytes, from_text, to_bytes, to_text
-from core.kernel.inodes import DIRECTORY, FILE, WHITEOUT, Inode, Tree, child_of, parent_of
+from core.kernel.inodes import DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Tree, child_of, parent_of
 from core.kernel.spec import Mount
 from core.kits.kit import Kit
 from core.kits.storage import load
+from core.kubectl.cli.kubeconfig import Kubeconfig
 from core.language import marked, tr
-from core.models import Enrollment, Home, HomeFile, StudentHome
+from core.models import Cluster, Enrollment, Home, HomeFile, StudentHome
 from core.runtime.layers import BUILT_AT
 from core.workstation.image import HOME, UID
 from core.workstation.kit_files import KitData, children_of, tree_of
@@ -60,11 +61,22 @@ def files_of_student(student: Enrollment) -> dict[str, str]:
     return {f"~{to_text(row.path)}": b64encode(bytes(row.content) + bytes(row.zeros)).decode() for row in rows}
 
 
+def kubeconfig_files(cluster: Cluster, login: str) -> Tree:
+    """Return the cluster's own kubeconfig, and `~/.kube/config` as a link to it."""
+    path, content = f"/.kube/config-{cluster.name}", Kubeconfig.initial(cluster, login).encode()
+    return {
+        "/.kube": OWN_DIRECTORY,
+        "/.kube/config": Inode(SYMLINK, HOME + path, 0o777, UID, UID, BUILT_AT),
+        path: Inode(FILE, from_bytes(content), 0o600, UID, UID, BUILT_AT),
+    }
+
+
 class HomeDirectory:
     """The files of one `Home` in memory. The methods raise DatabaseError, and Home.DoesNotExist if it was deleted."""
 
-    def __init__(self, home_id: int) -> None:
-        self.id = home_id
+    def __init__(self, home_id: int, defaults: Tree | None = None) -> None:
+        """`defaults` appear where no file is stored, and are stored once they change."""
+        self.id, self._defaults = home_id, defaults or {}
         self._tree: Tree = {"/": OWN_DIRECTORY}
         self._stored = dict(self._tree)
         self._revision: int | None = None
@@ -80,7 +92,7 @@ class HomeDirectory:
             "/dev/vdb",
             capacity=HOME_BYTES,
             on_change=lambda: setattr(self, "has_changes", True),
-            inodes_max=HOME_FILES + 1,
+            inodes_max=HOME_FILES + 1 + len(self._defaults),
             when_full=from_text(tr(FULL, size=HOME_BYTES >> 20, count=HOME_FILES)),
         )
 
@@ -96,6 +108,9 @@ class HomeDirectory:
         for path in list(tree):  # one copy can delete a directory while another adds a file to it
             while path != "/" and (path := parent_of(path)) not in tree:
                 tree[path] = OWN_DIRECTORY
+        for path, inode in self._defaults.items():
+            if tree[parent_of(path)].kind == DIRECTORY:
+                tree.setdefault(path, inode)
         self._tree, self._stored, self._revision = tree, dict(tree), revision
 
     def save(self) -> None:

@@ -19,7 +19,7 @@ from core.processes.streams.attributed import open_stream_as
 from core.workstation import network, web_hosts
 from core.workstation.buckets import TokenBucket
 from core.workstation.command_log import record_command
-from core.workstation.home import HomeDirectory
+from core.workstation.home import HomeDirectory, kubeconfig_files
 from core.workstation.image import spec_of
 from core.workstation.kernel import WEB_HOST, NewConnection, WorkstationKernel
 from core.workstation.kit_files import kit_mount
@@ -47,7 +47,7 @@ class Workstation:
         self.cluster, self.login, self.home_id = cluster, login, home_id
         self.attachments: dict[Tty, Attachment] = {}
         self.client_starts = TokenBucket(CLIENTS_BURST)
-        self._home = HomeDirectory(home_id)
+        self._home = HomeDirectory(home_id, kubeconfig_files(cluster, login))
         self.downloads = Downloads(cluster)
         kit = kit_mount(lambda: self.downloads.kit)
         self._kernel = WorkstationKernel(spec_of(self._home.mount(), PROGRAMS, nodes, [kit]))

@@ -116,24 +116,25 @@ COMMANDS = {
     "kubectl get pods --profile=cpu --profile-output=DIR/x": NO_FLAG,
     "kubectl cluster-info dump --output-directory=DIR": NO_FLAG,
     "kubectl get pods --cache-dir=DIR": NO_FLAG,
-    "kubectl get pods --server=URL": NO_FLAG,
-    "kubectl get pods -sURL": NO_FLAG,
+    "kubectl get pods --server=URL": "only its own cluster",
+    "kubectl get pods -sURL": "only its own cluster",
     "kubectl get --raw //ADDRESS/x": "requires an API server path",
     "kubectl get --raw URL": "requires an API server path",
     "kubectl get --raw /api/v1/namespaces/default/pods/redirects/proxy/": "port-forward",
     "kubectl get --raw /api/v1/namespaces/default/services/redirects/%70roxy?a": "port-forward",
     "kubectl get pod redirects --subresource=proxy": "unsupported subresource",
-    "kubectl get pods --client-certificate=FILE --client-key=FILE": NO_FLAG,
-    "kubectl proxy": NO_VERB,
-    "kubectl config set-credentials x": NO_VERB,
-    "kubectl config set-cluster x --server=URL": NO_FLAG,
-    "kubectl config set clusters.lab.server URL": "subcommands",
+    "kubectl get pods --client-certificate=FILE --client-key=FILE": MISSING,
+    "kubectl get pods --certificate-authority=UPFILE": MISSING,
+    "kubectl proxy --www=DIR": NO_FLAG,
+    "kubectl proxy --unix-socket=DIR/x": NO_FLAG,
+    "kubectl config set-credentials x --exec-command=FILE": NO_FLAG,
+    "kubectl config set-credentials x --client-key=FILE --embed-certs": MISSING,
+    "kubectl config set-cluster x --proxy-url=URL": NO_FLAG,
     "kubectl apply edit-last-applied deploy/web": NO_VERB,
     "kubectl apply - edit-last-applied deploy/web": "subcommands",
     "kubectl create --edit -f -": NO_FLAG,
     "kubectl evil": NO_VERB,
     "kubectl plugin list": NO_VERB,
-    "kubectl create token default": "cannot create tokens",
     "kubectl create '' token default": "subcommands",
     "kubectl get 'a\0b'": "NUL",
     "helm install x DIR": ABSENT,
@@ -200,12 +201,13 @@ CHART_FILES = [
     ("Chart.yaml", "name: UPDIR/x\nname: a", "already set"),
     ("Chart.yaml", "<<: {name: UPDIR/x}", "not supported"),
 ]
-KUBECONFIGS = (
-    "clusters: [{name: c, cluster: {server: 'URL'}}]\nusers: [{name: u}]",
-    "clusters: [{name: c, cluster: {server: 'SERVER', proxy-url: 'URL'}}]\nusers: [{name: u}]",
-    "clusters: [{name: c, cluster: {server: 'SERVER'}}]\nusers: [{name: u, user: {tokenFile: FILE}}]",
-    "clusters: [{name: c, cluster: {server: 'SERVER'}}]\nusers: [{name: u, user: {exec: {command: FILE}}}]",
-)
+KUBECONFIGS = {
+    "clusters: [{name: c, cluster: {server: 'URL'}}]\nusers: [{name: u}]": "only its own cluster",
+    "clusters: [{name: c, cluster: {server: 'SERVER', proxy-url: 'URL'}}]\nusers: [{name: u}]": "proxy-url is not",
+    "clusters: [{name: c, cluster: {server: 'SERVER'}}]\nusers: [{name: u, user: {tokenFile: FILE}}]": MISSING,
+    "clusters: [{name: c, cluster: {server: 'SERVER'}}]\nusers: [{name: u, user: {client-key: 'URL'}}]": MISSING,
+    "clusters: [{name: c, cluster: {server: 'SERVER'}}]\nusers: [{name: u, user: {exec: {command: FILE}}}]": "exec is not",
+}
 
 
 def cases(host: Host) -> Iterator[tuple[str, dict[str, bytes], str]]:
@@ -225,11 +227,11 @@ def cases(host: Host) -> Iterator[tuple[str, dict[str, bytes], str]]:
     for member in (link, host.fill("chart/UPDIR/x"), host.fill("DIR/x"), "chart/..\\x"):
         yield "helm lint a.tgz", {"a.tgz": archive({"chart/Chart.yaml": CHART, member: b""})}, "not a chart archive"
     yield "helm lint a.tgz", {"a.tgz": archive({"chart/zeros": bytes(9 << 20)})}, "reads too much"
-    for text in KUBECONFIGS:
+    for text, why in KUBECONFIGS.items():
         text = host.fill(text).replace("SERVER", "https://lab.simulated.invalid:6443")
         config = f"current-context: x\ncontexts: [{{name: x, context: {{cluster: c, user: u}}}}]\n{text}".encode()
         for command in ("kubectl get pods", "helm list"):
-            yield command, {".kube/config-lab": config}, "names another server or user"
+            yield command, {".kube/config-lab": config}, why
 
 
 @in_cluster

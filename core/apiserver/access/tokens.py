@@ -24,6 +24,7 @@ ISSUER = "https://kubernetes.default.svc.cluster.local"
 ALGORITHM = "RS256"
 KEY_BITS = 2048
 CLOCK_OFFSET = "cluster-viz.dev/clock-offset"
+CLUSTER = "cluster-viz.dev/cluster"
 
 
 class BadToken(Exception):
@@ -72,6 +73,7 @@ def issue(
         "kubernetes.io": private,
         "nbf": issued,
         "sub": service_account(meta["namespace"], meta["name"]).name,
+        CLUSTER: cluster.pk,
     }
     if clock_offset:
         claims[CLOCK_OFFSET] = clock_offset
@@ -107,6 +109,14 @@ def verify(cluster: Cluster, token: str, audiences: Sequence[str], now: float) -
         own, asked = (" ".join(f'"{name}"' for name in names) for names in (claims["aud"], audiences))
         raise RejectedToken(f"token audiences [{own}] is invalid for the target audiences [{asked}]")
     return claims
+
+
+def is_foreign(cluster: Cluster, token: str) -> bool:
+    """Return whether another cluster issued a token. A fork has the key of its original, so `verify` accepts both."""
+    try:
+        return bool(jwt.decode(token, options={"verify_signature": False}).get(CLUSTER, cluster.pk) != cluster.pk)
+    except (jwt.PyJWTError, ValueError, RecursionError):
+        return False
 
 
 def jwks(cluster: Cluster) -> Obj:

@@ -9,9 +9,10 @@ from collections.abc import Callable
 
 from core.apiserver.access.authorization import Attributes
 from core.apiserver.access.impersonation import impersonate
+from core.apiserver.access.tokens import is_foreign
 from core.apiserver.http.directory import Entry
 from core.apiserver.http.incoming import Incoming
-from core.kube.errors import BadRequest
+from core.kube.errors import BadRequest, Unauthorized
 from core.kube.requests import User
 
 REMEMBERED = 10.0  # wall seconds: --authentication-token-webhook-cache-ttl and its kin
@@ -36,6 +37,8 @@ class Identities:
         if found is not None and found[0] > now:
             return found[1]
         user = entry.server.authenticate({"Authorization": header}, self.wall(), incoming.certificate)
+        if is_foreign(entry.cluster, header.strip().partition(" ")[2].strip()):
+            raise Unauthorized("Unauthorized")
         if header or incoming.certificate:
             if len(self._known) >= REMEMBERED_MAX:
                 self._known.clear()

@@ -1,10 +1,10 @@
 """The host calls of the programs that the ssh client runs for a node."""
 
+import orjson
+
 from core.engine.host_calls.call import Call
 from core.engine.nodes.api_connection import connect
-from core.kernel.encoding import from_text, to_text
-from core.kernel.errors import HostCallError, SystemCallError
-from core.kernel.filesystem import READ
+from core.kernel.errors import HostCallError
 from core.kernel.state import Json
 from core.kube.errors import ApiError
 from core.kubeadm import kubeconfig
@@ -15,19 +15,15 @@ def channel(call: Call, fd: int) -> bool:
     return call.engine.streams.opener.logins.offer_channel(call.task, call.process, fd)
 
 
-def authenticate(call: Call, path: str) -> Json:
-    """Connect to the API server with a kubeconfig that the caller can read, and return its user."""
-
-    def read(file: str) -> str | None:
-        try:
-            return to_text(call.files.check(from_text(file), READ)[1].data)
-        except SystemCallError:
-            return None
-
+def authenticate(call: Call, credentials: str) -> Json:
+    """Connect to the API server, and return the user. The JSON array has a `Kubeconfig`, and whether to skip verifying."""
     try:
-        user = connect(call.engine, call.node, kubeconfig.load(to_text(path), read)).user
-    except kubeconfig.KubeconfigError as error:
-        raise HostCallError(f"error: {error}") from None
+        *fields, is_insecure = orjson.loads(credentials)
+        config = kubeconfig.Kubeconfig(*map(str, fields))
+    except (ValueError, TypeError):
+        raise HostCallError("error: the credentials are malformed") from None
+    try:
+        user = connect(call.engine, call.node, config, insecure=bool(is_insecure)).user
     except ConnectionError as error:
         return {"unreachable": str(error)}
     except ApiError:

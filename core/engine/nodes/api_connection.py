@@ -7,11 +7,11 @@ from typing import NamedTuple, Protocol
 
 from core.apiserver.server import ApiServer
 from core.engine.clock import Clock
+from core.engine.nodes.client_certificates import certificate_user
 from core.engine.nodes.control_plane import ControlPlane
 from core.kube import controlplane
 from core.kube.controlplane import APISERVER
-from core.kube.errors import Unauthorized
-from core.kube.requests import AUTHENTICATED, User
+from core.kube.requests import User
 from core.kube.wellknown import API_SERVER_PORT
 from core.kubeadm import pki
 from core.kubeadm.kubeconfig import Kubeconfig
@@ -57,11 +57,8 @@ def connect(engine: Engine, node: str, config: Kubeconfig, *, insecure: bool = F
         pki.check_pair(config.certificate, config.key)
     except pki.PkiError as error:
         raise ConnectionError(str(error)) from None
-    try:
-        subject = pki.verify(config.certificate, tls.get("client_ca", ""), now, "client").profile
-    except pki.PkiError:
-        raise Unauthorized("Unauthorized") from None
-    return Connection(User(subject.common_name, (*subject.organizations, AUTHENTICATED)), files)
+    user = certificate_user(engine.cluster.pk, config.certificate, tls.get("client_ca", ""), now, engine.clock.wall())
+    return Connection(user, files)
 
 
 def _dial(engine: Engine, node: str, endpoint: str) -> tuple[str, Server]:

@@ -30,13 +30,13 @@ from core.kube.ingresses import INGRESS_CLASSES, INGRESSES
 from core.kube.objects import Obj, key_of
 from core.kube.services import has_virtual_ip
 from core.kube.wellknown import API_SERVER_ADDRESS
-from core.models import wire_of
+from core.models import State, api_state, wire_of
 from core.network.addresses import OUTSIDE_CLIENT, is_in_cluster
 from core.network.ingress import Proxy
 from core.network.objects import POLICIES, SLICES, Index, services_by_address, slices_by_service
 from core.network.packet import send
 from core.network.rules import Packet
-from core.network.servers import GATEWAY, INGRESS, SERVERS
+from core.network.servers import API, GATEWAY, INGRESS, SERVERS
 from core.network.topology import Node, Walk, WalkResult
 from core.runtime import Disk
 from core.runtime.records import Balancing, Rules
@@ -136,6 +136,10 @@ class ClusterNetwork:
         if (server := topology.server(address)) is not None and server.name in PROXIES:
             error = None if (protocol, port) in server.ports else Errno.ECONNREFUSED
             return Route(error, "", server.name, address, port, OUTSIDE_CLIENT, delay=LINK_DELAY, is_proxy=True)
+        if server is not None and server.name == API.name:
+            state = api_state(self.sources.states) if (protocol, port) in server.ports else None
+            error = None if state == State.RUNNING else Errno.ETIMEDOUT if state == State.PAUSED else Errno.ECONNREFUSED
+            return Route(error, "", server.name, address, port, OUTSIDE_CLIENT, delay=LINK_DELAY)
         if (node := topology.node_of(address)) is not None and node.address == address:
             return self._route(node.name, packet, draw)
         service = self._service(address)

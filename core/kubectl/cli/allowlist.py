@@ -8,7 +8,13 @@ in `inputs.py`, and list it in `PATH_FLAGS`.
 
 from core.language import marked
 
-GLOBAL = "namespace/n= request-timeout= as= as-group= as-uid= context= kubeconfig= v/v= warnings-as-errors help/h"
+GLOBAL = (
+    "namespace/n= request-timeout= as= as-group= as-uid= context= kubeconfig= v/v= warnings-as-errors help/h "
+    "cluster= user= server/s= certificate-authority= insecure-skip-tls-verify token= client-certificate= client-key="
+)
+CLUSTER_FLAGS = ("server", "certificate-authority", "insecure-skip-tls-verify")
+USER_FLAGS = ("token", "client-certificate", "client-key")
+"""These override the kubeconfig's fields of the same names. `contexts.py` resolves them."""
 PRINTS = "output/o= template= show-managed-fields allow-missing-template-keys "
 CHANGES = PRINTS + "dry-run?unchanged field-manager= "
 CHOOSES = "selector/l= field-selector= all-namespaces/A "
@@ -27,7 +33,8 @@ VERBS = {
     " from-env-file= append-hash cert= key= docker-server= docker-username= docker-password= docker-email= type="
     " schedule= restart= from= tcp= node-port= clusterip= external-name= class= rule= default-backend= annotation= verb="
     " resource= resource-name= non-resource-url= aggregation-rule= role= clusterrole= user= group= serviceaccount= hard="
-    " scopes= value= description= global-default preemption-policy= min-available= max-unavailable= selector/l=",
+    " scopes= value= description= global-default preemption-policy= min-available= max-unavailable= selector/l="
+    " audience= duration= bound-object-kind= bound-object-name= bound-object-uid=",
     "delete": CHOOSES + FILES + DELETES + "output/o= dry-run?unchanged all now ignore-not-found",
     "edit": FILES,
     "diff": FILES + "selector/l= server-side force-conflicts field-manager= show-managed-fields prune prune-allowlist=",
@@ -42,6 +49,7 @@ VERBS = {
     "attach": ATTACHES + "container/c=",
     "cp": "container/c= no-preserve retries=",
     "port-forward": "address= pod-running-timeout=",
+    "proxy": "port/p= address=",
     "debug": "stdin/i tty/t quiet/q attach container/c= image= image-pull-policy= target= env= profile= copy-to= replace"
     " same-node set-image= share-processes arguments-only",
     "events": PRINTS + "all-namespaces/A for= types= watch/w no-headers",
@@ -70,10 +78,10 @@ VERBS = {
     "api-versions": "",
     "version": "output/o= client",
     "cluster-info": "all-namespaces/A namespaces= output/o=",
-    "config": "output/o= template= minify raw flatten no-headers current cluster= user=",
+    "config": "output/o= template= minify raw flatten no-headers current embed-certs username= password=",
     "completion": "",
 }
-ALWAYS_BUILT_IN = ("attach", "completion", "config", "cp", "debug", "edit", "exec", "port-forward")
+ALWAYS_BUILT_IN = ("attach", "completion", "config", "cp", "debug", "edit", "exec", "port-forward", "proxy")
 """Verbs that the real kubectl never runs: they use the terminal, files or ports of the workstation."""
 PATH_FLAGS = (
     "filename",
@@ -85,6 +93,8 @@ PATH_FLAGS = (
     "patch-file",
     "template",
     "kubeconfig",
+    *CLUSTER_FLAGS,
+    *USER_FLAGS,
 )
 """Flags whose values the real kubectl must never see."""
 
@@ -96,7 +106,8 @@ PARTS = {
     "set": ("image", "env", "resources", "selector", "serviceaccount", "sa", "subject"),
     "config": (
         *("view", "current-context", "get-contexts", "use-context", "use", "set-context", "rename-context"),
-        *("delete-context", "get-clusters", "get-users"),
+        *("delete-context", "get-clusters", "get-users", "set-cluster", "set-credentials", "delete-cluster"),
+        *("delete-user", "set", "unset"),
     ),
 }
 OPTIONAL_PARTS = {
@@ -117,7 +128,7 @@ OPTIONAL_PARTS = {
             "quota",
             "resourcequota",
         ),
-        *("role", "rolebinding", "secret", "service", "svc", "serviceaccount", "sa"),
+        *("role", "rolebinding", "secret", "service", "svc", "serviceaccount", "sa", "token"),
     ),
 }
 FORMATS = ("wide", "yaml", "json", "name", "jsonpath", "jsonpath-as-json", "go-template", "custom-columns")
@@ -128,20 +139,15 @@ OTHER_FORMATS = (
 """Formats that are accepted but not suggested."""
 SUBRESOURCES = ("status", "scale", "resize", "ephemeralcontainers", "approval")
 
-ONE_CLUSTER = marked("commands always run against this cluster, as your user; use --as to act as another user")
+ONE_CLUSTER = marked("this terminal reaches only its own cluster; kubectl config view shows its address")
 NO_PROGRAMS = marked("it would start another program on the server")
 NO_HOST_FILES = marked("it would use the files of the server")
-NO_PROXY = marked("use kubectl port-forward and curl to reach a Pod or Service")
+NO_PROXY = marked("use kubectl proxy or kubectl port-forward, and curl, to reach a Pod or Service")
 WHY_NOT = {
     # verb, subcommand or flag → why it is refused
-    **dict.fromkeys(("server", "token", "cluster", "user", "username", "password"), ONE_CLUSTER),
-    **dict.fromkeys(("client-certificate", "client-key", "certificate-authority"), ONE_CLUSTER),
-    **dict.fromkeys(("set-cluster", "set-credentials", "delete-cluster", "delete-user"), ONE_CLUSTER),
     **dict.fromkeys(
         ("plugin", "alpha", "edit", "edit-last-applied", "enable-helm", "enable-alpha-plugins"), NO_PROGRAMS
     ),
     **dict.fromkeys(("output-directory", "cache-dir", "kuberc", "profile-output", "load-restrictor"), NO_HOST_FILES),
-    "proxy": NO_PROXY,
+    **dict.fromkeys(("exec-command", "auth-provider"), NO_PROGRAMS),
 }
-LETTERS = {"s": "server"}
-"""Letters of refused flags."""

@@ -7,10 +7,13 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from core.kubectl.cli.line import Refused
 from core.language import marked, tr
+
+if TYPE_CHECKING:
+    from core.kubectl.credentials import Credentials
 
 FLAG = re.compile(r"([a-z-]+)(?:/(\w))?(?:(=)|\?(\w+))?")
 UNPASSABLE = re.compile("[\0\ud800-\udfff]")
@@ -44,7 +47,8 @@ class Command:
 
     `inputs.py` fills in the other fields from the workstation: `manifests` has the files of `-f` or the result of `-k`,
     and `text` all of them in one. `data` has the keys and contents of `--from-file`, `--cert` and `--key`.
-    `default_namespace` is the namespace of the kubeconfig's context.
+    `default_namespace` is the namespace of the kubeconfig's context. Without `credentials`, the command runs as the
+    person at the terminal.
     """
 
     verb: str
@@ -55,11 +59,13 @@ class Command:
     manifests: tuple[Manifest, ...] = ()
     data: tuple[tuple[str, bytes], ...] = ()
     default_namespace: str = "default"
+    credentials: "Credentials | None" = None
 
     @property
     def words(self) -> tuple[str, ...]:
         """The arguments in canonical form."""
         flags = (f"--{name}={value}" for name, values in self.flags.items() for value in values)
+        flags = ("--help" if each == "--help=true" else each for each in flags)  # wrappers of kubectl know only this
         return self.verb, *self.names, *flags, *(("--", *self.rest) if self.rest else ())
 
     def value(self, name: str, default: str = "") -> str:

@@ -16,7 +16,7 @@ __all__ = ["Sandbox", "run"]
 
 async def run(process: Process, command: Command) -> int:
     """Return the exit status of kubectl. Raises Refused."""
-    async with open_sandbox(process, command.default_namespace) as sandbox:
+    async with open_sandbox(process, command.default_namespace, command.credentials) as sandbox:
         staged = await compute(partial(stage, sandbox, command))
         return await sandbox.run([settings.KUBECTL, *staged.words], process.write, process.write_error)
 

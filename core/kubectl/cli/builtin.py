@@ -17,6 +17,7 @@ from core.kubectl.cli.invocation import ErrorNotice, Failed, Invocation, Notice,
 from core.kubectl.cli.verbs.process_table import process_verb
 from core.kubectl.cli.verbs.table import perform
 from core.kubectl.client import Client
+from core.kubectl.credentials import authenticate
 from core.kubectl.process import Process
 from core.kubectl.threads import POOL, in_thread
 from core.processes.streams.attributed import open_stream_as
@@ -62,6 +63,8 @@ async def run(process: Process, command: Command, backend: Backend | None = None
     """Return the exit status. A `user` takes the place of the person at the terminal. Raises Refused, Failed, ApiError."""
     backend = backend or Backend(process)
     client = await backend.call(backend.client)
+    if command.credentials is not None:
+        user = await backend.call(partial(authenticate, client, command.credentials))
     if user is not None:
         client = replace(client, user=replace(user, is_instructor=client.user.is_instructor))
     if verb := process_verb(command):

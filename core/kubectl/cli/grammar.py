@@ -14,13 +14,10 @@ from core.language import marked, tr
 
 __all__ = ["Command", "Flag", "flags_of", "parse_command"]
 
-KUBECTL = Grammar("kubectl", allowlist.VERBS, allowlist.GLOBAL, allowlist.WHY_NOT, allowlist.LETTERS)
+KUBECTL = Grammar("kubectl", allowlist.VERBS, allowlist.GLOBAL, allowlist.WHY_NOT)
 KUBELET_PAGE = re.compile(rf"/api/v1/nodes/[a-z0-9][a-z0-9.:-]*/proxy/(?:{'|'.join(KUBELET_PATHS)})/?")
 """The API server writes these pages itself, so they never redirect."""
 
-NO_KEYS = marked(
-    "this terminal cannot create tokens, because they stay valid after you leave: use the kubeconfig instead"
-)
 BAD_FORMAT = marked("unsupported output format; choose from: {formats}")
 BAD_SUBRESOURCE = marked("unsupported subresource; choose from: {subresources}")
 BAD_PATH = marked("--raw requires an API server path, such as /readyz")
@@ -34,8 +31,6 @@ def flags_of(verb: str) -> dict[str, Flag]:
 def parse_command(words: Sequence[str], text: str | None = None) -> Command:
     """Parse the words after `kubectl`. `text` is the manifest of `-f -`, if it is known already. Raises Refused."""
     command = replace(KUBECTL.parse(words), text=text)
-    if command.verb == "create" and command.names[:1] == ("token",):
-        raise Refused(tr(NO_KEYS))
     if command.verb in PARTS:
         KUBECTL.check_subcommand(command, PARTS[command.verb])
     elif command.verb in OPTIONAL_PARTS and command.names:

@@ -1,46 +1,49 @@
-"""The kubeconfig file in the workstation. It holds contexts, and no credentials.
+"""Reads and writes the kubeconfig files of the workstation or a node. `contexts.py` interprets them.
 
-No real program ever reads this file: a command takes only the namespace of its context from it. A context that names
-another server or user is refused. One home directory serves all of a learner's clusters, so each has its own file.
+No real program ever reads these files. One home directory serves all of a learner's clusters, so each has its own file.
 """
 
 import posixpath
+from base64 import b64encode
+from copy import deepcopy
 from dataclasses import dataclass, replace
+from functools import partial
 
 from core.apimachinery import plainyaml
 from core.engine.files import TOO_LARGE
+from core.engine.nodes.client_certificates import instance_authority
+from core.kube.controlplane import API_ADDRESS
 from core.kube.nesting import DEPTH_MAX
 from core.kube.objects import Obj
-from core.kubectl.cli.allowlist import ONE_CLUSTER
-from core.kubectl.cli.arguments import Command
+from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
 from core.kubectl.cli.files import Files
 from core.kubectl.cli.invocation import Failed
-from core.kubectl.cli.line import Refused
 from core.kubectl.client import user_of
+from core.kubectl.credentials import OWN_TOKEN
 from core.kubectl.printers.formats import print_yaml
 from core.kubectl.threads import compute
 from core.language import marked, retold, tr
 from core.models import Cluster
 
-BYTES_MAX = 64 * 1024
+BYTES_MAX, FILES_MAX = 64 * 1024, 16
 SECTIONS = {"clusters": "cluster", "contexts": "context", "users": "user"}
 SERVER = "https://{cluster}.simulated.invalid:6443"
+"""The server in the files of earlier releases, which have no authority and no token."""
 
 BAD_FILE = 'error: error loading config file "{path}": {why}'
 NO_CONTEXT = 'error: context "{name}" does not exist'
 NO_CURRENT = "error: current-context is not set"
 NOT_A_CONFIG = marked("clusters, contexts and users must be lists of named entries; delete the file to start over")
-ONE_FILE = marked("KUBECONFIG must name a single file in this terminal")
-FOREIGN = marked('the context "{name}" in {path} names another server or user')
 
 
 @dataclass(slots=True)
 class Kubeconfig:
-    """`sections` maps `clusters`, `contexts` and `users` to their entries by name."""
+    """`sections` maps `clusters`, `contexts` and `users` to their entries by name. `sources` are the merged files."""
 
     path: str
     current: str
     sections: dict[str, dict[str, Obj]]
+    sources: tuple["Kubeconfig", ...] = ()
 
     @classmethod
     def initial(cls, cluster: Cluster, login: str, path: str = "") -> "Kubeconfig":
@@ -48,8 +51,12 @@ class Kubeconfig:
         user = user_of(login).name
         name = f"{user}@{cluster.name}"
         contexts = {name: {"cluster": cluster.name, "user": user}}
-        clusters = {cluster.name: {"server": SERVER.format(cluster=cluster.name)}}
-        return cls(path, name, {"clusters": clusters, "contexts": contexts, "users": {user: {}}})
+        entry = {
+            "server": f"https://{API_ADDRESS if cluster.is_kubeadm else API_SERVER_ADDRESS}:{API_SERVER_PORT}",
+            "certificate-authority-data": b64encode(instance_authority().encode()).decode(),
+        }
+        clusters = {cluster.name: entry}
+        return cls(path, name, {"clusters": clusters, "contexts": contexts, "users": {user: {"token": OWN_TOKEN}}})
 
     @property
     def contexts(self) -> dict[str, Obj]:
@@ -62,6 +69,15 @@ class Kubeconfig:
         if name not in self.contexts:
             raise Failed(NO_CONTEXT.format(name=name) if name else NO_CURRENT)
         return self.contexts[name]
+
+    def source_of(self, section: str, name: str) -> "Kubeconfig":
+        """Return the file that defines an entry. A new entry belongs to the first file."""
+        sources = self.sources or (self,)
+        return next((each for each in sources if name in each.sections[section]), sources[0])
+
+    def resolve_path(self, section: str, name: str, path: str) -> str:
+        """Return the absolute form of a path in an entry."""
+        return posixpath.join(posixpath.dirname(self.source_of(section, name).path), path)
 
     def as_object(self) -> Obj:
         """Return the configuration in the file's format."""
@@ -76,32 +92,66 @@ class Kubeconfig:
         return print_yaml(self.as_object()).encode()
 
 
-async def load_kubeconfig(files: Files, path: str = "") -> Kubeconfig:
-    """Read `path`, else `$KUBECONFIG`, else the cluster's file in `~/.kube`, which need not exist.
+def listed_paths(files: Files, path: str = "") -> list[str]:
+    """Return `path`, else the files in `$KUBECONFIG`, else `~/.kube/config`."""
+    listed = [path] if path else [each for each in files.process.env.get("KUBECONFIG", "").split(":") if each]
+    return list(dict.fromkeys(listed))[:FILES_MAX] or [_usual_path(files)]
 
-    The usual `~/.kube/config` stands for the cluster's file, unless it exists. Raises Failed, Refused.
-    """
-    process = files.process
-    paths = [path] if path else [each for each in process.env.get("KUBECONFIG", "").split(":") if each]
-    if len(paths) > 1:
-        raise Refused(tr(ONE_FILE))
-    usual = files.absolute(posixpath.join(process.env.get("HOME", "/"), ".kube/config"))
-    default = f"{usual}-{process.cluster.name}"
-    path = paths[0] if paths else default
-    if files.absolute(path) == usual and not await files.exists(usual):
-        path = default
-    if files.absolute(path) == default and not await files.exists(default):
-        return Kubeconfig.initial(process.cluster, process.login, default)
-    text = await files.read_text(path)
-    return await compute(lambda: parse_kubeconfig(path, text))
+
+async def load_kubeconfig(files: Files, path: str = "", *, may_create: bool = False) -> Kubeconfig:
+    """Read and merge the `listed_paths`. Only `path` must exist, unless `may_create` is set. Raises Failed, Refused."""
+    sources = [await _load(files, each, is_optional=may_create or not path) for each in listed_paths(files, path)]
+    current = next((each.current for each in sources if each.current), "")
+    sections = {
+        section: {name: dict(entry) for each in reversed(sources) for name, entry in each.sections[section].items()}
+        for section in SECTIONS
+    }
+    return Kubeconfig(sources[0].path, current, sections, tuple(sources))
+
+
+async def save_kubeconfig(files: Files, config: Kubeconfig, before: Kubeconfig) -> None:
+    """Write each change since `before` to the file that it belongs to. Raises Failed."""
+    changed = deepcopy(before)
+    if config.current != before.current:
+        changed.sources[0].current = config.current
+    for section, entries in config.sections.items():
+        for name in before.sections[section].keys() - entries.keys():
+            del changed.source_of(section, name).sections[section][name]
+        for name, entry in entries.items():
+            changed.source_of(section, name).sections[section][name] = entry
+    for old, new in zip(before.sources, changed.sources, strict=True):
+        if new != old:
+            content = await compute(new.encode)
+            _check_size(new.path, len(content))
+            await files.write(new.path, content)
+
+
+def _usual_path(files: Files) -> str:
+    return files.absolute(posixpath.join(files.process.env.get("HOME", "/"), ".kube/config"))
+
+
+async def _load(files: Files, shown: str, *, is_optional: bool) -> Kubeconfig:
+    """On the workstation, a missing `~/.kube/config` stands for the cluster's own file, which need not exist."""
+    process, path, usual = files.process, files.absolute(shown), _usual_path(files)
+    own = f"{usual}-{process.cluster.name}"
+    if path in (usual, own) and not getattr(process, "node", "") and not await files.exists(path):
+        if not await files.exists(own):
+            return Kubeconfig.initial(process.cluster, process.login, own)
+        path = own
+    text = "" if is_optional and not await files.exists(path) else await files.read_text(path)
+    return replace(await compute(partial(parse_kubeconfig, shown, text)), path=path)
+
+
+def _check_size(path: str, size: int) -> None:
+    if size > BYTES_MAX:
+        raise Failed(BAD_FILE.format(path=path, why=retold(TOO_LARGE.format(most=BYTES_MAX // 1024))))
 
 
 def parse_kubeconfig(path: str, text: str) -> Kubeconfig:
     """Raises Failed."""
-    if len(text) > BYTES_MAX:
-        raise Failed(BAD_FILE.format(path=path, why=retold(TOO_LARGE.format(most=BYTES_MAX // 1024))))
+    _check_size(path, len(text))
     try:
-        content = plainyaml.load(text.encode(), DEPTH_MAX)[0] or {}
+        content = plainyaml.load(text.encode() or b"{}", DEPTH_MAX)[0] or {}
         sections = {
             section: {str(entry["name"]): {**(entry.get(field) or {})} for entry in content.get(section) or ()}
             for section, field in SECTIONS.items()
@@ -111,15 +161,3 @@ def parse_kubeconfig(path: str, text: str) -> Kubeconfig:
         raise Failed(BAD_FILE.format(path=path, why=error)) from None
     except (AttributeError, KeyError, TypeError):
         raise Failed(BAD_FILE.format(path=path, why=tr(NOT_A_CONFIG))) from None
-
-
-async def with_context(files: Files, command: Command, flag: str) -> Command:
-    """Replace `--kubeconfig` and the flag that names a context with that context's namespace. Raises Failed, Refused."""
-    config, name = await load_kubeconfig(files, command.value("kubeconfig")), command.value(flag)
-    context = config.context(name)
-    cluster = config.sections["clusters"].get(str(context.get("cluster")))
-    user = config.sections["users"].get(str(context.get("user")))
-    if cluster != {"server": SERVER.format(cluster=files.process.cluster.name)} or user != {}:
-        raise Refused(f"{tr(FOREIGN, name=name or config.current, path=config.path)}: {tr(ONE_CLUSTER)}")
-    namespace = str(context.get("namespace") or "default")
-    return replace(command.with_flags({"kubeconfig": [], flag: []}), default_namespace=namespace)

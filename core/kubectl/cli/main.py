@@ -7,11 +7,11 @@ from django.conf import settings
 from core.kubectl.cli import binary, builtin
 from core.kubectl.cli.allowlist import ALWAYS_BUILT_IN, VERBS
 from core.kubectl.cli.arguments import Command, Manifest
+from core.kubectl.cli.contexts import with_context
 from core.kubectl.cli.files import Files
 from core.kubectl.cli.grammar import parse_command
 from core.kubectl.cli.inputs import resolve_inputs, with_manifests
 from core.kubectl.cli.invocation import Failed
-from core.kubectl.cli.kubeconfig import with_context
 from core.kubectl.cli.kustomize import building, loading, real
 from core.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, report_failure, within
 from core.kubectl.cli.verbs.config import configure
@@ -121,7 +121,7 @@ async def run_local(files: Files, command: Command, *, is_built_in: bool) -> int
 
 def time_limit(command: Command) -> float:
     """Return the seconds that a command may take."""
-    waits = command.verb in WAITING or any(map(command.has, ("watch", "watch-only", "follow", "wait")))
+    waits = command.verb in (*WAITING, "proxy") or any(map(command.has, ("watch", "watch-only", "follow", "wait")))
     return WAITING_SECONDS if waits else SECONDS
 
 

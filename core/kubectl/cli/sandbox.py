@@ -30,7 +30,8 @@ from core.engine.lifecycle.addresses import api_url
 from core.journal.actors import STUDENT
 from core.kube.requests import User
 from core.kubectl.cli.line import Refused
-from core.kubectl.client import user_of
+from core.kubectl.client import Client, user_of
+from core.kubectl.credentials import Credentials, authenticate
 from core.kubectl.process import Process
 from core.kubectl.threads import in_thread
 from core.language import marked, retold, tr
@@ -63,13 +64,15 @@ _running: list[tuple[int, str]] = []
 class Sandbox:
     """The directory of one command. It holds a kubeconfig and copies of the files that the command names."""
 
-    def __init__(self, cluster: Cluster, user: User, namespace: str = "default") -> None:
+    def __init__(self, cluster: Cluster, user: User, namespace: str = "default", acting: User | None = None) -> None:
+        """The program authenticates as `acting`, by default as `user`, who is at the terminal."""
+        acting = acting or user
         self.folder = tempfile.TemporaryDirectory(prefix="cluster-viz-kubectl-")  # readable by the owner only
         self.home = Path(self.folder.name).resolve()
         self.cache = cache_directory(cluster.pk)
         self.shown = {f"{self.home}/": "/", self.cache.name: "/tmp/cache"}
         self.token = issue_token(
-            cluster, user.name, user.groups, WallClock().wall(), is_instructor=user.name != STUDENT
+            cluster, acting.name, acting.groups, WallClock().wall(), is_instructor=user.name != STUDENT
         )
         config = yaml.safe_load(
             kubeconfig_with(cluster, user.name, self.token, api_url(), authority_pem(settings.DATA_DIR))
@@ -188,14 +191,21 @@ def cache_root() -> Path:
 
 
 @asynccontextmanager
-async def open_sandbox(process: Process, namespace: str = "default") -> AsyncIterator[Sandbox]:
-    """Create the sandbox of one command, and remove it afterwards. Raises Refused."""
+async def open_sandbox(
+    process: Process, namespace: str = "default", credentials: Credentials | None = None
+) -> AsyncIterator[Sandbox]:
+    """Create the sandbox of one command, and remove it afterwards. Raises Refused, ApiError."""
+    acting = None
+    if credentials is not None:
+        acting = await in_thread(lambda: authenticate(Client.of(process.cluster, process.login), credentials))
     owner = process.cluster.pk, process.login
     for running, most in ((len(_running), RUNNING_MAX), (_running.count(owner), RUNNING_PER_USER_MAX)):
         if running >= most:
             raise Refused(tr(TOO_MANY, most=most))
     _running.append(owner)
-    opening = asyncio.ensure_future(in_thread(partial(Sandbox, process.cluster, user_of(process.login), namespace)))
+    opening = asyncio.ensure_future(
+        in_thread(partial(Sandbox, process.cluster, user_of(process.login), namespace, acting))
+    )
     try:
         yield await asyncio.shield(opening)
     except BrokenPipeError:

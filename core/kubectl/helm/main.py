@@ -7,9 +7,9 @@ from dataclasses import replace
 from django.conf import settings
 
 from core.kubectl.cli.arguments import Command
+from core.kubectl.cli.contexts import with_context
 from core.kubectl.cli.files import Files
 from core.kubectl.cli.invocation import Failed
-from core.kubectl.cli.kubeconfig import with_context
 from core.kubectl.cli.line import Refused
 from core.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, report_failure, within
 from core.kubectl.cli.sandbox import Sandbox, open_sandbox
@@ -62,7 +62,7 @@ async def run(process: Process) -> int:
         await process.write((await BUILT_IN[command.verb](files, command)).encode())
         return 0
     command = await with_context(files, command, "kube-context")
-    async with open_sandbox(process, command.default_namespace) as sandbox:
+    async with open_sandbox(process, command.default_namespace, command.credentials) as sandbox:
         await within(SECONDS, check_version(sandbox))
         staging = Staging(files, sandbox)
         arguments = [settings.HELM, *words_of(await staging.stage(command))]

@@ -12,7 +12,7 @@ from core.programs.clients import urls
 from core.programs.clients.connecting import NO_NAME_SERVER, connect_any, look_up
 from core.programs.clients.curl_options import Settings, read_settings
 from core.programs.clients.urls import PORTS, Url, head_lines, read_input
-from core.programs.http import HttpError, Request, Response, read_response
+from core.programs.http import HttpError, Request, Response, parse_response, read_response
 
 TIMED_OUT, CONNECT_TIMEOUT = 28, 300.0
 TRANSIENT_STATUSES = (408, 429, 500, 502, 503, 504)
@@ -163,7 +163,7 @@ class Transfer:
         response, failure = None, Failure(52, "Empty reply from server")
         try:
             system.write(request.encode(), fd)
-            response = read_response(system, fd, self._left(), request.method)
+            response = self._receive(fd, request)
         except HttpError as error:
             is_foreign = "first line" in str(error)
             failure = Failure(1, "Received HTTP/0.9 when not allowed") if is_foreign else Failure(18, str(error))
@@ -179,6 +179,22 @@ class Transfer:
         self._trace("< ", [*head_lines(response), ""], "\r\n")
         self.heads += "".join(f"{line}\r\n" for line in (*head_lines(response), ""))
         return response
+
+    def _receive(self, fd: int, request: Request) -> Response | None:
+        """Print a watch or a followed log as it arrives. The response then has no body."""
+        system, options = self.system, self.settings.options
+        if {"watch", "follow"}.isdisjoint(request.parameters) or any(each in options for each in "oOiI"):
+            return read_response(system, fd, self._left(), request.method)
+        first = system.read(fd, timeout=self._left())
+        head, end, body = first.partition("\r\n\r\n")
+        if not end or any(name in head.lower() for name in ("content-length:", "transfer-encoding:")):
+            return read_response(system, fd, self._left(), request.method, first)
+        system.write(body)
+        for _ in system.loop():
+            if not (piece := system.read(fd, timeout=self._left())):
+                break
+            system.write(piece)
+        return parse_response(head + end, at_end=True)
 
     def _connect(self) -> int:
         system, url = self.system, self.url

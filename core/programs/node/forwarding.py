@@ -88,10 +88,10 @@ def replace_content(system: System, path: str, data: str, permissions: int) -> N
     system.truncate(path, len(data))
 
 
-def authenticate(system: System, path: str) -> Json:
-    """Return whom the API server takes the holder of a kubeconfig for, or the `error`."""
+def authenticate(system: System, credentials: str) -> Json:
+    """Return whom the API server takes the holder of credentials for, or the `error`."""
     try:
-        return system.host_call("kubectl/authenticate", path=path)
+        return system.host_call("kubectl/authenticate", credentials=credentials)
     except HostCallError as error:
         return {"error": str(error)}
 

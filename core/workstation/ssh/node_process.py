@@ -21,7 +21,7 @@ from core.programs.node.forwarding import NEW_FILE
 from core.workstation.events import Event
 from core.workstation.process import Program
 
-NO_PORTS = marked("port-forward is not simulated on a node; run it on the workstation")
+NO_PORTS = marked("port-forward and proxy are not simulated on a node; run them on the workstation")
 
 
 class Keyboard:

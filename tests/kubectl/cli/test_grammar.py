@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kubectl.cli.allowlist import FORMATS, ONE_CLUSTER, PARTS, VERBS
-from core.kubectl.cli.grammar import BAD_FORMAT, NO_KEYS, flags_of, parse_command
+from core.kubectl.cli.allowlist import FORMATS, NO_PROGRAMS, PARTS, VERBS
+from core.kubectl.cli.grammar import BAD_FORMAT, flags_of, parse_command
 from core.kubectl.cli.line import NO_SHELL, OPEN_QUOTE, Refused, read
 
 SAID = {
@@ -39,8 +39,7 @@ REFUSED = {
     "get pods\nget nodes": NO_SHELL,
     "get pods -o xml": BAD_FORMAT.format(formats=", ".join(FORMATS)),
     "exec -f pod.yaml -- ls": "kubectl exec does not support -f",
-    "config set-credentials me": ONE_CLUSTER,
-    "create token default": NO_KEYS,
+    "config set-credentials me --exec-command=x": NO_PROGRAMS,
     "rollout": "kubectl rollout requires one of these subcommands: status",
     "get pods -o": "-o requires a value",
     "fly": "kubectl fly is not available in this terminal",

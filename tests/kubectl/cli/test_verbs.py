@@ -6,6 +6,7 @@ import shlex
 import pytest
 
 from core.kube.resources import TABLE
+from core.kubeadm import pki
 from core.kubectl.cli.grammar import Command, flags_of, parse_command
 from core.kubectl.cli.invocation import Invocation
 from core.kubectl.cli.line import Refused
@@ -224,7 +225,7 @@ def test_watches_and_logs_follow_changes(world: World) -> None:
 
 
 def test_files_become_entries_of_config_maps_and_secrets(world: World) -> None:
-    pem = b"-----BEGIN EXAMPLE-----\n"
+    pem = "".join(pki.new_authority("example", "seed", world.now)).encode()
     files = {f"{HOME}/{name}": data for name, data in {"a.txt": b"a\n", "b.bin": b"\xff", "pem": pem}.items()}
     kubectl(world, "create configmap site --from-file=a.txt --from-file=logo=b.bin", files=files)
     site = world.get("configmaps", "default", "site")

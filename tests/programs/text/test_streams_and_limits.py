@@ -44,7 +44,7 @@ def test_sed_edits_in_place_and_keeps_a_backup():
         (("awk", 'BEGIN {system("id")}'), "", "not simulated"),
         (("sort", "/dev/zero"), "", "can hold 4 MiB"),
         (("shuf", "-i", "1-999999999999"), "", "can hold 4 MiB"),
-        (("cut", "--nonsense"), "", "not simulated"),
+        (("cut", "--nonsense"), "", "unrecognized option"),
     ],
 )
 def test_hostile_input_ends_with_a_message(argv, stdin, message):

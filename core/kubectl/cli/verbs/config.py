@@ -6,12 +6,14 @@ from dataclasses import replace
 from functools import partial
 
 from core.apimachinery.templates.budget import TemplateError
+from core.kubectl.cli.allowlist import CLUSTER_FLAGS, USER_FLAGS
 from core.kubectl.cli.arguments import Command
 from core.kubectl.cli.files import Files
 from core.kubectl.cli.invocation import Failed
-from core.kubectl.cli.kubeconfig import NO_CURRENT, Kubeconfig, load_kubeconfig
+from core.kubectl.cli.kubeconfig import NO_CURRENT, Kubeconfig, load_kubeconfig, save_kubeconfig
 from core.kubectl.cli.output import NO_PRINTER
 from core.kubectl.cli.tables import Printer
+from core.kubectl.cli.verbs.config_entries import delete_entry, flatten, set_entry, set_property, with_files
 from core.kubectl.printers.formats import PLAIN, TEMPLATE_FORMATS, template_printer
 from core.kubectl.threads import compute
 
@@ -28,7 +30,6 @@ NAME_OR_CURRENT = "error: you must specify a non-empty context name or --current
 NAME_AND_CURRENT = "error: you cannot specify both a context name and --current"
 CANNOT_RENAME = 'error: cannot rename the context "{name}", it\'s not in {path}'
 NAME_TAKEN = 'error: cannot rename the context "{name}", the context "{new}" already exists in {path}'
-CANNOT_DELETE = "error: cannot delete context {name}, not in {path}"
 ACTIVE_DELETED = (
     'warning: this removed your active context, use "kubectl config use-context" to select a different one\n'
 )
@@ -44,11 +45,14 @@ async def configure(files: Files, command: Command) -> int:
             raise Failed(UNKNOWN_FLAG.format(flag=flag))
     if counts and len(names) not in counts:
         raise Failed(UNEXPECTED.format(names=" ".join(names)))
-    config = await load_kubeconfig(files, command.value("kubeconfig"))
+    config = await load_kubeconfig(files, command.value("kubeconfig"), may_create=part.startswith("set"))
+    command = await with_files(files, config, command)
+    if command.has("flatten"):
+        await flatten(files, config)
     before = deepcopy(config)
     printed = await compute(partial(subcommand, config, replace(command, names=tuple(names))))
     if config != before:
-        await files.write(config.path, await compute(config.encode))
+        await save_kubeconfig(files, config, before)
     if part == "delete-context" and names == [config.current]:
         await files.process.write_error(ACTIVE_DELETED.encode())
     await files.process.write(printed.encode())
@@ -139,14 +143,6 @@ def rename_context(config: Kubeconfig, command: Command) -> str:
     return f'Context "{name}" renamed to "{new}".\n'
 
 
-def delete_context(config: Kubeconfig, command: Command) -> str:
-    """Delete a context. As with kubectl, `current-context` keeps its name."""
-    (name,) = command.names
-    if config.contexts.pop(name, None) is None:
-        raise Failed(CANNOT_DELETE.format(name=name, path=config.path))
-    return f"deleted context {name} from {config.path}\n"
-
-
 def list_names(section: str) -> Callable[[Kubeconfig, Command], str]:
     """Return the subcommand that lists the names in a section."""
     return lambda config, _: "".join(f"{name}\n" for name in ("NAME", *sorted(config.sections[section])))
@@ -161,7 +157,13 @@ SUBCOMMANDS: dict[str, tuple[Callable[[Kubeconfig, Command], str], str, tuple[in
     "use": (use_context, "", (1,)),
     "set-context": (set_context, "current cluster user", (0, 1)),
     "rename-context": (rename_context, "", (2,)),
-    "delete-context": (delete_context, "", (1,)),
+    "delete-context": (partial(delete_entry, "contexts"), "", (1,)),
+    "delete-cluster": (partial(delete_entry, "clusters"), "", (1,)),
+    "delete-user": (partial(delete_entry, "users"), "", (1,)),
+    "set-cluster": (partial(set_entry, "clusters"), f"{' '.join(CLUSTER_FLAGS)} embed-certs", (1,)),
+    "set-credentials": (partial(set_entry, "users"), f"{' '.join(USER_FLAGS)} embed-certs username password", (1,)),
+    "set": (set_property, "", (2,)),
+    "unset": (set_property, "", (1,)),
     "get-clusters": (list_names("clusters"), "", (0,)),
     "get-users": (list_names("users"), "", (0,)),
 }

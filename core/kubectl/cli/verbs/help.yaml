@@ -15,8 +15,11 @@ commands:  # summary, arguments, examples
   cluster-info: [Show the address of the control plane, ""]
   completion: [Print the shell code for completion. Tab already works in this terminal, SHELL]
   config:
-    - Show or change the contexts in ~/.kube/config-CLUSTER
-    - view | current-context | get-contexts | use-context | set-context | rename-context | delete-context
+    - Show or change the contexts, users and clusters in ~/.kube/config
+    - view | current-context | get-contexts | use-context | set-context | rename-context | delete-context | get-users | set-credentials |
+      delete-user | get-clusters | set-cluster | delete-cluster | set | unset
+    - set-credentials dev --client-key=dev.key --client-certificate=dev.crt --embed-certs
+    - set-credentials builder --token=TOKEN
     - get-contexts
     - set-context --current --namespace=shop
   cordon: [Mark a node as unschedulable, NODE, worker-1]
@@ -45,6 +48,7 @@ commands:  # summary, arguments, examples
   create service loadbalancer: [Create a LoadBalancer Service, NAME --tcp=PORT, web --tcp=80]
   create service nodeport: [Create a NodePort Service, NAME --tcp=PORT, web --tcp=80 --node-port=30080]
   create serviceaccount: [Create a ServiceAccount, NAME, builder]
+  create token: [Request a token of a ServiceAccount, NAME, builder --duration=2h]
   debug: ["Add a debugging container to a Pod, or to a copy of it", "POD --image=IMAGE [-- COMMAND]", -it web --image=busybox --profile=general]
   delete: [Delete objects, TYPE NAME... | TYPE -l SELECTOR | -f FILE, pod web, pods -l app=web]
   describe: [Show the details and Events of objects, "TYPE [NAME] | TYPE/NAME", pod web, nodes]
@@ -67,6 +71,7 @@ commands:  # summary, arguments, examples
   logs: [Print the log of a container, "POD [CONTAINER] | TYPE/NAME | -l SELECTOR", web --previous, -f deployment/web]
   patch: [Change some fields of an object, TYPE NAME -p PATCH, "deployment web -p '{\"spec\": {\"replicas\": 2}}'"]
   port-forward: [Forward local ports to a Pod, "POD | TYPE/NAME [LOCAL_PORT:]PORT...", "service/web 8080:80"]
+  proxy: [Serve the API on localhost with your credentials, "", --port=8080]
   replace: [Replace objects with those of a manifest, -f FILE, -f web.yaml, --force -f pod.yaml]
   rollout: ["Manage the rollout of a Deployment, DaemonSet or StatefulSet", SUBCOMMAND]
   rollout history: [List the revisions of a workload, TYPE/NAME, deployment/web --revision=2]
@@ -97,6 +102,11 @@ commands:  # summary, arguments, examples
 
 flags:  # `VERB FLAG` takes precedence over `FLAG`
   address: The address to listen on. The workstation has only localhost
+  audience: A recipient that the token is for. You can repeat the flag
+  bound-object-kind: Make the token valid only while a Node, Pod or Secret exists
+  bound-object-name: The name of the object that the token is bound to
+  bound-object-uid: The UID of the object that the token is bound to
+  duration: How long the token is valid, such as 2h
   all: Select all objects of the type
   all-containers: Include every container of each Pod
   all-namespaces: Use all namespaces

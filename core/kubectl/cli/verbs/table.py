@@ -31,11 +31,13 @@ from core.kubectl.cli.verbs import (
     labeling,
     logs,
     patching,
+    proxy,
     rollout,
     running,
     scaling,
     setting,
     tainting,
+    tokens,
     top,
     wait,
 )
@@ -82,6 +84,9 @@ BUILT_IN: dict[str, Row] = {
         f"create {kind}": Row(partial(creating.create, kind), f"{CREATES} {row.flags}")
         for kind, row in GENERATORS.items()
     },
+    "create token": Row(
+        tokens.create_token, f"{PRINTS} audience duration bound-object-kind bound-object-name bound-object-uid"
+    ),
     "debug": Row(
         debugging.debug,
         f"{ATTACHES} attach container image image-pull-policy env target profile arguments-only copy-to set-image "
@@ -117,6 +122,7 @@ BUILT_IN: dict[str, Row] = {
     ),
     "patch": Row(patching.patch, f"{WRITES} {FILES} patch patch-file type subresource"),
     "port-forward": Row(forwarding.port_forward, "address pod-running-timeout"),
+    "proxy": Row(proxy.proxy, "port address"),
     "replace": Row(applying.replace, f"{WRITES} {FILES} force validate subresource"),
     **{
         f"rollout {name}": Row(partial(rollout.for_workloads, action), f"{ROLLOUT} {flags}")
@@ -173,6 +179,7 @@ NO_ARGUMENTS = (
     "create",
     "diff",
     "events",
+    "proxy",
     "replace",
     "version",
 )

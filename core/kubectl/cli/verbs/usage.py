@@ -10,7 +10,7 @@ import yaml
 from core.kubectl.cli.grammar import flags_of
 
 FOOTER = (
-    "\nEvery command accepts -n/--namespace, --context, --as and --as-group.\n"
+    "\nEvery command accepts -n/--namespace, --context, --kubeconfig, --user, --token, --as and --as-group.\n"
     "This is the built-in kubectl. It refuses the flags that are not listed here."
 )
 

@@ -5,6 +5,7 @@ from base64 import b64encode
 
 from core.kube.objects import Obj
 from core.kube.wellknown import REGISTRY_SECRET, TLS_SECRET
+from core.kubeadm import pki
 from core.kubectl.cli.invocation import Failed, Invocation
 from core.kubectl.cli.verbs.generators.common import new_object, non_empty, parse_pairs
 
@@ -13,7 +14,6 @@ TWICE = {
     "Secret": "error: cannot add key {key}, another key by that name already exists",
 }
 NO_PAIR = "error: key and cert must be specified"
-NO_PEM = "error: tls: failed to find any PEM data in {what} input"
 NO_LOGIN = "error: --docker-username and --docker-password are required"
 DEFAULT_REGISTRY = "https://index.docker.io/v1/"
 
@@ -35,13 +35,14 @@ def generic_secret(name: str, call: Invocation) -> Obj:
 
 
 def tls_secret(name: str, call: Invocation) -> Obj:
-    """A Secret from a certificate and its key. Simplified: kubectl also checks that they belong together."""
+    """A Secret from a certificate and its key."""
     data = dict(call.command.data)
     if len(data) != 2:
         raise Failed(NO_PAIR)
-    for key, what in (("tls.crt", "certificate"), ("tls.key", "key")):
-        if b"-----BEGIN " not in data[key]:
-            raise Failed(NO_PEM.format(what=what))
+    try:
+        pki.check_pair(data["tls.crt"].decode(errors="replace"), data["tls.key"].decode(errors="replace"))
+    except pki.PkiError as error:
+        raise Failed(f"error: {error}") from None
     return secret(name, data, TLS_SECRET)
 
 
