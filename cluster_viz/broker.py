@@ -2,6 +2,7 @@
 
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
+SEND_SCORES = "core.campus.tasks.send_scores"
 SWEEP = "core.processes.tasks.sweep"
 SWEEP_EVERY = 3.0  # wall seconds
 SWEEP_MARK = "wake:sweep"

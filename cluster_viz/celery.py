@@ -37,4 +37,4 @@ def verify_broker(sender: Celery, **_: object) -> None:
 
 
 app.on_after_configure.connect(verify_broker)
-app.autodiscover_tasks(["core.processes"])
+app.autodiscover_tasks(["core.processes", "core.campus"])

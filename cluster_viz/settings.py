@@ -89,6 +89,7 @@ TEMPLATES = [
             ],
             "builtins": [
                 "django.templatetags.i18n",
+                "core.campus.templatetags",
                 "core.dashboard.templatetags.addresses",
                 "core.dashboard.templatetags.extensions",
                 "core.dashboard.templatetags.formatting",

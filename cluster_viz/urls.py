@@ -11,4 +11,5 @@ urlpatterns = [
     path("", include("core.dashboard.urls")),
     path("", include("core.labs.urls")),
     path("", include("core.classroom.urls")),
+    path("", include("core.campus.urls")),
 ]

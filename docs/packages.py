@@ -17,7 +17,7 @@ CONTRACTS: list[dict[str, Any]] = tomllib.loads((ROOT / "pyproject.toml").read_t
     "contracts"
 ]
 GROUPS = {
-    "Teaching": ("labs", "classroom", "kits", "glossary"),
+    "Teaching": ("labs", "classroom", "campus", "kits", "glossary"),
     "Interfaces": ("dashboard", "workstation", "kubectl", "readmodel", "why", "management", "hosting"),
     "Simulator": ("engine", "processes", "faults", "impairments", "cost", "journal"),
     "Kubernetes": ("etcd", "apiserver", "client", "controllers", "scheduler", "kubelet", "proxy", "cloud", "kubeadm"),

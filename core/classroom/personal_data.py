@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from django.db.models import F
+
 from core.classroom import answers, assignments
 from core.classroom.room.own_polls import votes_of
 from core.models import Enrollment, ExamTask, Student
@@ -27,6 +29,7 @@ def export(enrollment: Enrollment) -> dict[str, Any]:
         "seen": enrollment.seen,
         "assignments": [_assignment(student) for student in enrollment.students.order_by("classroom")],
         "answers": [row | {"assignment": title} for title, rows in answers_of(enrollment) for row in rows],
+        "campus_accounts": list(enrollment.identities.values("subject", issuer=F("provider__issuer"))),
         "votes": votes_of(enrollment),
         "files": files_of_student(enrollment),
     }

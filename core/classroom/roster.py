@@ -118,16 +118,21 @@ def _with_word(matches: list[Enrollment], word: str) -> Enrollment:
     raise NotJoined(tr(NO_MATCH) if is_on_roster else tr(WRONG_WORD, name=name))
 
 
-def _enroll(course: Course, name: str) -> Enrollment:
+def check_open(course: Course) -> None:
+    """Raise NotJoined if the class takes no new student."""
     if course.closed is not None:
         raise NotJoined(tr(CLOSED, code=course.code))
+    if course.enrollments.count() >= STUDENTS_MAX:
+        raise NotJoined(tr(FULL, most=STUDENTS_MAX))
+
+
+def _enroll(course: Course, name: str) -> Enrollment:
+    check_open(course)
     if names.has_control_characters(name):
         raise NotJoined(tr(CONTROL_CHARACTERS))
     name = names.clean(name)
     if not names.key(name) or len(name) > NAME_MAX:
         raise NotJoined(tr(NO_NAME, most=NAME_MAX))
-    if course.enrollments.count() >= STUDENTS_MAX:
-        raise NotJoined(tr(FULL, most=STUDENTS_MAX))
     return Enrollment(course=course, name=name, word=recovery_words.generate())
 
 

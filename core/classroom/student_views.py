@@ -72,7 +72,7 @@ def _enter(request: HtmxHttpRequest, enrollment: Enrollment) -> HttpResponse:
     """A class with one lab leads straight to it. Nothing else starts by itself, because an exam has a time limit."""
     found = list(enrollment.course.assignments.all()[:2])
     if len(found) == 1 and found[0].kind == "lab" and runs.is_open(found[0], WallClock().wall()):
-        return _open(request, found[0], enrollment)
+        return open_or_wait(request, found[0], enrollment)
     return redirect("my-labs")
 
 
@@ -93,10 +93,11 @@ def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
 @require_POST
 def open_assignment(request: HtmxHttpRequest, number: int) -> HttpResponse:
     """Redirect to the student's run of an assignment, and start it if necessary."""
-    return _open(request, *_own_assignment(request, number))
+    return open_or_wait(request, *_own_assignment(request, number))
 
 
-def _open(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment) -> HttpResponse:
+def open_or_wait(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment) -> HttpResponse:
+    """Redirect to the student's run, or to the line for a cluster."""
     try:
         return redirect(runs.url_of(runs.open_run(assignment, enrollment)) or "my-labs")
     except runs.MustWait as error:
@@ -113,7 +114,7 @@ def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
     enrollments = student_sessions.enrollments_of(request.session)
     student = Student.objects.filter(classroom=number, enrollment__in=enrollments).first()
     if student is not None and waiting.is_waiting(student):
-        response = _open(request, student.classroom, student.enrollment)
+        response = open_or_wait(request, student.classroom, student.enrollment)
     else:
         response = redirect((student and runs.url_of(student)) or "my-labs")
     return HttpResponseClientRedirect(response["Location"]) if request.htmx and "Location" in response else response

@@ -10,6 +10,7 @@
 - `Home` and `HomeFile` are a learner's files in the terminal. `StoredKit` holds the files of a course.
 - `WebhookCall` and `AuditBatch` carry a call of an admission webhook and audit events to the worker that runs the nodes.
 - `ImageRecord` holds the images that a learner builds.
+- `campus.py` has the logins through OpenID Connect and LTI, and the outbox of scores.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -22,6 +23,7 @@ from django.db.backends.signals import connection_created
 from core.impairments import PARTITION, Link, Links
 from core.models.access import ApiToken, ViewLink, maker
 from core.models.audit import AuditBatch
+from core.models.campus import Identity, IdentityProvider, OutgoingScore, ResourceLink, VerifiedLogin
 from core.models.checkpoints import SavedCheckpoint
 from core.models.classroom import Classroom, Course, Enrollment, Student
 from core.models.cluster import Cluster, RoleState
@@ -101,6 +103,8 @@ __all__ = [
     "Fault",
     "Home",
     "HomeFile",
+    "Identity",
+    "IdentityProvider",
     "Image",
     "ImageRecord",
     "JournalEntry",
@@ -109,10 +113,12 @@ __all__ = [
     "Link",
     "Links",
     "LogChunk",
+    "OutgoingScore",
     "OwnPoll",
     "Prediction",
     "Programme",
     "ProxyMode",
+    "ResourceLink",
     "Revision",
     "RoleState",
     "Sandbox",
@@ -123,6 +129,7 @@ __all__ = [
     "StoredKit",
     "Student",
     "StudentHome",
+    "VerifiedLogin",
     "ViewLink",
     "VolumeContent",
     "Vote",

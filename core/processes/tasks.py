@@ -10,14 +10,14 @@ import time
 from collections import OrderedDict
 from functools import cache
 from math import inf
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
 
 from celery.signals import worker_init
 from django.db import close_old_connections, connection, transaction
 from django.db.models import F, QuerySet
 
-from cluster_viz.broker import SWEEP, SWEEP_EVERY
+from cluster_viz.broker import SEND_SCORES, SWEEP, SWEEP_EVERY
 from cluster_viz.celery import app
 from core.engine import memory
 from core.engine.clock import WallClock
@@ -25,8 +25,8 @@ from core.engine.lifecycle import suspension
 from core.engine.loop.drive import Driver
 from core.engine.loop.fence import Fenced
 from core.engine.loop.host import Host
-from core.engine.roles import NODES, ROLES
-from core.models import Cluster, RoleState, WebhookCall
+from core.engine.roles import CONTROL_PLANE, NODES, ROLES
+from core.models import Cluster, IdentityProvider, RoleState, WebhookCall
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable, Said
 from core.models.turns import turn
@@ -267,6 +267,13 @@ def sweep() -> None:
         for role in ROLES:
             if is_overdue(states.get((cluster.pk, role)), cluster.revision, now, wall):
                 line().try_wake(cluster.pk, role)
+    if any(due <= wall for (due,) in _score_deliveries()):
+        app.send_task(SEND_SCORES, queue=CONTROL_PLANE)
+
+
+@prepared
+def _score_deliveries() -> QuerySet[IdentityProvider, Any]:
+    return IdentityProvider.objects.exclude(next_delivery=None).values_list("next_delivery")
 
 
 @prepared

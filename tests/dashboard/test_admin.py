@@ -34,15 +34,19 @@ from core.models import (
     Fault,
     Home,
     HomeFile,
+    Identity,
+    IdentityProvider,
     Image,
     ImageRecord,
     JournalEntry,
     KernelTable,
     LabRun,
     LogChunk,
+    OutgoingScore,
     OwnPoll,
     Prediction,
     Programme,
+    ResourceLink,
     Revision,
     RoleState,
     Sandbox,
@@ -52,6 +56,7 @@ from core.models import (
     StoredKit,
     Student,
     StudentHome,
+    VerifiedLogin,
     ViewLink,
     VolumeContent,
     Vote,
@@ -109,6 +114,13 @@ ROWS: dict[type[Model], dict[str, Any]] = {
 }
 MODELS = [Cluster, Course, Classroom, Enrollment, OwnPoll, Student, DrillEvent, Exam, ExamTask, ExperimentRun, *ROWS]
 MODELS += [ServerLoad, WaitingStudent]
+CAMPUS = {
+    Identity,
+    IdentityProvider,
+    OutgoingScore,
+    ResourceLink,
+    VerifiedLogin,
+}  # credentials; `campus list` and the Campus page show the rest
 SEARCHES = ["", "?q=odd", f"?q={HTML}", "?q=%00", "?p=2", "?p=99999", "?o=1.-2"]
 FILTERS = ["?cluster__id__exact=1", "?kind=raft.vote", "?resource=pods", "?role=nodes", "?nonsense=1"]
 
@@ -148,7 +160,9 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
     assert (
         ours
         == set(MODELS)
-        == set(apps.get_app_config(CoreConfig.name).get_models()) - {Home, HomeFile, StoredKit, StudentHome, Vote}
+        == set(apps.get_app_config(CoreConfig.name).get_models())
+        - CAMPUS
+        - {Home, HomeFile, StoredKit, StudentHome, Vote}
     )
 
 

@@ -30,6 +30,7 @@ ENTRIES = {
     "core/dashboard/access/sessions.py",  # SESSION_ENGINE
     "core/dashboard/urls.py",
     "core/classroom/urls.py",
+    "core/campus/urls.py",
     "core/labs/urls.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",

@@ -11,13 +11,13 @@ import shutil
 import subprocess
 import sys
 
-from tests.tools.table import FOLDER, LINKS, OPTIONAL_TOOLS, TOOLS, CondaTool, DebianTool, system_path
+from tests.tools.table import FOLDER, LINKS, OPTIONAL_TOOLS, TOOLS, CondaTool, DebianTool, Library, system_path
 
 CACHE = FOLDER / "cache"
 APT_GET = ("apt-get", "-o", "DPkg::Lock::Timeout=300", "-qq")  # another test run may hold the lock
 
 
-def is_installed(tool: CondaTool | DebianTool) -> bool:
+def is_installed(tool: CondaTool | DebianTool | Library) -> bool:
     if isinstance(tool, DebianTool):
         return all(shutil.which(program, path=system_path()) for program in tool.programs)
     stamp = tool.prefix / ".installed"
@@ -61,6 +61,21 @@ def link_program(tool: CondaTool, program: str) -> None:
     (LINKS / program).symlink_to(target)
 
 
+def install_libraries(tools: dict[str, Library]) -> list[str]:
+    """Install each library, and return a line for each one that failed."""
+    problems = []
+    for name, tool in tools.items():
+        print(f"installing {name}", flush=True)
+        shutil.rmtree(tool.prefix, ignore_errors=True)
+        environment = os.environ | {"PATH": system_path()}
+        try:
+            subprocess.run([*tool.command, tool.prefix], env=environment, stdout=subprocess.DEVNULL, check=True)
+            (tool.prefix / ".installed").write_text(tool.spec)
+        except (OSError, subprocess.CalledProcessError) as error:
+            problems.append(f"{name}: {error}")
+    return problems
+
+
 def install_from_debian(tools: dict[str, DebianTool]) -> list[str]:
     """Install the packages if this user may. Otherwise return a line with the command that does."""
     if not tools:
@@ -96,6 +111,7 @@ def install(names: list[str]) -> list[str]:
         tools = TOOLS | OPTIONAL_TOOLS
         missing = {name: tools[name] for name in names if not is_installed(tools[name])}
         problems = install_from_conda({name: tool for name, tool in missing.items() if isinstance(tool, CondaTool)})
+        problems += install_libraries({name: tool for name, tool in missing.items() if isinstance(tool, Library)})
         problems += install_from_debian({name: tool for name, tool in missing.items() if isinstance(tool, DebianTool)})
     if "namespaces" in names:
         problems += check_namespaces()

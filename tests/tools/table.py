@@ -1,6 +1,7 @@
 """Every program that `make test-system` and `make lint` need, and where it comes from."""
 
 import os
+import sys
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -34,7 +35,27 @@ class DebianTool:
     programs: tuple[str, ...]
 
 
-TOOLS: dict[str, CondaTool | DebianTool] = {
+@dataclass(frozen=True)
+class Library:
+    """A package from PyPI or npm that plays the other side of a protocol. `command` takes the folder last."""
+
+    package: str
+    command: tuple[str, ...]
+    programs: tuple[str, ...] = ()
+
+    @property
+    def prefix(self) -> Path:
+        return FOLDER / self.package
+
+    @property
+    def spec(self) -> str:
+        return " ".join(self.command[1:])
+
+
+PIP = (sys.executable, "-m", "pip", "install", "--no-deps")
+NPM = ("npm", "install", "--ignore-scripts", "--no-audit", "--no-fund")
+
+TOOLS: dict[str, CondaTool | DebianTool | Library] = {
     "kubectl": CondaTool("kubernetes-client", "1.32", ("kubectl",)),  # the version that the transcripts record
     "Helm": CondaTool("kubernetes-helm", "4", ("helm",)),
     "Node.js": CondaTool("nodejs", "22", ("node", "npm")),
@@ -46,6 +67,8 @@ TOOLS: dict[str, CondaTool | DebianTool] = {
     "curl": CondaTool("curl", "8", ("curl",)),
     "OpenSSL": CondaTool("openssl", "3", ("openssl",)),
     "ps": CondaTool("procps-ng", "4", ("ps",)),
+    "oidc-provider": Library("oidc-provider", (*NPM, "oidc-provider@9.16.1", "--prefix")),
+    "Open edX's LTI platform": Library("lti-consumer", (*PIP, "lti-consumer-xblock==11.4.4", "--target")),
     "Chromium": DebianTool("chromium-headless-shell", ("chromium-headless-shell",)),
     "BusyBox": DebianTool("busybox", ("busybox",)),
     "dash": DebianTool("dash", ("dash",)),

@@ -25,6 +25,8 @@ def bare_machine(tmp_path, monkeypatch):
     monkeypatch.setattr(install, "system_path", lambda: str(tmp_path / "bin"))
     monkeypatch.setattr(install, "download", download)
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
+    monkeypatch.setenv("PIP_NO_INDEX", "1")
+    monkeypatch.setenv("PIP_FIND_LINKS", str(tmp_path))
     return downloaded
 
 

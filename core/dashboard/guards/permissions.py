@@ -33,6 +33,9 @@ BY_ROUTE: Mapping[str, Permission] = {
     **dict.fromkeys(("open-assignment", "wait-for-cluster", "hand-in-assignment"), Permission.ENTER),
     **dict.fromkeys(("own-labs-zip", "written-answers", "class-load", "class-kit"), Permission.TEACH),
     **dict.fromkeys(("room-view", "new-poll", "do-poll"), Permission.TEACH),
+    **dict.fromkeys(("oidc-login", "oidc-callback", "campus-enter"), Permission.ENTER),
+    **dict.fromkeys(("lti-login", "lti-launch", "lti-keys"), Permission.ENTER),
+    "class-campus": Permission.TEACH,
     "ballot": Permission.ENTER,
     # in a cluster
     **dict.fromkeys(("stage", "snapshot", "replay", "timeline", "text", "feed", "shared-feed"), Permission.LOOK),

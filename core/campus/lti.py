@@ -1,0 +1,99 @@
+"""LTI 1.3: what a resource link launch says about the person, the assignment and its grade column."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from urllib.parse import parse_qsl
+
+from django.db import transaction
+from django.utils.crypto import constant_time_compare, salted_hmac
+
+from core.campus.id_tokens import Claims, LoginRefused, expect, person_in, text_at
+from core.language import tr
+from core.models import Classroom, IdentityProvider, ResourceLink
+from core.models.turns import turn
+
+CLAIM = "https://purl.imsglobal.org/spec/lti/claim/"
+GRADE_SERVICE = "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint"
+PARAMETER = "assignment"
+URL_MAX = 2000
+
+
+@dataclass(frozen=True, slots=True)
+class Launch:
+    """A verified launch. `context` names the deployment and the platform's course."""
+
+    person: Claims
+    is_student: bool
+    assignment: Classroom
+    context: str
+    key: str
+    line_item: str
+
+
+def platform_of(parameters: Mapping[str, str]) -> IdentityProvider:
+    """Return the platform that begins a launch. Raises LoginRefused."""
+    for each in IdentityProvider.objects.filter(kind=IdentityProvider.Kind.LTI).order_by("pk"):
+        if each.issuer == parameters.get("iss") and parameters.get("client_id") in (None, each.client_id):
+            return each
+    raise LoginRefused(tr("this learning platform is not registered here; tell your instructor"))
+
+
+def authorization_query(parameters: Mapping[str, str], callback: str) -> Claims:
+    """Return the parameters of the authentication request."""
+    hints = {name: parameters[name] for name in ("login_hint", "lti_message_hint") if name in parameters}
+    fixed = {"scope": "openid", "response_type": "id_token", "response_mode": "form_post", "prompt": "none"}
+    return fixed | hints | {"redirect_uri": callback}
+
+
+def assignment_key(assignment: Classroom) -> str:
+    """Return the value that links an assignment. Other instructors on the platform cannot guess it."""
+    digest = salted_hmac(__name__, f"{assignment.code}/{assignment.pk}", algorithm="sha256").hexdigest()
+    return f"{assignment.pk}-{digest[:20]}"
+
+
+def read_launch(provider: IdentityProvider, claims: Claims) -> Launch:
+    """Check the LTI claims of a verified token. Raises LoginRefused."""
+    lti = {name.removeprefix(CLAIM): value for name, value in claims.items() if name.startswith(CLAIM)}
+    deployment, key = text_at(lti, "deployment_id"), text_at(lti, "resource_link", "id")
+    expect(provider, "deployment_id", is_valid=deployment in provider.options["deployments"])
+    expect(provider, "version", is_valid=lti.get("version") == "1.3.0")
+    expect(provider, "message_type", is_valid=lti.get("message_type") == "LtiResourceLinkRequest")
+    expect(provider, "resource_link", is_valid=bool(key))
+    expect(provider, "roles", is_valid=isinstance(lti.get("roles"), list))
+    return Launch(
+        person_in(claims, text_at(lti, *provider.options["student_id_claim"].split("."))),
+        _is_student([str(role) for role in lti["roles"]]),
+        _assignment(lti),
+        f"{deployment} {text_at(lti, 'context', 'id')}",
+        key,
+        text_at(claims, GRADE_SERVICE, "lineitem", most=URL_MAX),
+    )
+
+
+def store_link(provider: IdentityProvider, launch: Launch) -> None:
+    """Record where the assignment's scores go. A link with a new assignment or column gets all its scores again."""
+    with turn(), transaction.atomic():
+        target = {"assignment": launch.assignment, "line_item": launch.line_item}
+        link, _ = provider.links.get_or_create(context=launch.context, key=launch.key, defaults=target)
+        if link.assignment != launch.assignment or launch.line_item not in ("", link.line_item):
+            ResourceLink.objects.filter(pk=link.pk).update(**target)
+            link.scores.update(retry_at=0)
+        IdentityProvider.objects.filter(pk=provider.pk, next_delivery=None).update(next_delivery=0)
+
+
+def _is_student(roles: list[str]) -> bool:
+    """A role in the course counts before one in the institution, where a student can also be an instructor."""
+    in_course = [role for role in roles if "/membership" in role or "#" not in role]
+    return any(role.rpartition("#")[2] in ("Learner", "Student") for role in in_course or roles)
+
+
+def _assignment(lti: Claims) -> Classroom:
+    query = dict(parse_qsl(text_at(lti, "target_link_uri", most=URL_MAX).partition("?")[2]))
+    key = (text_at(lti, "custom", PARAMETER) or query.get(PARAMETER, "")).strip()
+    number = key.partition("-")[0]
+    assignment = Classroom.objects.filter(pk=int(number)).first() if number.isdecimal() else None
+    if assignment is None or not constant_time_compare(key, assignment_key(assignment)):
+        raise LoginRefused(
+            tr("this link names no assignment; your instructor finds its URL on the Campus page of the class")
+        )
+    return assignment

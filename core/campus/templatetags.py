@@ -1,0 +1,20 @@
+"""What the pages of the classroom show about providers."""
+
+from django import template
+from django.db.models import QuerySet
+
+from core.models import Course, IdentityProvider, OutgoingScore
+
+register = template.Library()
+
+
+@register.simple_tag
+def identity_providers() -> QuerySet[IdentityProvider]:
+    """Return the registered providers and platforms."""
+    return IdentityProvider.objects.only("name", "kind").order_by("name")
+
+
+@register.simple_tag
+def failed_scores(course: Course) -> int:
+    """Count the scores that a platform has not accepted."""
+    return OutgoingScore.objects.filter(link__assignment__course=course).exclude(error="").count()

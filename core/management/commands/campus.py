@@ -1,0 +1,82 @@
+"""`manage.py campus`: register OpenID providers and learning platforms."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import CommandError
+from django.urls import reverse
+
+from core.campus import registration
+from core.campus.endpoints import EndpointError
+from core.engine.lifecycle.addresses import web_url
+from core.management.commands._command import ClusterCommand
+from core.models import IdentityProvider, OutgoingScore
+from core.models.schema import update_schema
+
+ROUTES = {
+    "OpenID Connect redirect URI": "oidc-callback",
+    "LTI login URL": "lti-login",
+    "LTI launch URL and redirect URI": "lti-launch",
+    "LTI public keyset": "lti-keys",
+}
+SHARED = ("name", "issuer", "client_id", "student_id_claim")
+
+
+class Command(ClusterCommand):
+    help = "Register an OpenID provider for campus logins, or a learning platform for LTI 1.3."
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        actions = parser.add_subparsers(dest="action", required=True)
+        actions.add_parser("list", help="list the providers, and the URLs to register with them")
+        oidc = _with_client(actions.add_parser("oidc", help="add or change an OpenID provider"))
+        oidc.add_argument("--secret-file", metavar="FILE", type=Path, help="file that holds the client secret")
+        oidc.add_argument("--scope", action="append", default=[], help="a scope besides openid and profile")
+        lti = _with_client(actions.add_parser("lti", help="add or change a learning platform"))
+        lti.add_argument("--deployment", metavar="ID", action="append", required=True, help="a deployment ID")
+        lti.add_argument("--authorization-url", metavar="URL", required=True, help="for authentication requests")
+        lti.add_argument("--token-url", metavar="URL", required=True, help="for access tokens")
+        lti.add_argument("--keys-url", metavar="URL", required=True, help="the platform's public keyset")
+        lti.add_argument("--score-origin", metavar="URL", action="append", default=[], help="another host for scores")
+        lti.add_argument("--token-audience", metavar="TEXT", default="", help="if it is not the token URL")
+        remove = actions.add_parser("remove", help="remove a provider; students keep their work and their words")
+        remove.add_argument("name", metavar="NAME", help="name of the provider")
+        remove.add_argument("--force", action="store_true", help="remove it although scores are unsent")
+
+    def handle(self, *args: Any, action: str, **options: Any) -> None:
+        update_schema()  # it may come before the first start
+        try:
+            if action != "list":
+                {"oidc": _add_oidc, "lti": _add_lti, "remove": _remove}[action](options)
+        except (ValueError, OSError, EndpointError) as error:
+            raise CommandError(str(error)) from None
+        for each in IdentityProvider.objects.order_by("name"):
+            self.stdout.write(f"{each.name}: {each.kind}, issuer {each.issuer}, client {each.client_id}")
+        for title, route in ROUTES.items():
+            self.stdout.write(f"{title}: {web_url().rstrip('/')}{reverse(route)}")
+
+
+def _with_client(parser: ArgumentParser) -> ArgumentParser:
+    parser.add_argument("name", metavar="NAME", help="the name that students see")
+    parser.add_argument("--issuer", metavar="URL", required=True, help="the provider's issuer")
+    parser.add_argument("--client-id", metavar="ID", required=True, help="the ID that the provider gave cluster-viz")
+    parser.add_argument("--student-id-claim", metavar="CLAIM", default="", help="claim with the roster's student ID")
+    return parser
+
+
+def _add_oidc(options: dict[str, Any]) -> None:
+    secret = options["secret_file"].read_text(encoding="utf-8-sig").strip() if options["secret_file"] else ""
+    registration.register_oidc(secret=secret, scopes=options["scope"], **{name: options[name] for name in SHARED})
+
+
+def _add_lti(options: dict[str, Any]) -> None:
+    fields = {name: options[name] for name in (*SHARED, "token_audience", *registration.ENDPOINTS)}
+    registration.register_lti(deployments=options["deployment"], score_origins=options["score_origin"], **fields)
+
+
+def _remove(options: dict[str, Any]) -> None:
+    if (provider := IdentityProvider.objects.filter(name=options["name"]).first()) is None:
+        raise CommandError(f"no provider is named {options['name']!r}")
+    if not options["force"] and OutgoingScore.objects.filter(link__provider=provider).exclude(retry_at=None).exists():
+        raise CommandError(f"{provider} has unsent scores; add --force to remove it anyway")
+    provider.delete()

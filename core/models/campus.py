@@ -1,0 +1,96 @@
+"""Logins through OpenID Connect and LTI, and the scores that go back to a learning platform."""
+
+from django.conf import settings
+from django.db import models
+
+from core.models.classroom import Classroom, Enrollment
+from core.models.fields import JSONField
+
+
+class IdentityProvider(models.Model):
+    """An OpenID provider or a learning platform that the operator has registered."""
+
+    class Kind(models.TextChoices):
+        OIDC = "oidc"
+        LTI = "lti"
+
+    name = models.CharField(max_length=60, unique=True)
+    kind = models.CharField(max_length=4, choices=Kind)
+    issuer = models.TextField()
+    client_id = models.TextField()
+    secret = models.TextField(blank=True, help_text="the client secret, or for LTI our private key")
+    authorization_url = models.TextField()
+    token_url = models.TextField()
+    keys_url = models.TextField()
+    options = JSONField(default=dict, help_text="scopes, student ID claim, deployments and further endpoints")
+    next_delivery = models.FloatField(null=True, help_text="wall-clock time of the next round; null without links")
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class Identity(models.Model):
+    """Connects a provider's subject to one person in a class, or to one login."""
+
+    provider = models.ForeignKey(IdentityProvider, on_delete=models.CASCADE, related_name="identities")
+    subject = models.CharField(max_length=255, db_index=True)
+    enrollment = models.ForeignKey(Enrollment, null=True, on_delete=models.CASCADE, related_name="identities")
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
+    contexts = JSONField(default=list, help_text="the platform's courses from which the person has launched")
+
+    class Meta:
+        constraints = [
+            models.UniqueConstraint(fields=["provider", "enrollment"], name="one_identity_per_enrollment"),
+            models.UniqueConstraint(fields=["provider", "user"], name="one_identity_per_user"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.subject} at {self.provider}"
+
+
+class VerifiedLogin(models.Model):
+    """An accepted ID token. The row keeps its nonce from being used again, and its claims until the person is admitted."""
+
+    provider = models.ForeignKey(IdentityProvider, on_delete=models.CASCADE, related_name="+")
+    nonce = models.CharField(max_length=64, unique=True)
+    expires = models.FloatField(help_text="wall-clock seconds")
+    claims = JSONField(default=dict, help_text="empty once they are used")
+
+    def __str__(self) -> str:
+        return f"login {self.pk} at {self.provider}"
+
+
+class ResourceLink(models.Model):
+    """A link in a platform's course that opens an assignment."""
+
+    provider = models.ForeignKey(IdentityProvider, on_delete=models.CASCADE, related_name="links")
+    context = models.TextField(help_text="the IDs of the deployment and of the platform's course")
+    key = models.CharField(max_length=255, help_text="the platform's ID of the link")
+    assignment = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="links")
+    line_item = models.TextField(
+        blank=True, help_text="URL of the platform's grade column; empty if it takes no scores"
+    )
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["provider", "context", "key"], name="one_link_per_key")]
+
+    def __str__(self) -> str:
+        return f"{self.key} at {self.provider}"
+
+
+class OutgoingScore(models.Model):
+    """The outbox: one person's newest score for one link, and whether the platform has it."""
+
+    link = models.ForeignKey(ResourceLink, on_delete=models.CASCADE, related_name="scores")
+    identity = models.ForeignKey(Identity, on_delete=models.CASCADE, related_name="scores")
+    points = models.FloatField(null=True, help_text="null withdraws a score")
+    maximum = models.FloatField()
+    retry_at = models.FloatField(null=True, help_text="wall-clock time of the next attempt; null once it is sent")
+    failures = models.PositiveIntegerField(default=0)
+    error = models.TextField(blank=True)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["link", "identity"], name="one_score_per_link")]
+
+    def __str__(self) -> str:
+        return f"score {self.pk} for {self.link}"

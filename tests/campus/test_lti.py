@@ -1,0 +1,138 @@
+"""Launches and scores, against the protocol code of Open edX."""
+
+from urllib.parse import parse_qsl, urlsplit
+
+import jwt
+import pytest
+from django.core.management import CommandError, call_command
+from django.test import Client
+
+from core.campus import lti, outbox
+from core.campus.lti import CLAIM
+from core.classroom import assignments, courses, runs
+from core.models import Enrollment, IdentityProvider, OutgoingScore, Student
+from tests.campus.platform import running_platform
+
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
+
+LAUNCH, ENTER = "/campus/lti/launch", "/campus/enter/"
+
+
+@pytest.fixture
+def platform():
+    with running_platform("http://testserver") as started:
+        call_command(*started.registration)
+        started.tool_keys = Client().get("/campus/lti/keys").json()
+        started.lti.tool_jwt.keyset_url = f"{started.url}/tool-keys"
+        yield started
+
+
+@pytest.fixture
+def exam():
+    return assignments.add(courses.create("Cloud"), "exam", "cka-short", assignments.Schedule())
+
+
+def begin(platform, exam, user="u1", changes=None, **person):
+    """Return a browser, and the form that it is about to post."""
+    browser, target = Client(), f"http://testserver{LAUNCH}?assignment={lti.assignment_key(exam)}"
+    redirect = browser.get(platform.login_url(target, user, **person))["Location"]
+    form = platform.authorize(dict(parse_qsl(urlsplit(redirect).query)))
+    if changes:
+        claims = jwt.decode(form["id_token"], options={"verify_signature": False})
+        form["id_token"] = platform.lti.key_handler.encode_and_sign(claims | changes)
+    return browser, form
+
+
+def launch(*args, **options):
+    browser, form = begin(*args, **options)
+    assert browser.post(LAUNCH, form, follow=True).status_code == 200
+    return browser
+
+
+def test_a_wrong_token_is_refused(platform, exam):
+    wrong = {"exp": 1, "aud": "other", "azp": "other", "iss": platform.url[:-1], "nonce": "old", "sub": "a\0"}
+    wrong |= {f"{CLAIM}{name}": "2" for name in ("deployment_id", "version", "message_type", "resource_link", "roles")}
+    wrong[f"{CLAIM}custom"] = {"assignment": f"{exam.pk}-guess"}
+    for claim, value in wrong.items():
+        browser, form = begin(platform, exam, changes={claim: value})
+        assert browser.post(LAUNCH, form).status_code == 400, claim
+    browser, form = begin(platform, exam)
+    claims = jwt.decode(form["id_token"], options={"verify_signature": False})
+    for forged in ("", jwt.encode(claims, None, "none"), jwt.encode(claims, "k" * 32), form["id_token"][:-8] + "A" * 8):
+        assert browser.post(LAUNCH, form | {"id_token": forged}).status_code == 400
+    assert Client().post(LAUNCH, form).status_code == 400
+    assert not Enrollment.objects.exists()
+
+    assert browser.post(LAUNCH, form, follow=True).request["PATH_INFO"] == "/me/labs/"
+    browser.post("/me/", {"deed": "leave"})
+    assert (browser.post(LAUNCH, form).status_code, browser.get(ENTER).status_code) == (400, 400)
+
+
+def test_only_the_word_connects_a_namesake_to_existing_work(platform, exam):
+    entry = exam.course.enrollments.create(name="Student", student_id="same@example.com", word="amber oak", joined=1)
+    browser = launch(platform, exam)
+    for word in ("", "wrong"):
+        browser.post(ENTER, {"code": exam.code, "name": "Student", "word": word})
+        assert "student" not in browser.session
+    namesake = launch(platform, exam, "u2")
+    browser.post(ENTER, {"code": exam.code, "name": "Student", "word": "amber oak"})
+    namesake.post(ENTER, {"code": exam.code, "name": "Student", "word": "amber oak"})
+    assert browser.session["student"] == launch(platform, exam, name="Renamed").session["student"] == entry.pk
+    assert namesake.session.get("student") != entry.pk
+
+
+def test_a_student_id_counts_only_if_the_operator_trusts_it(platform, exam):
+    entry = exam.course.enrollments.create(name="Listed", student_id="007", is_on_roster=True)
+    listed = {f"{CLAIM}lis": {"person_sourcedid": "007"}}
+    assert "student" not in launch(platform, exam, changes=listed).session
+    call_command(*platform.registration, "--student-id-claim=lis.person_sourcedid")
+    assert launch(platform, exam, changes=listed).session["student"] == entry.pk
+    browser, form = begin(platform, exam, "u2", listed)
+    assert "another campus account" in browser.post(LAUNCH, form, follow=True).text
+
+
+def test_an_instructor_of_the_platform_gets_no_seat_and_no_login(platform, exam):
+    assert not launch(platform, exam, role="instructor").session.keys()
+    assert (exam.links.count(), Enrollment.objects.count()) == (1, 0)
+
+
+def grade(exam, points):
+    """Give every student these points, and run a round."""
+    for enrollment in Enrollment.objects.all():
+        runs.student_in(exam, enrollment)
+    submissions = [] if points is None else [{"time": 1, "points": points, "seconds": 1}]
+    Student.objects.update(maximum=8, submissions=submissions)
+    IdentityProvider.objects.update(next_delivery=0)
+    OutgoingScore.objects.exclude(retry_at=None).update(retry_at=0)
+    outbox.deliver_due()
+
+
+def test_scores_wait_for_a_platform_that_is_down(platform, exam):
+    for user in ("u1", "u2"):
+        launch(platform, exam, user)
+    grade(exam, None)
+    assert not OutgoingScore.objects.exists()
+    platform.is_down, platform.refused = True, {"u1"}
+    grade(exam, 5)
+    assert "unsent scores: 2" in Client().get(f"/class/{exam.code}/gradebook/").text
+    assert "503 Service Unavailable" in Client().get(f"/class/{exam.code}/campus/").text
+    with pytest.raises(CommandError, match="unsent"):
+        call_command("campus", "remove", "Platform")
+    platform.is_down = False
+    grade(exam, 5)
+    assert platform.points() == {"u2": (5, 8)}
+    platform.refused, platform.scores = set(), {}
+    grade(exam, 5)
+    assert platform.points() == {"u1": (5, 8)}
+    grade(exam, 0)
+    assert platform.points() == {"u1": (0, 8), "u2": (0, 8)}
+    grade(exam, None)
+    assert platform.points() == dict.fromkeys(("u1", "u2"), (None, None))
+
+
+def test_scores_go_only_to_registered_hosts(platform, exam):
+    platform.line_item = platform.line_item.replace("localhost", "127.0.0.1")
+    launch(platform, exam)
+    grade(exam, 5)
+    assert "--score-origin" in OutgoingScore.objects.get().error
+    assert not platform.scores
