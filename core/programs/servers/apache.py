@@ -23,6 +23,7 @@ from core.programs.servers.lifecycle import (
     port_of,
     publish,
     published,
+    report_ignored,
     start_running,
 )
 
@@ -188,8 +189,7 @@ def _read(system: System, path: str) -> Settings:
     settings |= {"pidfile": "logs/httpd.pid", "errorlog": "logs/error_log", "user": "", "lists": False, "read": 0}
     settings |= {"indexes": ["index.html"], "listen": [], "logs": [], "formats": {}, "ignored": {}}
     _read_file(system, settings, join(settings["serverroot"], path))
-    if settings["ignored"]:
-        log(system, f"cluster-viz: these directives have no effect in the simulator: {', '.join(settings['ignored'])}")
+    report_ignored(system, "directives", settings["ignored"])
     return settings
 
 

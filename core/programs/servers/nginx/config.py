@@ -7,7 +7,8 @@ from functools import lru_cache
 from posixpath import dirname, join
 from typing import NamedTuple
 
-from core.programs.servers.nginx.directives import check, condition_of, listen_address
+from core.programs.servers.nginx.directives import check, condition_of, declaration, listen_address
+from core.programs.servers.nginx.relations import check_buffers, check_zones
 from core.programs.servers.nginx.syntax import ConfigError, Directive, parse
 from core.programs.servers.nginx.variables import VARIABLE, is_built_in
 from core.programs.servers.web import split_url
@@ -17,6 +18,7 @@ COMBINED = '$remote_addr - $remote_user [$time_local] "$request" $status $body_b
 COMBINED += '"$http_referer" "$http_user_agent"'
 SCRIPT = ("return", "rewrite", "set", "break", "if")
 WITH_VARIABLES = ("return", "set", "add_header", "proxy_set_header", "proxy_pass", "try_files", "log_format", "root")
+MODULE_PREFIXES = ("js_", "otel_", "acme_")  # of the dynamic modules in the image that are not part of nginx
 NAMED_GROUP = re.compile(r"\(\?P?<(\w+)>")
 NO_URI_PART = (
     '"proxy_pass" cannot have URI part in location given by regular expression, or inside named location, '
@@ -25,12 +27,16 @@ NO_URI_PART = (
 
 
 class Sources(NamedTuple):
-    """The files of a configuration as they were read. `includes` gives each pattern's paths, or why it has none."""
+    """The files of a configuration as they were read. `includes` gives each pattern's paths, or why it has none.
+
+    A server that an earlier release started is not `is_strict`, and keeps its configuration until it reloads.
+    """
 
     main: str
     command_line: str
     files: tuple[tuple[str, str], ...]
     includes: tuple[tuple[str, tuple[str, ...] | str], ...]
+    is_strict: bool = True
 
 
 @dataclass(slots=True, eq=False)
@@ -97,6 +103,12 @@ def build(sources: Sources) -> Config:
     reader.fill(config.main, [*parse(sources.command_line, ""), *main], "main")
     if "events" not in config.main.settings:
         raise ConfigError('no "events" section in configuration')
+    if sources.is_strict:
+        for block in reader.served:
+            check_buffers(block.inherited)
+            if (certificate := block.value("ssl_certificate")) and not block.inherited("ssl_certificate_key"):
+                raise ConfigError(f'no "ssl_certificate_key" is defined for certificate "{certificate}"')
+        check_zones(config.ignored)
     _check_variables(config)
     _find_hosts(config)
     return config
@@ -111,15 +123,19 @@ class _Reader:
     def __init__(self, sources: Sources) -> None:
         self.main, self.files, self.includes = sources.main, dict(sources.files), dict(sources.includes)
         self.config = Config(Block(Directive("main")))
-        self.count = 0
+        self.count, self.is_strict = 0, sources.is_strict
+        self.served: list[Block] = []
 
     def fill(self, block: Block, directives: list[Directive], context: str) -> Block:
         for each in self._expanded(directives, 0):
-            if (rule := check(each, context)) is None:
+            setting = declaration(each.name, context)
+            may_be_of_module = setting is None and "load_module" in self.config.main.settings
+            if self.is_strict and not (may_be_of_module and each.name.startswith(MODULE_PREFIXES)):
+                check(each, context, is_repeated=each.name in block.settings)
+            if setting is None or not setting.acts:
                 self.config.ignored.append(each)
+                block.settings.setdefault(each.name, []).append(each)
                 continue
-            if rule.is_single and each.name in block.settings:
-                raise ConfigError(f'"{each.name}" directive is duplicate', each)
             self.config.all.setdefault(each.name, []).append(each)
             block.settings.setdefault("access" if each.name in ("allow", "deny") else each.name, []).append(each)
             if each.block is None:
@@ -179,7 +195,10 @@ class _Reader:
             return
         if self._depth(parent) > INCLUDES_MAX:
             raise ConfigError(f"cluster-viz: locations can be nested {INCLUDES_MAX} deep", directive)
-        block = self.fill(Block(directive, parent), inner, name)
+        context = "server-if" if (name, parent.directive.name) == ("if", "server") else name
+        block = self.fill(Block(directive, parent), inner, context)
+        if name in ("server", "location"):
+            self.served.append(block)
         if name == "server":
             self._add_server(block)
         elif name == "location":
@@ -240,6 +259,7 @@ def _check_variables(config: Config) -> None:
     own = {*config.maps, *(each.args[0][1:] for each in config.all.get("set", ()))}
     own.update(name for pattern, _ in config.patterns for name in NAMED_GROUP.findall(pattern))
     own.update(each.args[-1][1:] for each in config.ignored if each.name in ("geo", "split_clients") and each.args)
+    own.update(each.args[0][1:] for each in config.ignored if each.name.endswith("_set") and each.args)
     for word in (word for name in WITH_VARIABLES for each in config.all.get(name, ()) for word in each.args):
         for found in VARIABLE.finditer(word):
             if (name := found[found.lastindex or 0]) not in own and not is_built_in(name.lower()):

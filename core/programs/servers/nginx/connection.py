@@ -12,10 +12,10 @@ from core.programs.servers.lifecycle import publish, published
 from core.programs.servers.nginx import content, proxy
 from core.programs.servers.nginx.config import Block
 from core.programs.servers.nginx.context import Context, Redirect, Status, socket_values
-from core.programs.servers.nginx.directives import bytes_of
 from core.programs.servers.nginx.loading import ACCESS_LOG, PREFIX, TO_FILE, config_of
 from core.programs.servers.nginx.main import write_log
 from core.programs.servers.nginx.routing import REDIRECTS, find_location, find_server, run_script
+from core.programs.servers.nginx.values import bytes_of
 
 REDIRECTS_MAX = 10
 NO_RESPONSE = 444

@@ -19,6 +19,7 @@ from core.programs.patterns import PERL, PatternError, compile_pattern
 from core.programs.resolver import resolve
 from core.programs.servers.certificates import chain_in
 from core.programs.servers.nginx.config import Config, Sources, build, include_path
+from core.programs.servers.nginx.directives import declaration
 from core.programs.servers.nginx.syntax import ConfigError, parse, walk
 
 CERTIFICATES_MAX = 8
@@ -57,7 +58,9 @@ def config_of(system: System, loaded: Loaded) -> Config:
     includes = tuple(
         (key, found if isinstance(found, str) else tuple(found)) for key, found in loaded["includes"].items()
     )
-    return build(Sources(loaded["main"], loaded["command line"], files_of(system, loaded), includes))
+    return build(
+        Sources(loaded["main"], loaded["command line"], files_of(system, loaded), includes, "strict" in loaded)
+    )
 
 
 def files_of(system: System, loaded: Loaded) -> tuple[tuple[str, str], ...]:
@@ -78,6 +81,7 @@ def check(system: System, loaded: Loaded, config: Config) -> Loaded:
         for path in dict.fromkeys(include_path(loaded["main"], each.args[0]) for each in config.all.get(name, ())):
             if "$" not in path and (problem := system.once(partial(_pem_problem, system, path, mark))):
                 raise ConfigError(f'cannot load certificate{what} "{path}": {problem}')
+    _check_files(system, loaded, config)
     if len(config.hosts) > HOSTS_MAX:
         raise ConfigError(f"cluster-viz: a configuration can name {HOSTS_MAX} upstream hosts")
     addresses = {}
@@ -143,7 +147,13 @@ class _Gatherer:
                     self.includes[each.args[0]] = self._include(include_path(self.main, each.args[0]))
                     waiting += [(name, content) for name, content in self.files.items() if name not in known]
         files = {path: None if text == _in_image(self.system, path) else text for path, text in self.files.items()}
-        return {"main": self.main, "command line": command_line, "files": files, "includes": self.includes}
+        return {
+            "main": self.main,
+            "command line": command_line,
+            "files": files,
+            "includes": self.includes,
+            "strict": True,
+        }
 
     def _include(self, pattern: str) -> list[str] | str:
         directory, _, name = pattern.rpartition("/")
@@ -180,6 +190,20 @@ class _Gatherer:
                 raise ConfigError(f"cluster-viz: a configuration can have {SIZE_MAX >> 10} KiB in {FILES_MAX} files")
             self.system.work(len(text) // 128)
         return self.files[path]
+
+
+def _check_files(system: System, loaded: Loaded, config: Config) -> None:
+    """nginx opens the other files for TLS only if a server has a certificate."""
+    for each in config.ignored if "ssl_certificate" in config.all else ():
+        setting = declaration(each.name)
+        if (
+            setting
+            and setting.type == "file"
+            and not system.kind_of(path := include_path(loaded["main"], each.args[0]))
+        ):
+            raise ConfigError(
+                f'BIO_new_file("{path}") failed (SSL: error:80000002:system library::No such file or directory)'
+            )
 
 
 def _in_image(system: System, path: str) -> str | None:

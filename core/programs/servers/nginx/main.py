@@ -14,10 +14,12 @@ from core.programs.servers.lifecycle import (
     next_signal,
     number_of,
     published,
+    report_ignored,
     start_running,
 )
 from core.programs.servers.nginx import loading
 from core.programs.servers.nginx.config import Block, Config
+from core.programs.servers.nginx.directives import is_usual
 from core.programs.servers.nginx.loading import ERROR_LOG, PREFIX, TO_FILE, Loaded, failed
 from core.programs.servers.nginx.syntax import ConfigError
 
@@ -111,8 +113,8 @@ def _load(system: System, path: str, command_line: str) -> tuple[Loaded, Config]
         warnings = [f"{NOT_ROOT} in {user[0].place}", *warnings]
     for warning in warnings:
         _complain(system, "warn", warning)
-    if ignored := dict.fromkeys(each.name for each in config.ignored if loaded["files"].get(each.path, "") is not None):
-        log(system, f"cluster-viz: these directives have no effect in the simulator: {', '.join(ignored)}")
+    ignored = (each for each in config.ignored if loaded["files"].get(each.path, "") is not None)
+    report_ignored(system, "directives", dict.fromkeys(each.name for each in ignored if not is_usual(each)))
     return loaded | loading.check(system, loaded, config), config
 
 

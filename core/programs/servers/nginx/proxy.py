@@ -9,7 +9,7 @@ from core.programs.http import HttpError, Request, Response, read_response
 from core.programs.resolver import resolve
 from core.programs.servers.lifecycle import number_of
 from core.programs.servers.nginx.context import Context, Status
-from core.programs.servers.nginx.directives import seconds_of
+from core.programs.servers.nginx.values import seconds_of
 from core.programs.servers.web import split_url
 
 NOT_SENT = {"connection", "content-length", "transfer-encoding", "te", "keep-alive", "expect", "upgrade"}

@@ -36,6 +36,7 @@ def find_location(context: Context, block: Block) -> Block:
     context.system.work(len(locations) // 16)
     if exact := next((each for modifier, path, each in locations if modifier == "=" and path == uri), None):
         return exact
+    _redirect_to_slash(context, locations)
     prefixes = [row for row in locations if row[0] in ("", "^~") and uri.startswith(row[1])]
     modifier, _, longest = max(prefixes, key=lambda row: len(row[1]), default=("", "", block))
     found = block if longest is block else find_location(context, longest)
@@ -45,6 +46,15 @@ def find_location(context: Context, block: Block) -> Block:
         if modifier.startswith("~") and context.matches(pattern, uri, ignore_case=modifier == "~*"):
             return find_location(context, each)
     return found
+
+
+def _redirect_to_slash(context: Context, locations: list[tuple[str, str, Block]]) -> None:
+    """A location that ends in a slash and has `proxy_pass` redirects a request for its name without the slash."""
+    static = {path: each for modifier, path, each in locations if not modifier.startswith("~")}
+    location = static.get(path := f"{context.uri}/")
+    if location is not None and "proxy_pass" in location.settings and context.uri not in static:
+        context.block, arguments = location, context.values["args"]
+        raise Status(301, [("Location", context.absolute(path) + (f"?{arguments}" if arguments else ""))])
 
 
 def run_script(context: Context, block: Block) -> Response | None:
