@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
+from math import inf
 from typing import Any, NamedTuple
 
 from core.programs.servers.redis.protocol import OK, RedisError, Reply, Status
@@ -84,10 +85,10 @@ def wrong_arity(name: str) -> RedisError:
 def _set(db: Database, key: str, value: str, *options: str) -> Reply:
     words, flags, expiry = [each.lower() for each in reversed(options)], set(), None
     while words:
-        if (word := words.pop()) in ("ex", "px") and words:
-            if (amount := integer(words.pop(), 10**12)) <= 0:
+        if (word := words.pop()) in ("ex", "px", "exat", "pxat") and words:
+            if (amount := integer(words.pop(), 10**14 if word == "pxat" else 10**12)) <= 0:
                 raise RedisError("ERR invalid expire time in 'set' command")
-            expiry = db.now + amount * (1000 if word == "ex" else 1)
+            expiry = (0 if word.endswith("at") else db.now) + amount * (1000 if word.startswith("ex") else 1)
         elif word in ("nx", "xx", "get", "keepttl"):
             flags.add(word)
         else:
@@ -127,8 +128,14 @@ def _delete(db: Database, *keys: str) -> Reply:
     return count
 
 
-def _expire_at(db: Database, key: str, expiry: int | None) -> Reply:
+def _expire_at(db: Database, key: str, expiry: int | None, *options: str) -> Reply:
+    if wrong := [each for each in options if each.lower() not in ("nx", "xx", "gt", "lt")]:
+        raise RedisError(f"ERR Unsupported option {wrong[0][:128]}")
     if (found := db.entry(key)) is None or found[2] is expiry is None:
+        return 0
+    old, new = found[2] or inf, expiry or inf
+    holds = {"nx": old == inf, "xx": old < inf, "gt": new > old, "lt": new < old}
+    if not all(holds[each.lower()] for each in options):
         return 0
     db.keys[key] = [*found[:2], expiry]
     return 1
@@ -153,9 +160,10 @@ def _keys(db: Database, pattern: str = "*") -> list[str]:
 def _scan(db: Database, cursor: str, *options: str) -> Reply:
     """Everything comes in one step, as it may in Redis."""
     named = {name.lower(): value for name, value in _pairs("scan", options).items()}
-    if not named.keys() <= {"match", "count"}:
+    if not named.keys() <= {"match", "count", "type"}:
         raise RedisError(SYNTAX)
-    return ["0", [] if integer(cursor) else _keys(db, named.get("match", "*"))]
+    keys = [] if integer(cursor) else _keys(db, named.get("match", "*"))
+    return ["0", [key for key in keys if named.get("type", "").lower() in ("", db.keys[key][0])]]
 
 
 def _range(db: Database, key: str, start: str, stop: str) -> list[str]:
@@ -168,11 +176,17 @@ def _trim(db: Database, key: str, start: str, stop: str) -> Reply:
     return OK
 
 
-def _pop(db: Database, key: str, index: int) -> Reply:
-    items = list(db.get(key, "list", []))
-    item = items.pop(index) if items else None
-    db.put(key, "list", items)
-    return item
+def _pop(db: Database, name: str, key: str, *count: str) -> Reply:
+    if len(count) > 1:
+        raise wrong_arity(name)
+    if (number := integer(count[0]) if count else 1) < 0:
+        raise RedisError("ERR value is out of range, must be positive")
+    direction = 1 if name == "lpop" else -1
+    items: list[str] = db.get(key, "list", [])[::direction]
+    if not items:
+        return None
+    db.put(key, "list", items[number:][::direction])
+    return items[:number] if count else items[0]
 
 
 def _merge(db: Database, key: str, kind: str, added: dict[str, str], removed: tuple[str, ...] = ()) -> int:
@@ -220,15 +234,17 @@ COMMANDS = {
     "keys": Command(1, False, _keys),
     "scan": Command(-1, False, _scan),
     "dbsize": Command(0, False, lambda db: sum(db.entry(key) is not None for key in db.keys)),
-    "expire": Command(2, True, lambda db, key, seconds: _expire_at(db, key, db.now + 1000 * integer(seconds, 10**12))),
-    "pexpireat": Command(2, True, lambda db, key, time: _expire_at(db, key, integer(time))),
+    "expire": Command(
+        -2, True, lambda db, key, seconds, *how: _expire_at(db, key, db.now + 1000 * integer(seconds, 10**12), *how)
+    ),
+    "pexpireat": Command(-2, True, lambda db, key, time, *how: _expire_at(db, key, integer(time), *how)),
     "persist": Command(1, True, lambda db, key: _expire_at(db, key, None)),
     "ttl": Command(1, False, lambda db, key: _time_left(db, key, 1000)),
     "pttl": Command(1, False, lambda db, key: _time_left(db, key, 1)),
     "lpush": Command(-2, True, lambda db, key, *items: _extend(db, key, "list", list(items[::-1]), [])),
     "rpush": Command(-2, True, lambda db, key, *items: _extend(db, key, "list", [], list(items))),
-    "lpop": Command(1, True, lambda db, key: _pop(db, key, 0)),
-    "rpop": Command(1, True, lambda db, key: _pop(db, key, -1)),
+    "lpop": Command(-1, True, lambda db, *words: _pop(db, "lpop", *words)),
+    "rpop": Command(-1, True, lambda db, *words: _pop(db, "rpop", *words)),
     "llen": Command(1, False, lambda db, key: len(db.get(key, "list", []))),
     "lrange": Command(3, False, _range),
     "ltrim": Command(3, True, _trim),

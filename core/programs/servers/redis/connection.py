@@ -10,7 +10,7 @@ from core.kernel.errors import Errno, SystemCallError
 from core.kernel.sockets import CONNECTION_FD
 from core.kernel.task import LOOPBACK
 from core.programs.servers.redis.commands import COMMANDS, SYNTAX, integer, wrong_arity
-from core.programs.servers.redis.names import REAL_COMMANDS, REAL_SETTINGS
+from core.programs.servers.redis.names import REAL_COMMANDS
 from core.programs.servers.redis.protocol import (
     MESSAGE_MAX,
     OK,
@@ -22,14 +22,19 @@ from core.programs.servers.redis.protocol import (
     encode,
 )
 from core.programs.servers.redis.server import LINK_SECONDS
-from core.programs.servers.redis.settings import DEFAULTS, value_of
+from core.programs.servers.redis.settings import DEFAULTS, OLD_NAMES
 from core.programs.servers.redis.store import DATABASES, FLUSHES, Store, note, to_line
+from core.programs.servers.redis.values import declarations, normalized
 from core.programs.servers.web import client_of
 
 Session = dict[str, Any]
 CPU_SECONDS, REPEAT_SECONDS = 0.00005, 2
 CHANGE_SERVER = ("config", "replicaof", "slaveof", "shutdown", "save", "bgsave", *FLUSHES)
 FIXED = ("bind", "daemonize", "dir", "port", "replicaof")
+NO_PASSWORD = (
+    "ERR AUTH <password> called without any password configured for the default user. "
+    "Are you sure your configuration is correct?"
+)
 DENIED = "DENIED Redis is running in protected mode because protected mode is enabled and no password is set."
 
 
@@ -113,9 +118,10 @@ def _not_simulated(system: System, what: str) -> RedisError:
 
 
 def _authenticate(store: Store, session: Session, *words: str) -> Reply:
-    if not store.settings["requirepass"]:
-        raise RedisError("ERR AUTH <password> called without any password configured for the default user.")
-    if words[-1] != store.settings["requirepass"] or words[:-1] not in ((), ("default",)):
+    password = store.settings["requirepass"]
+    if not password and len(words) == 1:
+        raise RedisError(NO_PASSWORD)
+    if password not in ("", words[-1]) or words[:-1] not in ((), ("default",)):
         raise RedisError("WRONGPASS invalid username-password pair or user is disabled.")
     session["is_authenticated"] = True
     return OK
@@ -128,25 +134,39 @@ def _select(store: Store, session: Session, number: str) -> Reply:
     return OK
 
 
-def _change(store: Store, name: str, words: list[str]) -> Reply:
+def _change(store: Store, changes: dict[str, list[str]]) -> Reply:
+    """Change all the settings, or none."""
+    values = {}
     try:
-        store.settings = store.state["settings"] = store.settings | {name: value_of(name, words)}
-        if name == "appendonly" and store.settings[name] == "yes":
+        for name, words in changes.items():
+            values[name] = normalized(declarations()[name], words)
+            if name not in DEFAULTS:
+                raise _not_simulated(store.system, f"CONFIG SET {name}")
+        store.settings = store.state["settings"] = store.settings | values
+        if values.get("appendonly") == "yes":
             store.rewrite_log()
     except (ValueError, SystemCallError) as error:
         raise RedisError(f"ERR CONFIG SET failed (possibly related to argument '{name}') - {error}") from None
     return OK
 
 
-def _config(store: Store, session: Session, action: str, name: str = "", *values: str) -> Reply:
-    name, action = name.lower()[:256], action.lower()
-    if action not in ("get", "set") or (name in REAL_SETTINGS and (name not in DEFAULTS or (values and name in FIXED))):
-        raise _not_simulated(store.system, f"CONFIG {action.upper()[:20]} {name}".rstrip())
+def _config(store: Store, session: Session, action: str, *words: str) -> Reply:
+    names, action = [OLD_NAMES.get(word.lower(), word.lower()[:256]) for word in words], action.lower()
+    if action not in ("get", "set"):
+        raise _not_simulated(store.system, f"CONFIG {action.upper()[:20]}")
+    if not words or (action == "set" and len(words) % 2):
+        raise wrong_arity(f"config|{action}")
     if action == "get":
-        return [word for pair in store.settings.items() if fnmatchcase(pair[0], name) for word in pair]
-    if name not in DEFAULTS:
-        raise RedisError(f"ERR Unknown option or number of arguments for CONFIG SET - '{name}'")
-    return _change(store, name, list(values))
+        if missing := [name for name in names if name in declarations() and name not in DEFAULTS]:
+            raise _not_simulated(store.system, f"CONFIG GET {missing[0]}")
+        found = (pair for pair in store.settings.items() if any(fnmatchcase(pair[0], name) for name in names))
+        return [word for pair in found for word in pair]
+    for name in names[::2]:
+        if name not in declarations():
+            raise RedisError(f"ERR Unknown option or number of arguments for CONFIG SET - '{name}'")
+        if name in FIXED:
+            raise _not_simulated(store.system, f"CONFIG SET {name}")
+    return _change(store, {name: [value] for name, value in zip(names[::2], words[1::2], strict=True)})
 
 
 def _save(store: Store, reply: Status) -> Reply:
@@ -155,10 +175,13 @@ def _save(store: Store, reply: Status) -> Reply:
     return reply
 
 
-def _stop(store: Store, session: Session, how: str = "") -> Reply:
-    if how.lower() not in ("", "save", "nosave"):
+def _stop(store: Store, session: Session, *options: str) -> Reply:
+    how = " ".join(word for word in map(str.lower, options) if word != "now")
+    if "force" in how or "abort" in how:
+        raise _not_simulated(store.system, "SHUTDOWN with FORCE or ABORT")
+    if how not in ("", "save", "nosave"):
         raise RedisError(SYNTAX)
-    store.state["stop"] = how.lower() or "default"
+    store.state["stop"] = how or "default"
     return OK
 
 
@@ -169,7 +192,7 @@ def _role(store: Store, session: Session) -> Reply:
     return ["master", 0, [[each["ip"], each["port"], "0"] for each in store.state["replicas"].values()]]
 
 
-def _info(store: Store, session: Session, section: str = "all") -> Reply:
+def _info(store: Store, session: Session, *titles: str) -> Reply:
     state, settings = store.state, store.settings
     host, _, port = settings["replicaof"].rpartition(" ")
     link = {"master_host": host, "master_port": port, "master_link_status": "up" if state.get("link") else "down"}
@@ -186,7 +209,10 @@ def _info(store: Store, session: Session, section: str = "all") -> Reply:
         "Keyspace": {f"db{number}": f"keys={len(keys)}" for number, keys in state["data"].items() if keys},
     }
     sections["Replication"] |= {f"slave{number}": each for number, each in enumerate(replicas)}
-    wanted = {title: rows for title, rows in sections.items() if section.lower() in ("all", "default", title.lower())}
+    asked = {title.lower() for title in titles} or {"default"}
+    wanted = {
+        title: rows for title, rows in sections.items() if asked & {"all", "default", "everything", title.lower()}
+    }
     return "\r\n".join(
         f"# {title}\r\n" + "".join(f"{k}:{v}\r\n" for k, v in rows.items()) for title, rows in wanted.items()
     )
@@ -235,14 +261,14 @@ SERVER_COMMANDS: dict[str, tuple[int, int, Any]] = {
     "psync": (2, 2, lambda store, session, port, offset: Status("FULLRESYNC")),
     "auth": (1, 2, _authenticate),
     "select": (1, 1, _select),
-    "config": (1, 3, _config),
-    "info": (0, 1, _info),
+    "config": (1, 33, _config),
+    "info": (0, 16, _info),
     "role": (0, 0, _role),
     "save": (0, 0, lambda store, session: _save(store, OK)),
-    "bgsave": (0, 0, lambda store, session: _save(store, Status("Background saving started"))),
-    "shutdown": (0, 1, _stop),
+    "bgsave": (0, 1, lambda store, session, *when: _save(store, Status("Background saving started"))),
+    "shutdown": (0, 3, _stop),
     **dict.fromkeys(
-        ("replicaof", "slaveof"), (2, 2, lambda store, session, *to: _change(store, "replicaof", list(to)))
+        ("replicaof", "slaveof"), (2, 2, lambda store, session, *to: _change(store, {"replicaof": list(to)}))
     ),
 }
 """The least and the most arguments, and the function."""

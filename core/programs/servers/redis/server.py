@@ -8,7 +8,7 @@ from core.kernel.errors import Errno, Signal, SystemCallError
 from core.programs.dns_messages import is_address
 from core.programs.resolver import resolve
 from core.programs.servers import OWN_BINARY
-from core.programs.servers.lifecycle import is_running, log, publish, published, start_running
+from core.programs.servers.lifecycle import is_running, log, publish, published, report_ignored, start_running
 from core.programs.servers.redis.protocol import RedisError, call
 from core.programs.servers.redis.settings import Reader
 from core.programs.servers.redis.store import Store, note, records_in
@@ -64,8 +64,7 @@ def _start(system: System) -> int | None:
         return 0
     publish(system, settings=settings, data={}, used=0, changes=0, saved=system.time(), replicas={}, failures=0)
     note(system, "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo")
-    if reader.ignored:
-        log(system, f"cluster-viz: these settings have no effect in the simulator: {', '.join(reader.ignored)}")
+    report_ignored(system, "settings", reader.ignored)
     if problem := system.update(lambda: _open(system, settings)):
         note(system, problem, "#")
         return 1

@@ -1,12 +1,11 @@
 """The configuration of Redis, from its file and its arguments."""
 
-import re
+from posixpath import join
 
 from core.kernel.calls import System
 from core.kernel.errors import SystemCallError
-from core.programs.servers.lifecycle import number_of
-from core.programs.servers.redis.names import REAL_SETTINGS
 from core.programs.servers.redis.protocol import RedisError, split_words
+from core.programs.servers.redis.values import declarations, normalized
 
 DEFAULTS = {
     "appendonly": "no",
@@ -25,32 +24,9 @@ DEFAULTS = {
     "save": "3600 1 300 100 60 10000",
 }
 OLD_NAMES = {"slaveof": "replicaof", "slave-read-only": "replica-read-only"}
-POLICY = re.compile(r"noeviction|volatile-ttl|(allkeys|volatile)-(lru|lfu|random)")
-SIZE = re.compile(r"([0-9]{1,12})([kmg]?)(b?)")
+FILES = {"logfile": ("a", "Can't open the log file"), "aclfile": ("r", "Error loading ACLs")}
 BAD_DIRECTIVE = "Bad directive or wrong number of arguments"
 FILES_MAX, FILE_MAX = 16, 256 << 10
-
-
-def value_of(name: str, words: list[str]) -> str:
-    """Return the value of a simulated setting as `CONFIG GET` shows it. Raises ValueError."""
-    if name == "replicaof" and [word.lower() for word in words] == ["no", "one"]:
-        return ""
-    if not words or (name not in ("bind", "save") and len(words) != 1 + (name == "replicaof")):
-        raise ValueError("wrong number of arguments")
-    value = " ".join(words)
-    if name in ("port", "replicaof") and number_of(words[-1], 65535) is None:
-        raise ValueError("argument couldn't be parsed into an integer" if name == "port" else "Invalid master port")
-    if DEFAULTS[name] in ("yes", "no") and (value := value.lower()) not in ("yes", "no"):
-        raise ValueError("argument must be 'yes' or 'no'")
-    if name == "save" and value and (value.count(" ") % 2 == 0 or None in map(number_of, value.split(" "))):
-        raise ValueError("Invalid save parameters")
-    if name == "maxmemory-policy" and not POLICY.fullmatch(value):
-        raise ValueError("argument(s) must be one of the following: volatile-lru, allkeys-lru, noeviction, ...")
-    if name == "maxmemory":
-        if (found := SIZE.fullmatch(value.lower())) is None:
-            raise ValueError("argument must be a memory value")
-        return str(int(found[1]) * (1024 if found[3] else 1000) ** " kmg".index(found[2] or " "))
-    return value
 
 
 class Reader:
@@ -90,21 +66,33 @@ class Reader:
             if line and not line.startswith("#"):
                 self._set(split_words(line), number, line)
 
+    def _apply(self, name: str, value: str) -> None:
+        if name == "include":
+            self.read_file(value)
+        elif name == "save":
+            self.settings[name] = f"{self.settings[name]} {value}".strip(" ") if value and self.has_save else value
+            self.has_save = True
+        elif name in DEFAULTS:
+            self.settings[name] = value
+        elif not declarations()[name].is_simulated(value):
+            self.ignored[name] = None
+            self._check_file(name, value)
+
+    def _check_file(self, name: str, path: str) -> None:
+        if name not in FILES:
+            return
+        mode, message = FILES[name]
+        try:
+            self.system.close(self.system.open(join(self.settings["dir"], path), mode))
+        except SystemCallError as error:
+            raise ValueError(f"{message}: {error}") from None
+
     def _set(self, words: list[str], number: int, line: str) -> None:
         name = OLD_NAMES.get(words[0].lower(), words[0].lower())
         try:
-            if name == "include" and len(words) == 2:
-                self.read_file(words[1])
-            elif name == "save":
-                value = value_of(name, words[1:] or [""])
-                self.settings[name] = f"{self.settings[name]} {value}".strip(" ") if value and self.has_save else value
-                self.has_save = True
-            elif name in DEFAULTS:
-                self.settings[name] = value_of(name, words[1:])
-            elif name in REAL_SETTINGS:
-                self.ignored[name] = None
-            else:
+            if name not in declarations():
                 raise ValueError(BAD_DIRECTIVE)
+            self._apply(name, normalized(declarations()[name], words[1:] or [""] * (name == "save")))
         except ValueError as error:
             title = f"\n*** FATAL CONFIG FILE ERROR (Redis {self.system.spec.application['version']}) ***"
             raise RedisError(
