@@ -56,6 +56,11 @@ def parse(path: str, text: str) -> list[Directive]:
     return blocks
 
 
+def zone_of(word: str) -> str:
+    """Return a name in lower case and without its final dot."""
+    return word.lower().removesuffix(".")
+
+
 def parse_error(path: str, line: int, message: str) -> CorefileError:
     """Return an error that names its place in the file."""
     return CorefileError(f"{path}:{line} - Error during parsing: {message}")

@@ -8,13 +8,14 @@ from core.kernel.calls import System
 from core.kernel.encoding import to_bytes
 from core.kernel.errors import HostCallError, SystemCallError
 from core.kernel.interfaces import TCP, UDP
+from core.kube.settings.setting import no_effect
 from core.kubeadm.config import DNS_ADDRESS
 from core.programs.coredns import config as configuration
 from core.programs.coredns.corefile import CorefileError
 from core.programs.dns_messages import is_address
 from core.programs.http import Request, Response
 from core.programs.servers import golang, web
-from core.programs.servers.lifecycle import is_running, log, publish, published, start_running
+from core.programs.servers.lifecycle import is_running, log, publish, published, report_ignored, start_running
 
 FILE_MAX = 16 << 10
 DEFAULT_COREFILE = ".:53 {\n    whoami\n    log\n}\n"
@@ -121,8 +122,9 @@ def _apply(system: System, config: Config) -> None:
         golang.listen(system, port, "coredns/health")
     if _has_reload(config):
         log(system, f"[INFO] plugin/reload: Running configuration SHA512 = {config['checksum']}", 1)
-    if config["unused"]:
-        log(system, f"cluster-viz: these settings have no effect in the simulator: {', '.join(config['unused'])}")
+    if defaults := config.get("unused defaults"):
+        log(system, f"cluster-viz: {no_effect('default settings', defaults)}")
+    report_ignored(system, "settings", config["unused"])
 
 
 def _check_loop(system: System, server: Config) -> None:

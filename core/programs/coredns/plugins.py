@@ -1,6 +1,5 @@
 """Answers a question. As in CoreDNS, the plugins run in a fixed order: rewrite, hosts, kubernetes, forward."""
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
@@ -9,7 +8,7 @@ from core.kernel.calls import System
 from core.kernel.errors import Errno, HostCallError, SystemCallError
 from core.kernel.sockets import CONNECTION_FD
 from core.programs import resolver
-from core.programs.coredns.config import zone_of
+from core.programs.coredns.rewrite import AUTO, rewrite_answer, rewrite_question
 from core.programs.dns_messages import (
     FORMERR,
     NOERROR,
@@ -22,14 +21,12 @@ from core.programs.dns_messages import (
     decode_response,
     reverse_name,
 )
-from core.programs.patterns import compile_pattern
 from core.programs.servers.lifecycle import log, published
 
 Server = Mapping[str, Any]
 REFUSED = "REFUSED"
 DOMAIN = "cluster.local"  # of the engine's records
 QUESTION_MAX, FORWARD_TIMEOUT, UPSTREAMS_TRIED, HOSTS_TTL = 512, 2, 2, 3600
-GROUP = re.compile(r"\{([0-9])\}")
 
 
 def connection(system: System) -> None:
@@ -58,16 +55,18 @@ def connection(system: System) -> None:
 
 
 def answer(system: System, server: Server, type: str, asked: str) -> Response:
-    """Return a server block's response. Its records have the name that was asked, also after a rewrite."""
-    name = _rewritten(system, server["rewrites"], asked)
+    """Return a server block's response."""
+    name, renaming = rewrite_question(system, server["rewrites"], asked)
     response = (
         _from_hosts(server["hosts"], type, name)
         or _from_kubernetes(system, server["kubernetes"], type, name)
         or _forwarded(system, server, type, name)
     )
-    return response._replace(
-        answers=tuple(each._replace(name=asked) if each.name == name else each for each in response.answers)
-    )
+    if renaming == AUTO:
+        records = [each._replace(name=asked) if each.name == name else each for each in response.answers]
+    else:
+        records = [each._replace(name=rewrite_answer(system, renaming, each.name)) for each in response.answers]
+    return response._replace(answers=tuple(records))
 
 
 def matching_zone(name: str, zones: Iterable[str]) -> str | None:
@@ -78,21 +77,6 @@ def matching_zone(name: str, zones: Iterable[str]) -> str | None:
 def _server_for(servers: Sequence[Server], name: str) -> Server | None:
     zone = matching_zone(name, (zone for server in servers for zone in server["zones"]))
     return next((server for server in servers if zone in server["zones"]), None)
-
-
-def _rewritten(system: System, rules: Sequence[Sequence[str]], name: str) -> str:
-    for match, old, new in rules:
-        if (match == "exact" and name == old) or (match == "suffix" and name.endswith(old)):
-            return name.removesuffix(old) + new
-        if (match == "prefix" and name.startswith(old)) or (match == "substring" and old in name):
-            return zone_of(name.replace(old, new, 1))
-        if match == "regex" and (found := compile_pattern(system, old, ignore_case=True).search(f"{name}.")):
-            return zone_of(_expanded(new, [found[0], *found.groups("")]))
-    return name
-
-
-def _expanded(template: str, groups: Sequence[str]) -> str:
-    return GROUP.sub(lambda number: "".join(groups[int(number[1]) :][:1]), template[:QUESTION_MAX])[:QUESTION_MAX]
 
 
 def _from_hosts(hosts: Server | None, type: str, name: str) -> Response | None:
