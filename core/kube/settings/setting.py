@@ -1,5 +1,6 @@
 """The declaration of a setting. In TOML, it is a table with the fields of `Setting`, or only the name of its type."""
 
+import re
 import tomllib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -15,7 +16,7 @@ NAMES_MAX = 40  # in one notice
 class Setting:
     """What the real program accepts, and what the simulator does with it.
 
-    type       how the program parses the value;  min, max, choices  the allowed values, or items of a list
+    type       how the program parses the value;  min, max, choices, pattern  the allowed values, or items of a list
     place      the blocks in which a directive may stand;  arguments  the least and the most that it takes
     once       whether a block can have it only once;  requires  a setting that must be given with it
     acts       whether the simulator implements it
@@ -29,6 +30,7 @@ class Setting:
     min: float = -inf
     max: float = inf
     choices: Sequence[str] = ()
+    pattern: str = ""
     place: Sequence[str] = ()
     arguments: Sequence[float] = (1, 1)
     once: bool = False
@@ -41,9 +43,11 @@ class Setting:
     error: str = ""
 
     def allows(self, value: object) -> bool:
-        """Report whether a parsed number is in the range, or a string is one of the choices."""
+        """Report whether a parsed number is in the range, or a string fits the choices or the pattern."""
         if isinstance(value, int | float):
-            return self.min <= value <= self.max
+            return not (value < self.min or value > self.max)  # as in Go, NaN is in every range
+        if self.pattern:
+            return re.fullmatch(self.pattern, str(value)) is not None
         return not self.choices or value in self.choices
 
     def takes(self, count: int) -> bool:

@@ -81,6 +81,8 @@ def _authorization(values: Values, flags: Flags) -> Iterator[str]:
 
 
 def _authentication(values: Values, flags: Flags) -> Iterator[str]:
+    if flags.get("service-account-signing-endpoint") and flags.get("service-account-signing-key-file"):
+        yield "service-account-signing-key-file and service-account-signing-endpoint are mutually exclusive"
     if not any(name.startswith("oidc-") for name in flags):
         return
     if flags.get("authentication-config"):
