@@ -72,7 +72,7 @@ def create(
         process.parent, process.session, process.env = parent.pid, parent.session, parent.env
         process.cwd, process.uid, process.gid, process.umask = parent.cwd, parent.uid, parent.gid, parent.umask
         process.lazy, process.weight, process.root = parent.lazy, parent.weight, parent.root
-        process.mode = parent.mode
+        process.mode, process.in_background = parent.mode, parent.in_background
         process.handlers = {name: action for name, action in parent.handlers.items() if action == IGNORE}
     add(task, process)
     return process
@@ -140,6 +140,8 @@ def send_signal(kernel: KernelTables, task: Task, process: Process, signal: int,
         return
     elif signal in (Signal.STOP, Signal.TSTP):
         process.stopped = True
+        if (parent := task.processes.get(process.parent)) is not None and CHILD in parent.waits:
+            kernel.schedule(task, parent, kernel.now)
     else:
         process.signaled = True
         end(kernel, task, process, SIGNALED + signal)

@@ -35,6 +35,7 @@ class Process:
     weight     how many equal runs this one stands for;  mode, trace  of its requests (`load_state.py`)
     title      what `ps` shows instead of the arguments
     hidden     a thread or a process of the kubelet, which `ps` does not list
+    in_background   Ctrl-Z or `bg` has taken it out of the keyboard's reach (`jobs.py`)
     root       the mount point that `chroot` has made its root directory, if any
     """
 
@@ -72,6 +73,7 @@ class Process:
     root: str = ""
     mode: str = ""
     trace: Trace | None = None
+    in_background: bool = False
 
     @classmethod
     def from_row(cls, row: Row) -> Self:

@@ -17,7 +17,7 @@ LINE_MAX, HISTORY_MAX, ESCAPE_MAX = 4095, 100, 16
 ESCAPE, BACK, CLEAR_TO_END = "\x1b", "\b", "\x1b[K"
 CLEAR = "\x1b[H\x1b[J"
 UNFINISHED_ESCAPE = re.compile(r"\x1b(\[[0-?]*[ -/]*|O)?")
-SIGNALS = {"\x03": Signal.INT, "\x1c": Signal.QUIT}
+SIGNALS = {"\x03": Signal.INT, "\x1c": Signal.QUIT, "\x1a": Signal.TSTP}
 KEYS = {  # escape sequences, as the control characters that do the same
     **{
         f"{ESCAPE}{mode}{key}": same

@@ -114,6 +114,8 @@ class ClientProcess:
         def run() -> T:
             if self.has_ended:
                 raise SystemCallError(Errno.EPIPE)
+            if self._process.stopped:
+                raise Blocked
             return function(self._system())
 
         try:

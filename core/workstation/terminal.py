@@ -57,6 +57,10 @@ class Terminal:
         """Press Ctrl-C."""
         await self._call(self._tty.interrupt)
 
+    async def suspend(self) -> None:
+        """Press Ctrl-Z."""
+        await self._call(self._tty.suspend)
+
     async def end_input(self) -> None:
         """Press Ctrl-D."""
         await self._call(self._tty.end_input)

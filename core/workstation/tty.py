@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from core.kernel import outside, streams
+from core.kernel import jobs, outside, streams
 from core.kernel.calls.replay import Blocked
 from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import Signal
@@ -81,7 +81,12 @@ class Tty:
         self._discard_input()
         self._command.stdout.read()
         self._reported = BUSY
-        outside.signal_session(self.kernel, self.task, self.session, Signal.INT)
+        jobs.signal_foreground(self.kernel, self.task, self.session, Signal.INT)
+
+    def suspend(self) -> None:
+        """Ctrl-Z."""
+        self._reported = BUSY
+        jobs.signal_foreground(self.kernel, self.task, self.session, Signal.TSTP)
 
     def set_raw(self, process: Process, *, is_raw: bool) -> None:
         """Start or end raw mode."""
@@ -148,7 +153,7 @@ class Tty:
         return BUSY
 
     def _waits_for_input(self, process: Process) -> bool:
-        return self._key in process.waits and (process.wake is None or process.wake > self.kernel.now)
+        return jobs.waits_for(self.kernel, process, self._key)
 
     def _prompt(self) -> Prompt | None:
         prompt = self.kernel.prompts.get(self._key)

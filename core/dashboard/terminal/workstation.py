@@ -36,6 +36,8 @@ class WorkstationConsumer(ShellConsumer):
                 await terminal.press(text)
             case {"t": "interrupt"}:
                 await terminal.interrupt()
+            case {"t": "suspend"}:
+                await terminal.suspend()
             case {"t": "eof"}:
                 await terminal.end_input()
             case {"t": "complete", "line": str(line)}:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 import orjson
 
-from core.kernel import outside, streams
+from core.kernel import jobs, outside, streams
 from core.kernel.encoding import from_bytes, to_bytes
 from core.kernel.errors import Signal
 from core.kernel.limits import PIPE_CAPACITY
@@ -211,7 +211,7 @@ class ProcessStream(Stream):
     def _interrupt(self, key: str, signal: Signal) -> None:
         if (file := self.task.state.open_files.get(key)) is not None:
             file.buffer = ""
-        outside.signal_session(self.kernel, self.task, self.leader.session, signal)
+        jobs.signal_foreground(self.kernel, self.task, self.leader.session, signal)
 
     def _echo(self, data: str) -> None:
         self._add_output(STDOUT, to_screen(data))

@@ -5,7 +5,7 @@ from typing import NamedTuple, NoReturn
 
 import orjson
 
-from core.kernel import processes, streams
+from core.kernel import jobs, processes, streams
 from core.kernel.calls.descriptors import FIRST_FREE, DescriptorCalls
 from core.kernel.clock import SECOND
 from core.kernel.errors import Errno, HostCallError, Signal, SystemCallError
@@ -39,11 +39,22 @@ class ProcessInfo(NamedTuple):
 class ProcessCalls(DescriptorCalls):
     """An exit status above 128 means that a signal ended the process."""
 
-    def spawn(self, argv: Sequence[str], env: Mapping[str, str] | None = None, fds: Descriptors | None = None) -> int:
-        """Start a command, found on the PATH, and return its pid. Raises ENOENT, EACCES, ENOEXEC or EAGAIN."""
+    def spawn(
+        self,
+        argv: Sequence[str],
+        env: Mapping[str, str] | None = None,
+        fds: Descriptors | None = None,
+        *,
+        program: str = "",
+    ) -> int:
+        """Start a command, found on the PATH, and return its pid. Raises ENOENT, EACCES, ENOEXEC or EAGAIN.
+
+        A `program` of the registry runs in place of the one that the command names.
+        """
 
         def start() -> int:
-            child = self._create_child(*self._locate(argv, env), fds or {})
+            found = (program, list(argv)) if program else self._locate(argv, env)
+            child = self._create_child(*found, fds or {})
             child.env = child.env if env is None else self._stored_env(env)
             return child.pid
 
@@ -97,9 +108,14 @@ class ProcessCalls(DescriptorCalls):
         return None if found is None else found[:2]
 
     def wait_for_cause(
-        self, pid: int | None = None, *, timeout: float | None = None, interruptible: bool = False
+        self,
+        pid: int | None = None,
+        *,
+        timeout: float | None = None,
+        interruptible: bool = False,
+        job: Sequence[int] = (),
     ) -> tuple[int, int, bool] | None:
-        """Like `wait`, and also return whether a signal ended the child."""
+        """Like `wait`, and also return whether a signal ended the child. A stopped process of `job` counts too."""
 
         def wait() -> list[Json] | None:
             task, own = self.task, self.pid
@@ -111,6 +127,8 @@ class ProcessCalls(DescriptorCalls):
                 if child.parent == own:
                     processes.reap(self.task, child)
                     return [child.pid, child.status, child.signaled]
+            if stopped := [each for each in job if each in task.processes and task.processes[each].stopped]:
+                return [stopped[0], jobs.STOPPED, True]
             if not ((interruptible and self.process.pending) or self._has_passed(deadline := self._deadline(timeout))):
                 self._block(CHILD, *[SIGNALS] * interruptible, wake=deadline)
             return None
@@ -147,6 +165,14 @@ class ProcessCalls(DescriptorCalls):
                 processes.send_signal(self.kernel, task, target, signal)
 
         self.once(send, "kill")
+
+    def suspend_job(self) -> None:
+        """Stop the foreground job of this session, as Ctrl-Z does."""
+        self.once(lambda: jobs.signal_foreground(self.kernel, self.task, self.process.session, Signal.TSTP), "suspend")
+
+    def resume_job(self, pids: Sequence[int], *, in_background: bool) -> None:
+        """Let children of this process go on, with their descendants."""
+        self.once(lambda: jobs.resume(self.kernel, self.task, pids, in_background=in_background), "resume")
 
     def signal(self, signal: int, action: str) -> None:
         """CATCH or IGNORE a signal, or restore its DEFAULT (`core.kernel.state`)."""

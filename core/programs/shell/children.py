@@ -67,6 +67,12 @@ def fork_pipeline(shell: Shell, nodes: Sequence[Node], why: str, stdin: int | No
     return pids
 
 
+def await_foreground(shell: Shell, pids: list[int], text: str) -> None:
+    """Wait for the processes of a command next. It gets a job number only if Ctrl-Z stops it."""
+    job = [text[:200], 0] if shell.interactive else []
+    shell.stack.append(["wait", pids, [None] * len(pids), *job])
+
+
 def start_job(shell: Shell, node: Node) -> None:
     """Run a command in the background."""
     stdin = None
@@ -78,7 +84,7 @@ def start_job(shell: Shell, node: Node) -> None:
             shell.system.close(writer)
     pids = fork_pipeline(shell, node.children if node.kind == "pipeline" else [node], "background", stdin)
     jobs = shell.jobs
-    number = jobs[-1][0] + 1 if jobs else 1
+    number = next_job_number(shell)
     if number % PRUNE_EVERY == 0:
         shell.system.work(len(jobs) >> 4)
         ended = {job[0] for job in [job for job in jobs if None not in job[2]][:-JOBS_MAX]}
@@ -87,6 +93,12 @@ def start_job(shell: Shell, node: Node) -> None:
     shell.last_job = pids[-1]
     if shell.interactive and shell.flavor == BASH:
         shell.write_error(f"[{number}] {pids[-1]}\n")
+
+
+def next_job_number(shell: Shell) -> int:
+    """Return a free job number. Only in an interactive shell can the jobs be out of order."""
+    candidates = shell.jobs if shell.interactive else shell.jobs[-1:]
+    return max((int(job[0]) for job in candidates), default=0) + 1
 
 
 def note_exit(shell: Shell, pid: int, status: int) -> None:

@@ -45,7 +45,7 @@ def run_simple(shell: Shell, node: Node) -> None:
     elif argv[0] in shell.functions and not is_special:
         _call(shell, argv)
     else:
-        _run(shell, argv, is_special, is_last)
+        _run(shell, argv, is_special, is_last, node.text)
 
 
 def _trace(shell: Shell, assigned: list[tuple[str, str]], argv: list[str]) -> None:
@@ -82,7 +82,7 @@ def _call(shell: Shell, argv: list[str]) -> None:
     shell.begin(shell.tree(shell.unit).nodes["function", start].children[0])
 
 
-def _run(shell: Shell, argv: list[str], is_special: bool, is_last: bool) -> None:
+def _run(shell: Shell, argv: list[str], is_special: bool, is_last: bool, text: str) -> None:
     path = None
     while argv[0] == "command" and len(argv) > 1 and (argv[1] in ("-p", "--") or not argv[1].startswith("-")):
         path = DEFAULT_PATH if argv[1] == "-p" else path
@@ -105,7 +105,7 @@ def _run(shell: Shell, argv: list[str], is_special: bool, is_last: bool) -> None
     except SystemCallError as error:
         control.finish(shell, children.report_launch_error(shell, argv[0], error))
     else:
-        shell.stack.append(["wait", [pid], [None]])
+        children.await_foreground(shell, [pid], text or " ".join(argv))
 
 
 def _run_builtin(shell: Shell, argv: list[str], is_special: bool) -> None:

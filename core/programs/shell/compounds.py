@@ -95,7 +95,7 @@ def _pipeline(shell: Shell, frame: Frame, node: Node) -> None:
         shell.begin(node.children[0])
         return
     pids = children.fork_pipeline(shell, node.children, "subshell")
-    shell.stack.append(["wait", pids, [None] * len(pids)])
+    children.await_foreground(shell, pids, node.text)
 
 
 def _background(shell: Shell, frame: Frame, node: Node) -> None:

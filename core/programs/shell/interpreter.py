@@ -4,9 +4,10 @@ from collections.abc import Callable
 
 from core.kernel.calls.processes import NOT_SIMULATED
 from core.kernel.errors import Signal, SystemCallError
+from core.kernel.jobs import STOPPED
 from core.kernel.state import IGNORE
 from core.programs.shell import children, control, scripts
-from core.programs.shell.builtins.jobs import step_wait_for_jobs
+from core.programs.shell.builtins.jobs import note_stopped, step_wait_for_jobs
 from core.programs.shell.compounds import STEPS
 from core.programs.shell.flavors import BASH, ENDS_COMMAND, ENDS_LINE, LimitError, NotSimulatedError, ShellError
 from core.programs.shell.state import Frame, Shell
@@ -82,12 +83,15 @@ def _fail(shell: Shell, error: ShellError) -> None:
 
 def _wait(shell: Shell, frame: Frame) -> None:
     """Wait for one process. The shell also collects its background jobs, and as PID 1 the orphans."""
-    _, pids, statuses = frame
+    _, pids, statuses, *job = frame
     ends_at_signal = shell.flavor == BASH and not shell.interactive and list(shell.traps) == [control.EXIT]
-    if (found := shell.system.wait_for_cause(interruptible=ends_at_signal)) is None:
+    if (found := shell.system.wait_for_cause(interruptible=ends_at_signal, job=pids if job else ())) is None:
         control.handle_signals(shell)
         return
     pid, status, is_signaled = found
+    if is_signaled and status == STOPPED:
+        note_stopped(shell)
+        return
     statuses = children.with_status(pids, statuses, pid, status)
     if pid not in pids:
         children.note_exit(shell, pid, status)
@@ -97,7 +101,7 @@ def _wait(shell: Shell, frame: Frame) -> None:
         else:
             shell.write_error(f"{message}\n")
     if None in statuses:
-        shell.stack[-1] = ["wait", pids, statuses]
+        shell.stack[-1] = ["wait", pids, statuses, *job]
         return
     shell.stack.pop()
     known = [each or 0 for each in statuses]

@@ -9,7 +9,7 @@ A frame is a list that starts with its kind. This is a storage format:
     [kind of a node, unit, offset, step, …]     a command in progress (`syntax/tree.py`); `unit` is a key of `units`
     ["script", text, offset, line, label]       the rest of a script; `text` is an index for an argument of the shell
     ["input", text, line]                       commands from standard input, and an incomplete one
-    ["wait", pids, statuses]                    the foreground processes
+    ["wait", pids, statuses, text, number]      the foreground processes; only an interactive shell adds the job
     ["jobs", numbers, mode]                     the builtin `wait`;  ["detach"]  starts a background job
     ["restore", descriptors, variables]         undoes the redirections and assignments of a command
     ["call", name, arguments, variables]        returns from a function, or from `.` if `variables` is None

@@ -1,13 +1,16 @@
-"""wait, jobs and disown, and the job numbers of kill."""
+"""wait, jobs, fg, bg and disown, and the job numbers of kill."""
 
 from typing import Any
 
+from core.kernel.jobs import STOPPED
 from core.programs.shell import children, control
 from core.programs.shell.builtins import signals
 from core.programs.shell.builtins.arguments import natural, split_options
 from core.programs.shell.flavors import BASH, DASH, Message, ShellError
 from core.programs.shell.state import Frame, Shell
 
+NO_CONTROL = Message("job not created under job control", "job not created under job control", "no job control")
+NO_CURRENT = Message("No current job", "No current job", "current: no such job")
 NO_JOB = Message("{}: no such job", "No such job: {}", "{}: no such job")
 
 
@@ -68,7 +71,9 @@ def jobs(shell: Shell, arguments: list[str]) -> int:
         failed = f"Exit {status}" if shell.flavor == BASH else f"Done({status})"
         state = "Running" if None in statuses else children.STATUS_MESSAGES.get(status, failed if status else "Done")
         pid, suffix = f"{pids[0]} " * ("l" in options), " &" * (None in statuses and shell.flavor == BASH)
-        if "r" not in options or None in statuses:
+        if shell.interactive and None in statuses and _is_stopped(shell, pids):
+            state, suffix = "Stopped", ""
+        if "r" not in options or state == "Running":
             lines.append(
                 pids[0] if "p" in options else f"[{number}]{marks.get(number, ' ')}  {pid}{state:24}{text}{suffix}"
             )
@@ -76,6 +81,48 @@ def jobs(shell: Shell, arguments: list[str]) -> int:
     if "p" not in options:
         shell.jobs = [job for job in shell.jobs if None in job[2]]
     return 0
+
+
+def _is_stopped(shell: Shell, pids: list[int]) -> bool:
+    running = shell.system.task.processes
+    return shell.system.once(lambda: any(running[pid].stopped for pid in pids if pid in running))
+
+
+def note_stopped(shell: Shell) -> None:
+    """Turn the foreground command, which has stopped, into the current job."""
+    _, pids, statuses, text, number = shell.stack.pop()
+    number = number or children.next_job_number(shell)
+    shell.jobs = [*shell.jobs, [number, pids, statuses, text]]
+    shell.write_error(f"\n[{number}]+  {'Stopped':24}{text}\n")
+    if any(frame[0] in control.LOOPS for frame in shell.stack):
+        control.return_to_prompt(shell, STOPPED)
+    else:
+        control.finish(shell, STOPPED)
+
+
+def resume(shell: Shell, arguments: list[str]) -> int | None:
+    """`fg` and `bg`."""
+    job = _job_to_resume(shell, arguments)
+    number, pids, statuses, text = job
+    shell.write(f"[{number}]+ {text} &\n" if shell.builtin == "bg" else f"{text}\n")
+    shell.system.resume_job(pids, in_background=shell.builtin == "bg")
+    if shell.builtin == "bg":
+        shell.last_job = pids[-1]
+        return 0
+    shell.jobs = [each for each in shell.jobs if each != job]
+    shell.stack.append(["wait", pids, statuses, text, number])
+    return None
+
+
+def _job_to_resume(shell: Shell, arguments: list[str]) -> list[Any]:
+    if not shell.interactive:
+        raise ShellError(NO_CONTROL.of(shell.flavor))
+    children.reap(shell)
+    shell.jobs = [job for job in shell.jobs if None in job[2]]
+    job = _find(shell, "%" + arguments[0].removeprefix("%")) if arguments else next(reversed(shell.jobs), None)
+    if job is None:
+        raise ShellError(NO_CURRENT.of(shell.flavor))
+    return job
 
 
 def disown(shell: Shell, arguments: list[str]) -> int:

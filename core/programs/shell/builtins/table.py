@@ -44,6 +44,7 @@ _BY_NAMES: dict[str, Builtin] = {
     "kill": jobs.kill,
     "wait": jobs.wait,
     "jobs": jobs.jobs,
+    "fg bg": jobs.resume,
     "disown": jobs.disown,
     "cd chdir": directories.cd,
     "pwd": directories.pwd,
