@@ -177,6 +177,7 @@ def end(kernel: KernelTables, task: Task, process: Process, status: int) -> None
     if used_cpu and not process.lazy:
         kernel.supervisor.usage_changed(task)
     task.zombies.add(process.pid)
+    task.prompts.pop(process.pid, None)
     parent = task.processes.get(process.parent)
     if parent is None or process.is_thread:
         reap(task, process)

@@ -41,6 +41,7 @@ class Task:
 
     attached   callbacks that get each piece of output, with its descriptor (`kubectl attach`)
     caller     the pid of the process that last used a path, for /proc/self
+    prompts    the pids of the shells that wait at a prompt → whether it is for a continuation line; not stored
     """
 
     __slots__ = (
@@ -54,6 +55,7 @@ class Task:
         "on_change",
         "pod",
         "processes",
+        "prompts",
         "state",
         "zombies",
     )
@@ -66,6 +68,7 @@ class Task:
         self.zombies = {process.pid for process in state.processes if process.status is not None}
         self.attached: tuple[Callable[[int, str], None], ...] = ()
         self.caller = 0
+        self.prompts: dict[int, bool] = {}
         self.on_change: Callable[[Task, Mount | None], None] | None = None
         self._make_spec = make_spec
         self._spec: Spec | None = None

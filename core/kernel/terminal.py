@@ -1,11 +1,11 @@
 """The terminal driver: turns keys into lines and signals, and echoes them.
 
 It stands in for both Linux's line discipline and a shell's line editor, so every program gets a cursor and a history.
+That is for kubectl on your own computer. The page's terminal edits lines in the browser.
 """
 
 import codecs
 import re
-from collections.abc import Callable
 from typing import NamedTuple
 
 from core.kernel.encoding import from_text, to_bytes
@@ -38,13 +38,9 @@ class Typed(NamedTuple):
 
 
 class Terminal:
-    """The line that is being typed, and the earlier ones.
+    """The line that is being typed, and the earlier ones."""
 
-    `on_tab` gets the text before the cursor. It returns what to insert, or else output after which the line is shown again.
-    """
-
-    def __init__(self, on_tab: Callable[[str], tuple[str, str]] = lambda before: ("\t", "")) -> None:
-        self._on_tab = on_tab
+    def __init__(self) -> None:
         self._line = ""
         self._cursor = 0
         self._history: list[str] = []
@@ -85,10 +81,7 @@ class Terminal:
             self._age = min(max(self._age + (1 if key == "\x10" else -1), 0), len(self._history))
             return self._show(self._history[-self._age] if self._age else "", "")
         if key == "\t":
-            added, output = self._on_tab(line[:cursor])
-            if output:
-                return line[cursor:] + output + line + BACK * (len(line) - cursor)
-            return self._show(line[:cursor] + added, line[cursor:])
+            return self._show(line[:cursor] + key, line[cursor:])
         return self._show(*_edit(key, line[:cursor], line[cursor:]))
 
     def _finish(self, echo: str) -> str:

@@ -6,9 +6,13 @@ from typing import Any, NamedTuple, Protocol
 
 STDIN, STDOUT, STDERR = 0, 1, 2
 CONTROL = 3
-"""The channel of a `Login` with messages for its client. Each is a line of JSON: one of these kinds, and a value."""
+"""Carries messages for the page's terminal. Each is a line of JSON: one of these kinds, and a value."""
 READING, TYPED, FORWARDED = "reading", "typed", "forwarded"
 """The command waits for input; its terminal has got this line; a program waits for the `Channel` with this key."""
+WAITING, COMPLETED = "waiting", "completed"
+"""The terminal's mode and the shell that waits, if any; a line and the words that can end it."""
+REQUEST, ENTER, COMPLETE = b"\0", b"\n", b"\t"
+"""Between keys, the page's terminal can send REQUEST, a JSON string, and then what to do with that text."""
 WINDOW = 128 << 10  # bytes that may wait at each stage of a stream, in each direction
 CLUSTER_STREAMS_MAX, INSTANCE_STREAMS_MAX = 64, 400
 NO_HOST = "pod {name} does not have a host assigned"
@@ -23,6 +27,7 @@ class Attach:
     container: str = ""
     stdin: bool = False
     tty: bool = False
+    from_page: bool = False  # the client understands CONTROL
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +40,7 @@ class Exec:
     command: tuple[str, ...]
     stdin: bool = False
     tty: bool = False
+    from_page: bool = False  # the client understands CONTROL
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +97,7 @@ class Login:
 
 @dataclass(frozen=True, slots=True)
 class Channel:
-    """A connection to a program in an SSH session that wants the session's client to run it."""
+    """A connection to a program in a session that wants the session's client to run it."""
 
     key: str
 

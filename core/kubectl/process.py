@@ -7,7 +7,7 @@ directory, and never a path on the host. The file methods raise OSError with an 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Protocol
 
-from core.kube.streams import Connection
+from core.kube.streams import Attach, Connection, Exec, Open
 from core.kubectl.downloads import Downloads
 from core.models import Cluster
 
@@ -54,8 +54,11 @@ class Process(Protocol):
     async def list_directory(self, path: str) -> list[str]:
         """Return the sorted names in a directory. Raises NotADirectoryError for a file."""
 
-    async def edit(self, subject: str) -> None:
-        """Open an object in the page's editor. `subject` is a `Target.subject`."""
+    async def edit(self, editor: str, path: str) -> int:
+        """Run the command line `editor` on a file, and return its exit status."""
+
+    async def open_session(self, target: Exec | Attach, open_stream: Open) -> Connection:
+        """Connect the terminal to one in a container. Raises ApiError."""
 
     async def listen(self, port: int, connect: Connect) -> int:
         """Accept connections on the workstation's simulated loopback interface until the process ends.

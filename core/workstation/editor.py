@@ -1,47 +1,104 @@
 """vi, vim and nano: open a file in the page's editor, and wait until it is closed."""
 
+import errno
+import posixpath
+import shlex
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
 from core.kernel.encoding import from_text, to_text
 from core.kernel.inodes import FILE
+from core.kernel.jobs import STOPPED
 from core.language import marked, tr
-from core.programs.node.forwarding import NEW_FILE
-from core.workstation.events import CloseEditor, OpenEditor
+from core.programs.node.forwarding import EDITORS, NEW_FILE
+from core.workstation.events import OpenEditor, Output
 from core.workstation.limits import EDITED_BYTES
-from core.workstation.process import Program
 from core.workstation.screen import printable
+from core.workstation.viewer import Viewer, viewing
 
-USAGE = marked("usage: {name} FILE. This opens the file in the page's editor, which takes no options.")
+if TYPE_CHECKING:
+    from core.workstation.process import Program
+
+VIMRC_LINES = 200
+NO_EDITOR = "error: a script cannot use an editor; use sed -i"
+USAGE = marked("usage: {name} [+LINE] [FILE]. This opens one file in the page's editor.")
 NOT_A_FILE = marked("not a regular file")
 NOT_TEXT = marked("the editor opens only UTF-8 text of up to {size} KiB")
 EDITING = marked("Editing {path}. Close the editor to continue.")
 
 
-async def edit(process: Program) -> int:
+async def edit(process: "Program") -> int:
     """Edit one file. A new file is created when you save it."""
-    if len(process.args) != 1 or process.args[0].startswith(("-", "+")) or process.is_background:
-        await process.write_error(f"{tr(USAGE, name=process.name)}\n".encode())
-        return 2
+    return await _edit(process, process.name, process.args)
+
+
+async def run_editor(process: "Program", editor: str, path: str) -> int:
+    """Run the value of `$EDITOR` on a file. It can also be a command such as `sed -i s/a/b/`."""
     try:
-        path, text = await _read(process, process.args[0])
-    except OSError as error:
-        await process.write_error(f"{process.name}: {process.args[0]}: {error.strerror}\n".encode())
+        command, *arguments = shlex.split(editor)
+    except ValueError:
+        command, arguments = "", []
+    if (name := posixpath.basename(command)) in EDITORS:
+        return await _edit(process, name, [*arguments, path])
+    await process.perform("spawn", from_text(f"{editor} {shlex.quote(path)}"))
+    _, status = await process.perform("wait")
+    return int(status)
+
+
+async def save(viewer: Viewer, text: str, name: str, *, overwrites: bool) -> None:
+    """Write the open file, or the file `name`, with the editor's permissions. Raises OSError."""
+    process = viewer.process
+    path = own = from_text(viewer.path.removeprefix(f"{process.node}:"))
+    if name:
+        expanded = process.env.get("HOME", "") + name[1:] if name.startswith("~/") else name
+        path, kind = await process.perform("locate", from_text(expanded))
+        if kind and path != own and not overwrites:
+            raise OSError(errno.EEXIST, "File exists")
+    await process.perform("replace", path, from_text(text), NEW_FILE)
+
+
+async def _edit(process: "Program", program: str, arguments: Sequence[str]) -> int:
+    if process.attachment is None:
+        await process.write_error(f"{NO_EDITOR}\n".encode())
         return 1
-    closed, real = process.attachment.editor_closed, from_text(path)
-    if process.node:
-        path = f"{process.node}:{path}"
-        process.attachment.remote_files[path] = lambda text: process.perform("replace", real, from_text(text), NEW_FILE)
-    closed.clear()
-    await process.write_error(f"{tr(EDITING, path=printable(process.args[0]))}\n".encode())
-    await process.report(OpenEditor(path, text))
+    keys = "nano" if program == "nano" else "vim"
+    names = [each for each in arguments if not each.startswith("+")]
+    name = "".join(names)
+    if names[1:] or name.startswith("-"):
+        usage = f"{tr(USAGE, name=program)}\n".encode()
+        await (process.write if name == "--help" else process.write_error)(usage)
+        return 0 if name == "--help" else 2
+    commands = await _vimrc(process) if keys == "vim" else []
+    commands += [each[1:] or "$" for each in arguments if each.startswith("+")]
     try:
-        await closed.wait()
-    finally:
-        process.attachment.remote_files.pop(path, None)
-        if not closed.is_set():
-            await process.report(CloseEditor(path))
-    return 0
+        while (status := await _show(process, name, keys, commands)) == STOPPED:
+            await process.perform("suspend")
+    except OSError as error:
+        await process.write_error(f"{program}: {name}: {error.strerror}\n".encode())
+        return 1
+    return status
 
 
-async def _read(process: Program, name: str) -> tuple[str, str]:
+async def _show(process: "Program", name: str, keys: str, commands: list[str]) -> int:
+    """Open the editor, and return the status with which it closes. After Ctrl-Z, the first call waits for `fg`."""
+    await process.perform("locate", "/")
+    path, text = await _read(process, name) if name else ("", "")
+    path = f"{process.node}:{path}" if process.node and path else path
+    async with viewing(process, path) as closed:
+        await process.report(Output(f"{tr(EDITING, path=printable(name) or '[No Name]')}\n"))
+        await process.report(OpenEditor(path, text, keys, tuple(commands)))
+        return await closed
+
+
+async def _vimrc(process: "Program") -> list[str]:
+    try:
+        _, text = await _read(process, f"{process.env.get('HOME', '')}/.vimrc")
+    except OSError:
+        return []
+    return text.splitlines()[:VIMRC_LINES]
+
+
+async def _read(process: "Program", name: str) -> tuple[str, str]:
     """Return the absolute path and the text. Raises OSError."""
     real, kind = await process.perform("locate", from_text(name))
     if kind not in ("", FILE):

@@ -14,7 +14,7 @@ class Mode(StrEnum):
     INPUT = "input"
     """A program waits for a line."""
     RAW = "raw"
-    """A program takes each key, and echoes it itself."""
+    """A session on a node or in a container has the terminal. `RemoteModeChanged` says what it waits for."""
     BUSY = "busy"
     """A command runs and reads nothing."""
 
@@ -32,21 +32,42 @@ class ModeChanged(NamedTuple):
     prompt: str = ""
 
 
-class OpenPanel(NamedTuple):
-    """The page is to open the panel with this address."""
+class RemoteModeChanged(NamedTuple):
+    """In raw mode, the remote terminal has a new mode. Its prompt is the end of the output."""
 
-    subject: str
+    mode: Mode
+
+
+class HistoryChanged(NamedTuple):
+    """The commands that the line editor can recall from now on, oldest first."""
+
+    commands: list[str]
+
+
+class Page(NamedTuple):
+    """More text for the pager, which opens with the first. The command waits for `Terminal.close_editor`."""
+
+    name: str
+    options: str
+    text: str = ""
+    is_complete: bool = False
+    is_first: bool = True
 
 
 class OpenEditor(NamedTuple):
-    """The page is to open a file. The command waits for `Terminal.close_editor`."""
+    """The page is to open a file. The command waits for `Terminal.close_editor`.
+
+    `keys` is `vim` or `nano`. `commands` are Vim's commands to run first, or for nano a line number.
+    """
 
     path: str
     text: str
+    keys: str = "nano"
+    commands: tuple[str, ...] = ()
 
 
 class CloseEditor(NamedTuple):
-    """The editor's command has ended."""
+    """The command of the editor or the pager has ended."""
 
     path: str
 
@@ -57,4 +78,4 @@ class Exited(NamedTuple):
     status: int
 
 
-Event = Output | ModeChanged | OpenPanel | OpenEditor | CloseEditor | Exited
+Event = Output | ModeChanged | RemoteModeChanged | HistoryChanged | Page | OpenEditor | CloseEditor | Exited

@@ -6,6 +6,7 @@ import os
 from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from contextlib import suppress
 from contextvars import Context
+from dataclasses import dataclass, field
 from functools import partial
 from itertools import count
 from typing import Any, NamedTuple, Protocol, TypeVar
@@ -20,18 +21,20 @@ from core.kernel.filesystem import FileSystem
 from core.kernel.interfaces import TCP
 from core.kernel.limits import PIPE_CAPACITY, STRING_MAX
 from core.kernel.state import IGNORE, Process
-from core.kube.streams import Open
+from core.kube.streams import Attach, Connection, Exec, Open
 from core.kubectl.downloads import Downloads
 from core.kubectl.process import Connect
 from core.kubectl.process import Process as Client
 from core.models import Cluster
 from core.programs.node.forwarding import OPERATIONS
 from core.workstation.buckets import TokenBucket
-from core.workstation.events import Event, OpenPanel
+from core.workstation.editor import run_editor
+from core.workstation.events import Event
 from core.workstation.image import CLIENT
 from core.workstation.kernel import DirectSystem, WorkstationKernel
 from core.workstation.runner import Runner, Stopped
 from core.workstation.tty import Tty
+from core.workstation.viewer import Viewer
 
 T = TypeVar("T")
 
@@ -53,20 +56,28 @@ class Host(NamedTuple):
     downloads: Downloads = Downloads()
 
 
-class Attachment(NamedTuple):
-    """A terminal as its programs see it. `context` holds the reader's language.
+@dataclass(slots=True, eq=False)
+class Attachment:
+    """A terminal as its programs see it.
 
-    `remote_files` has a function that saves each file of a node that is open in the editor. It raises OSError.
+    context        holds the reader's language
+    open_session   implements `Process.open_session`
+    viewer         the program whose editor or pager the page shows
+    completions    the lines that a remote shell is to complete
     """
 
     tty: Tty
     context: Context
-    editor_closed: asyncio.Event
-    remote_files: dict[str, Callable[[str], Awaitable[None]]]
+    open_session: Callable[["Program", Exec | Attach, Open], Awaitable[Connection]]
+    viewer: Viewer | None = None
+    completions: dict[str, asyncio.Future[list[str] | str]] = field(default_factory=dict)
 
 
 class Program(Client, Protocol):
-    """A client program's process, on the workstation or on a `node`. A script's has no `attachment`."""
+    """A client program's process, on the workstation or on a `node`, which can also be `NAMESPACE/POD`.
+
+    A script's has no `attachment`.
+    """
 
     name: str
     node: str
@@ -200,9 +211,13 @@ class ClientProcess:
         """Return the sorted names in a directory."""
         return [to_text(name) for name in await self.call(lambda system: system.listdir(from_text(path)))]
 
-    async def edit(self, subject: str) -> None:
-        """Open an object in the page's editor."""
-        await self.report(OpenPanel(f"edit/{subject}"))
+    async def edit(self, editor: str, path: str) -> int:
+        """Run an editor on a file, and return its exit status."""
+        return await run_editor(self, editor, path)
+
+    async def open_session(self, target: Exec | Attach, open_stream: Open) -> Connection:
+        """Connect the terminal to one in a container."""
+        return await self.attachment.open_session(self, target, open_stream)
 
     async def report(self, event: Event) -> None:
         """Send an event to the page, also after the process has ended."""

@@ -3,7 +3,6 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -21,10 +20,12 @@ from core.workstation.editor import edit
 from core.workstation.git.main import git
 from core.workstation.limits import CLIENT_WAIT_SECONDS, CLIENTS_MAX, CLIENTS_PER_SECOND, HOME_BYTES, HOME_FILES
 from core.workstation.minikube.main import ALREADY_RUNNING, minikube
+from core.workstation.pager import page
 from core.workstation.process import ClientProcess, Program
 from core.workstation.ssh.client import ssh
 from core.workstation.ssh.kubectl import node_kubectl
 from core.workstation.ssh.scp import scp
+from core.workstation.ssh.session import FOR_CONTAINERS
 
 logger = logging.getLogger(__name__)
 
@@ -121,10 +122,13 @@ async def _help(process: ClientProcess) -> int:
     return 0
 
 
-async def _history(process: ClientProcess) -> int:
+async def _history(process: Program) -> int:
+    tty, runner = process.attachment.tty, process.host.runner
     match process.args:
         case ["-c"]:
-            await process.write_file(history.PATH, b"")
+            if not process.node:
+                await process.write_file(history.PATH, b"")
+            await runner.call(partial(tty.forget_history, process.node))
             return 0
         case []:
             count = history.COMMANDS_MAX
@@ -133,10 +137,9 @@ async def _history(process: ClientProcess) -> int:
         case _:
             await process.write_error(b"history: usage: history [-c] [n]\n")
             return 2
-    with suppress(FileNotFoundError):
-        commands = history.commands_in((await process.read_file(history.PATH)).decode(errors="replace"))
-        lines = [f"{number:5}  {command}\n" for number, command in enumerate(commands, 1)]
-        await process.write("".join(lines[max(len(lines) - count, 0) :]).encode())
+    commands = await runner.call(partial(tty.history_of, process.node))
+    lines = [f"{number:5}  {command}\n" for number, command in enumerate(commands, 1)]
+    await process.write("".join(lines[max(len(lines) - count, 0) :]).encode())
     return 0
 
 
@@ -162,6 +165,7 @@ PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     "helm": partial(_limited, helm),
     "git": partial(_paced, git),
     **dict.fromkeys(("vi", "vim", "nano"), edit),
+    **dict.fromkeys(("less", "more"), page),
     "builtin": _builtin,
     "complete": _complete,
     "help": _help,
@@ -178,6 +182,6 @@ PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
 }
 FOR_NODES: dict[str, Callable[[Any], Awaitable[int]]] = {
     **dict.fromkeys(("kubectl", "k"), partial(_limited, node_kubectl)),
-    **{name: PROGRAMS[name] for name in ("vi", "vim", "nano", "ssh", "scp")},
+    **{name: PROGRAMS[name] for name in (*FOR_CONTAINERS, "ssh", "scp")},
 }
 """The programs that a process on a node can have its ssh client run."""

@@ -1,6 +1,8 @@
 """One shell on a learner's workstation, as the page's WebSocket and the tests use it."""
 
 import asyncio
+import errno
+import os
 from collections.abc import AsyncIterator, Callable
 from contextlib import suppress
 from typing import Self, TypeVar
@@ -10,14 +12,18 @@ from core.kernel.errors import SystemCallError
 from core.kubectl.cli.completion import Completion
 from core.language import marked, tr
 from core.models import Cluster
-from core.workstation import completion, history
+from core.programs.shell.completion import LINE_MAX, last_word
+from core.workstation import completion, editor, history
 from core.workstation.events import Event, Exited
+from core.workstation.image import HOME
 from core.workstation.runner import Stopped
 from core.workstation.tty import Tty
+from core.workstation.viewer import Viewer
 from core.workstation.workstation import Workstation
 
 T = TypeVar("T")
 KILLED = 137
+REMOTE_SECONDS = 15.0  # that a node or a container gets to save a file or to complete a line
 CLOSED = marked("the shell has ended")
 
 
@@ -71,13 +77,15 @@ class Terminal:
 
     async def complete(self, line: str) -> Completion:
         """Return the words that can end `line`."""
-        found = await self._with_current_files(lambda: completion.in_shell(self._tty, line))
+        found = await self._complete_remotely(line[-LINE_MAX:])
+        if found is None:
+            found = await self._with_current_files(lambda: completion.in_shell(self._tty, line))
         if isinstance(found, str):
             return await completion.in_cluster(self.workstation.cluster, self.workstation.login, found)
-        return found or Completion(0, [])
+        return Completion(len(last_word(line)[1]), found or [])
 
-    async def save(self, path: str, text: str) -> str:
-        """Store the editor's text. Return why that failed, or nothing."""
+    async def save(self, path: str, text: str, name: str = "", *, overwrites: bool = False) -> str:
+        """Store the text of the editor's file, under another `name` if given. Return why that failed, or nothing."""
 
         def write() -> str:
             files, data = self._tty.files, from_text(text)
@@ -89,26 +97,46 @@ class Terminal:
                 return to_text(error.notice) or str(error)
             return self.workstation.save_home()
 
-        attachment = self.workstation.attachments.get(self._tty)
-        if attachment is not None and (save_on_node := attachment.remote_files.get(path)) is not None:
+        viewer = self._viewer
+        if viewer is not None and viewer.path == path and (name or viewer.process.node or not path.startswith(HOME)):
             try:
-                await save_on_node(text)
+                async with asyncio.timeout(REMOTE_SECONDS):
+                    await editor.save(viewer, text, name, overwrites=overwrites)
             except OSError as failure:
-                return failure.strerror or ""
-            return ""
-        error = await self._with_current_files(write)
+                return failure.strerror or os.strerror(errno.ETIMEDOUT)
+            return await self._call(self.workstation.save_home) or ""
+        # An editor outlives a lost connection, and can then still save a file of the workstation.
+        error = None if name or ":/" in path else await self._with_current_files(write)
         return tr(CLOSED) if error is None else error
 
-    def close_editor(self) -> None:
-        """Let the editor's command end."""
-        if (attachment := self.workstation.attachments.get(self._tty)) is not None:
-            attachment.editor_closed.set()
+    def close_editor(self, status: int = 0) -> None:
+        """Let the command of the editor or the pager end. The status `jobs.STOPPED` suspends an editor."""
+        if (viewer := self._viewer) is not None and not viewer.closed.done():
+            viewer.closed.set_result(status)
 
     async def close(self) -> None:
         """End the shell and its jobs. Every caller waits until they have ended."""
         if self._closing is None:
             self._closing = asyncio.create_task(self.workstation.detach(self._tty))
         await asyncio.shield(self._closing)
+
+    @property
+    def _viewer(self) -> Viewer | None:
+        attachment = self.workstation.attachments.get(self._tty)
+        return attachment.viewer if attachment else None
+
+    async def _complete_remotely(self, line: str) -> list[str] | str | None:
+        """Return None if the terminal has no session on a node or in a container."""
+        if (attachment := self.workstation.attachments.get(self._tty)) is None:
+            return None
+        waiter = attachment.completions[line] = asyncio.get_running_loop().create_future()
+        try:
+            async with asyncio.timeout(REMOTE_SECONDS):
+                return await waiter if await self._call(lambda: self._tty.request_completion(line)) else None
+        except TimeoutError:
+            return []
+        finally:
+            attachment.completions.pop(line, None)
 
     async def _with_current_files(self, function: Callable[[], T]) -> T | None:
         def run() -> T:

@@ -9,16 +9,19 @@ from core.kernel.errors import Signal
 from core.kernel.filesystem import FileSystem
 from core.kernel.state import Process
 from core.kernel.terminal import END_OF_FILE
+from core.kube.streams import COMPLETE, ENTER, REQUEST
 from core.language import marked, tr
 from core.workstation import history
-from core.workstation.events import Event, Exited, Mode, ModeChanged, Output
+from core.workstation.events import Event, Exited, HistoryChanged, Mode, ModeChanged, Output, RemoteModeChanged
+from core.workstation.history_expansion import ExpansionError, expand
 from core.workstation.kernel import Prompt, WorkstationKernel
 from core.workstation.limits import PASTED_MAX
-from core.workstation.screen import Screen, with_colors
+from core.workstation.remote import Remote, requests
+from core.workstation.screen import Screen, printable, with_colors
 from core.workstation.typeahead import Typeahead, clean
 
 OUTPUT_BYTES = 8 << 10  # of one event: little, so that the page is never far behind when you press Ctrl-C
-BUSY = ModeChanged(Mode.BUSY)
+BUSY, RAW = ModeChanged(Mode.BUSY), ModeChanged(Mode.RAW)
 TOO_LONG = marked("the text was dropped, because you can paste at most {size} MiB")
 BROKEN_BASHRC = marked("~/.bashrc ended the shell, so this shell has not read it")
 
@@ -35,8 +38,10 @@ class Tty:
         self.events: list[Event] = []
         self.raw_reader: Process | None = None
         self._screen, self._typeahead = Screen(), Typeahead()
-        self._reported = BUSY
-        self._has_raw_output = False
+        self.remote = Remote()
+        self._reported: ModeChanged | RemoteModeChanged = BUSY
+        self._recalled: str | None = ""  # the place whose history the page has, or None if that is out of date
+        self._has_raw_output = self._is_line_shown = False
         self._bashrc_notice = tr(BROKEN_BASHRC)  # empty after the first prompt
         self._too_long = tr(TOO_LONG, size=PASTED_MAX >> 20)
         self._start("bash")
@@ -64,16 +69,39 @@ class Tty:
         else:
             if not self._typeahead.add(text):
                 self.notify(self._too_long)
-            self._reported = BUSY
+            self._is_line_shown = True
+            self._expect_mode()
 
     def end_input(self) -> None:
         """Ctrl-D."""
-        self._send(END_OF_FILE)
+        (self.press if self._is_raw() else self._send)(END_OF_FILE)
 
     def press(self, keys: str) -> None:
         """Pass keys to the program that has asked for raw mode."""
         if self._is_raw() and not self._command.stdin.is_full:
-            self._command.stdin.write(from_text(keys))
+            if "\x03" in keys:
+                self._typeahead.clear()
+            self._send_remote(from_text(keys.replace(REQUEST.decode(), "")))
+
+    def request_completion(self, line: str) -> bool:
+        """Ask the remote shell to complete a line. Return False if the terminal has no session."""
+        if self._is_raw() and not self._command.stdin.is_full:
+            self._command.stdin.write(requests(line, COMPLETE))
+        return self._is_raw()
+
+    def set_remote(self, place: str, mode: Mode, shell: str) -> None:
+        """Record what the remote terminal waits for."""
+        if self._is_raw():
+            self.remote.place, self.remote.mode, self.remote.expands = place, mode, shell == "bash"
+
+    def history_of(self, place: str) -> list[str]:
+        """Return the commands of a node or a Pod, or without a place those of the workstation."""
+        return list(self.remote.history_of(place)) if place else history.read(self.files)
+
+    def forget_history(self, place: str) -> None:
+        """Clear the history of a node or a Pod. The page gets the new history at the next prompt."""
+        self.remote.history_of(place).clear()
+        self._recalled = None
 
     def interrupt(self) -> None:
         """Ctrl-C. It also drops the input and the output that wait."""
@@ -93,7 +121,7 @@ class Tty:
         if is_raw:
             self.raw_reader, self._has_raw_output = process, True
         elif self.raw_reader is process:
-            self.raw_reader = None
+            self.raw_reader, self.remote.mode = None, Mode.BUSY
             self._discard_input()
 
     def notify(self, message: str) -> None:
@@ -106,8 +134,10 @@ class Tty:
         if self._command.stdout.file.buffer:
             return [Output(text)]
         self._has_raw_output = self._is_raw()
+        remote_mode = self.remote.mode
         if (mode := self._advance()).mode == Mode.COMMAND:
             text += self._screen.flush()
+            self._report_history()
         events: list[Event] = [*[Output(text)] * bool(text), *self.events]
         self.events = []
         if self._command.status is not None:
@@ -115,7 +145,7 @@ class Tty:
         elif mode != self._reported:
             events.append(mode)
             self._reported = mode
-        if not events:
+        if not events and remote_mode == self.remote.mode:  # otherwise the session has a line to read
             raise Blocked
         return events
 
@@ -129,7 +159,7 @@ class Tty:
         self._command = outside.Command(self.kernel, self.task, argv, stdin=True, tty=True)
         self._key = self._command.process.fds["0"]
 
-    def _advance(self) -> ModeChanged:
+    def _advance(self) -> ModeChanged | RemoteModeChanged:
         """Give a waiting shell its next line, and return the mode."""
         if self._command.status is not None and self._bashrc_notice and self.task.id in self.kernel.tasks:
             self.notify(self._bashrc_notice)
@@ -137,7 +167,7 @@ class Tty:
             self.close()
             self._start("bash", "--norc")
         if self._is_raw():
-            return ModeChanged(Mode.RAW)
+            return self._advance_remote()
         if (prompt := self._prompt()) is None:
             return ModeChanged(Mode.INPUT) if any(map(self._waits_for_input, self.task.state.processes)) else BUSY
         if not self._waits_for_input(self.task.processes[prompt.pid]):
@@ -146,11 +176,49 @@ class Tty:
         if not self._typeahead:
             mode = Mode.CONTINUATION if prompt.is_continuation else Mode.COMMAND
             return ModeChanged(mode, with_colors(to_text(prompt.text)))
-        text = self._typeahead.take(is_continuation=prompt.is_continuation)
+        text = self._take_line("", is_continuation=prompt.is_continuation, expands=True)
         history.add(self.files, text, is_continuation=prompt.is_continuation)
         self.on_line(text, prompt.is_continuation)
         self._send(f"{text}\n")
         return BUSY
+
+    def _advance_remote(self) -> ModeChanged | RemoteModeChanged:
+        remote = self.remote
+        if self._reported != RAW and not isinstance(self._reported, RemoteModeChanged):
+            return RAW
+        if self._typeahead and remote.mode in (Mode.COMMAND, Mode.CONTINUATION):
+            is_continuation = remote.mode == Mode.CONTINUATION
+            text = self._take_line(remote.place, is_continuation=is_continuation, expands=remote.expands)
+            remote.remember(text, is_continuation=is_continuation)
+            self._send(f"{text}\n")
+        return RAW if remote.mode == Mode.BUSY else RemoteModeChanged(remote.mode)
+
+    def _take_line(self, place: str, *, is_continuation: bool, expands: bool) -> str:
+        """Return the next line for a shell, with `!!` and the like expanded."""
+        typed = self._typeahead.take(is_continuation=is_continuation)
+        if place and not self._is_line_shown:  # the remote shell has printed another prompt
+            self.events.append(Output(f"{printable(typed)}\n"))
+        self._is_line_shown = False
+        if is_continuation or not expands or not ("!" in typed or typed.startswith("^")):
+            return typed
+        try:
+            text = shown = expand(typed, self.history_of(place))
+        except ExpansionError as error:
+            text, shown = "", f"bash: {error}"
+        if text != typed:
+            self.events.append(Output(f"{printable(shown)}\n"))
+            self._recalled = None
+        return text
+
+    def _report_history(self) -> None:
+        place = self.remote.place if self._is_raw() else ""
+        if place != self._recalled:
+            self._recalled = place
+            self.events.append(HistoryChanged(self.history_of(place)))
+
+    def _expect_mode(self) -> None:
+        """After it has sent input, the page takes the terminal to be busy."""
+        self._reported = RAW if self._reported == RAW or isinstance(self._reported, RemoteModeChanged) else BUSY
 
     def _waits_for_input(self, process: Process) -> bool:
         return jobs.waits_for(self.kernel, process, self._key)
@@ -168,8 +236,17 @@ class Tty:
         return self.raw_reader is not None
 
     def _send(self, text: str) -> None:
-        self._reported = BUSY
-        self._command.stdin.write(from_text(text))
+        if self._is_raw():
+            self._send_remote(requests(text, ENTER))
+        else:
+            self._reported = BUSY
+            self._command.stdin.write(from_text(text))
+
+    def _send_remote(self, data: str) -> None:
+        if data:
+            self._expect_mode()
+            self.remote.mode = Mode.BUSY
+            self._command.stdin.write(data)
 
     def _discard_input(self) -> None:
         if (file := self.task.state.open_files.get(self._key)) is not None:

@@ -30,6 +30,7 @@ from core.kubectl.client import Client
 from core.workstation import network
 from core.workstation.buckets import TokenBucket
 from core.workstation.docker.main import docker
+from core.workstation.editor import NO_EDITOR
 from core.workstation.home import HomeDirectory
 from core.workstation.image import spec_of
 from core.workstation.kernel import WorkstationKernel
@@ -47,7 +48,6 @@ SECONDS_MAX = 600.0  # virtual seconds that a command may take
 STEP_MIN, STEP_MAX = 0.001, 1.0  # virtual seconds that pass at once while a command waits
 OUTPUT_MAX = 1 << 20  # characters
 CLIENTS = ("kubectl", "k", "ssh", "scp", "docker", "podman")
-NO_EDITOR = "error: a script cannot use an editor; use sed -i"
 
 
 class VirtualShell:
@@ -152,11 +152,6 @@ class ScriptProcess(ClientProcess):
     async def read(self) -> bytes:
         """Wait for standard input. Return b"" at its end."""
         return to_bytes(await self.call(lambda system: system.read() if system.describe(STDIN) else ""))
-
-    async def edit(self, subject: str) -> None:
-        """Refuse, because there is no editor."""
-        await self.write_error(b"error: a script cannot use an editor; use kubectl patch\n")
-        await self.exit(1)
 
 
 class VirtualBackend(builtin.Backend):

@@ -27,6 +27,7 @@ from core.workstation.limits import CLEANUP_SECONDS, CLIENTS_BURST, CLIENTS_MAX,
 from core.workstation.process import Attachment, ClientProcess, Host
 from core.workstation.programs import PROGRAMS, run_client
 from core.workstation.runner import Runner, Stopped
+from core.workstation.ssh.session import open_session
 from core.workstation.tty import Tty
 
 logger = logging.getLogger(__name__)
@@ -120,7 +121,7 @@ class Workstation:
         except BaseException:
             await self._release()
             raise
-        self.attachments[tty] = Attachment(tty, copy_context(), asyncio.Event(), {})
+        self.attachments[tty] = Attachment(tty, copy_context(), open_session)
         return tty
 
     async def _release(self) -> None:

@@ -80,5 +80,6 @@ def test_every_verb_finds_a_custom_resource(shell):
     assert shell.complete("kubectl get wid") == ["widgets"]
     assert shell.complete("kubectl get wd ") == ["a"]
     shell.run("kubectl edit widget a")
-    assert shell.panels == ["edit/widgets.example.com/default/a"]
+    changed = shell.editing.text.replace("\nmetadata:\n", "\nmetadata:\n  generateName: a\n")
+    assert shell.save(changed) == ("widget.example.com/a edited\n", 0)
     assert 'widget.example.com "a" deleted' in shell.run("kubectl delete widget a").out

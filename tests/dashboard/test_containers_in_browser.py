@@ -27,7 +27,7 @@ def test_traffic_shell_and_files(page: Page, machine: Machine) -> None:
 
     page.locator('#picture .pod.ok[data-inspect^="pod/default/web"]').first.click()
     page.get_by_role("button", name="Shell", exact=True).press("Enter")
-    terminal = page.locator('#shell div[data-for="container"]')
+    terminal = page.locator("#shell .screen")
     expect(terminal.locator(".xterm-rows")).to_contain_text("#", timeout=PATIENCE)
     page.keyboard.type("x='<b>kept'\n")
     page.get_by_role("button", name="Files", exact=True).press("Enter")

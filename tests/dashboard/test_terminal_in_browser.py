@@ -1,9 +1,10 @@
-"""The terminal in the page: typing, the editor of a file, tabs, raw mode and a lost connection."""
+"""The terminal in the page: typing, the editor of a file, tabs, a shell in a Pod and a lost connection."""
 
+import re
 import shutil
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.axe import violations
 
@@ -67,6 +68,47 @@ def test_a_learner_generates_edits_and_applies_a_manifest(page: Page) -> None:
     page.evaluate(RUN, "$ kubectl delete cm typed\n$ kubectl edit deploy/web")
     expect(status).to_contain_text("The next command is waiting")
     page.keyboard.press("Control+c")
-    expect(page.locator("#editor h2")).to_contain_text("Deployment web", timeout=PATIENCE)
+    expect(editor).to_contain_text("kind: Deployment", timeout=PATIENCE)
     page.get_by_role("button", name="Close the tab Shell 2").click()
     expect(screen).to_contain_text("kept 42")
+
+
+def press(page: Page, keys: str) -> None:
+    """Type without waiting for the page. A name in braces, such as {Escape}, is one key."""
+    for index, piece in enumerate(re.split(r"\{([A-Z][^}]*)\}", keys)):
+        (page.keyboard.press if index % 2 else page.keyboard.type)(piece)
+
+
+def test_the_keys_of_vim_nano_and_less(page: Page) -> None:
+    screen, editor = page.locator("#shell .screen:visible .xterm-rows"), page.locator("#file-editor")
+
+    def enter(keys: str, shown: str, where: Locator = screen) -> None:
+        press(page, keys)
+        expect(where).to_contain_text(shown, timeout=PATIENCE)
+
+    enter("`", "~$")
+    page.get_by_role("button", name="Maximize the terminal").click()
+    expect(page.locator("#diagram")).to_be_hidden()
+    expect(page.get_by_label("Terminal input")).to_be_focused()
+    page.keyboard.insert_text("cd /tmp; export HOME=/tmp; echo 'set et sw=4' > .vimrc; s() { tr ' \\n' '_,' < a; }")
+
+    held: list[Route] = []  # so that all keys are typed before Vim has loaded
+    page.route("**/vendor/vim.js", lambda route: held.append(route))
+    with page.expect_request("**/vendor/vim.js", timeout=PATIENCE):
+        press(page, "\nvim a\n")
+    press(page, "iPod\npod\nx{Escape}dd>>:%s/pod/b/\n:wq\ns\n")
+    held[0].continue_()
+    enter("", "Pod,____b,")
+
+    enter("vi a\n", ":q! and Enter: discard", editor)
+    enter("{Control+v}jI#{Escape}:1t$\n:q\n", "E37", editor)
+    assert violations(page) == []
+    enter("{Control+z}", "Stopped")
+    enter("fg\nA!{Escape}ZZs\n", "#Pod,#____b,#Pod!,")
+    enter("nano a\n{Control+k}{ArrowDown}{Control+u}{Control+x}y\ns\n", "#____b,#Pod,#Pod!,")
+
+    enter("seq 500 | less\n/^321\n", "321322323")
+    enter("qssh worker-1\necho $((6 * 7))-$HOSTNAME\n", "42-worker-1")
+    enter("ls /etc/kubern{Tab}\n{Control+r}6 *{Control+e}{Alt+.}\n", "42-worker-1/etc/kubernetes/")
+    page.get_by_role("button", name="Maximize the terminal").click()
+    expect(page.locator("#diagram")).to_be_visible()

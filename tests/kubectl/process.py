@@ -40,7 +40,6 @@ class FakeProcess:
         self.is_raw = False
         self.downloads = Downloads()
         self.stdout = self.stderr = b""
-        self.edited: list[str] = []
         self.listeners: dict[int, Connect] = {}
         self.changed = asyncio.Event()
         self.input: asyncio.Queue[bytes] = asyncio.Queue()
@@ -89,8 +88,15 @@ class FakeProcess:
             raise os_error(errno.ENOENT)
         return self.names_in(path)
 
-    async def edit(self, subject: str) -> None:
-        self.edited.append(subject)
+    async def remove_file(self, path: str) -> None:
+        del self.files[path]
+
+    async def edit(self, editor: str, path: str) -> int:
+        """Close the editor without a change."""
+        return 0
+
+    async def open_session(self, target, open_stream):
+        return await open_stream(target)
 
     async def listen(self, port: int, connect: Connect) -> int:
         port = port or FIRST_FREE_PORT + len(self.listeners)

@@ -63,8 +63,7 @@ def test_built_in_kubectl_has_every_verb_and_flag_of_the_lessons() -> None:
     assert invocations("get pods -o yaml | grep x | kubectl apply -f - > out") == ["get pods -o yaml", "apply -f -"]
     for step in (step for folder in builtin_folders() for step in read_lab(folder).steps):
         for arguments in (each for command in (*named(step), *typed(step)) for each in invocations(command)):
-            if not arguments.startswith("edit "):  # which the page's editor handles
-                perform(client, parse_command(*read(arguments)))  # raises Refused
+            perform(client, parse_command(*read(arguments)))  # raises Refused
 
 
 def logs_in(folder: Path) -> bool:

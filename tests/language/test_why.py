@@ -138,7 +138,7 @@ def test_control_api_answers_in_the_language_of_the_request(client):
 @pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_terminal_speaks_of_itself_in_german_and_as_kubectl_in_english():
-    own = ("kubectl", "kubectl get pods -o xml", "kubectl top", "help", "crictl ps", "nano")
+    own = ("kubectl", "kubectl get pods -o xml", "kubectl top", "help", "crictl ps", "nano a b")
     with speaking("de"), learner_at(World("lab")) as shell:
         assert [text for line in own if is_english(text := shell.run(line).out)] == []
         assert shell.run("kubectl get pods").out == "No resources found in default namespace.\n"

@@ -9,7 +9,16 @@ from unittest import mock
 from django.test import override_settings
 
 from core.processes.streams import client
-from core.workstation.events import Exited, Mode, ModeChanged, OpenEditor, OpenPanel, Output
+from core.workstation.events import (
+    Exited,
+    HistoryChanged,
+    Mode,
+    ModeChanged,
+    OpenEditor,
+    Output,
+    Page,
+    RemoteModeChanged,
+)
 from core.workstation.home import home_of_user
 from core.workstation.terminal import Terminal
 from tests.streams.inline import InlineBridge
@@ -31,7 +40,8 @@ class Shell:
 
     def __init__(self, loop, bridge, home, step):
         self.loop, self.bridge, self.home, self.step = loop, bridge, home, step
-        self.mode, self.editing, self.panels, self.tabs = Mode.BUSY, None, [], []
+        self.mode, self.editing, self.tabs = Mode.BUSY, None, []
+        self.paged, self.history = "", []
         self.terminal = loop.run(Terminal.open(bridge.world.cluster, "", home))
         self._events, self._next = self.terminal.events(), None
         self.greeting = self.wait().out
@@ -39,22 +49,35 @@ class Shell:
 
     def run(self, text, until=None):
         """Type lines and Enter, and `wait`."""
-        self.loop.run(self.terminal.press(f"{text}\r") if self.mode == Mode.RAW else self.terminal.enter(text))
+        self.loop.run(self.terminal.enter(text))
         return self.wait(until)
 
     def interrupt(self):
         self.loop.run(self.terminal.interrupt())
         return self.wait()
 
+    def press(self, keys):
+        """Send keys such as Ctrl-C to a node or a Pod."""
+        self.loop.run(self.terminal.press(keys))
+        return self.wait()
+
+    def suspend(self):
+        self.loop.run(self.terminal.suspend())
+        return self.wait()
+
     def end_input(self):
-        self.loop.run(self.terminal.press("\x04") if self.mode == Mode.RAW else self.terminal.end_input())
+        self.loop.run(self.terminal.end_input())
         return self.wait()
 
     def save(self, text):
         """Save the file in `editing`, and close the editor."""
         assert self.loop.run(self.terminal.save(self.editing.path, text)) == ""
+        return self.quit()
+
+    def quit(self, status=0):
+        """Close the editor or the pager."""
         self.editing = None
-        self.terminal.close_editor()
+        self.terminal.close_editor(status)
         return self.wait()
 
     def complete(self, line):
@@ -65,10 +88,7 @@ class Shell:
         return self.tabs[-1]
 
     def wait(self, until=None):
-        """Return at the next prompt, when a program wants input or an editor, or when the output contains `until`.
-
-        In raw mode, `until` is by default the prompt of a container's shell.
-        """
+        """Return at the next prompt, when a program wants input or an editor, or when the output contains `until`."""
         return self.loop.run(self._wait(until))
 
     def close(self):
@@ -90,8 +110,14 @@ class Shell:
             match event:
                 case Output(text):
                     out += text
-                case OpenPanel(subject):
-                    self.panels.append(subject)
+                case HistoryChanged(commands):
+                    self.history = commands
+                case Page():
+                    self.paged = event.text if event.is_first else self.paged + event.text
+                    if event.is_complete:
+                        return Result(out, None)
+                case RemoteModeChanged() if until is None:
+                    return Result(out, None)
                 case OpenEditor():
                     self.editing = event
                     return Result(out, None)
@@ -101,7 +127,7 @@ class Shell:
                     self.mode = mode
                     if until is None and self.mode not in (Mode.BUSY, Mode.RAW):
                         return Result(out, int(prompt) if prompt.isdecimal() else None)
-            if until in out if until else self.mode == Mode.RAW and out.endswith(("# ", "$ ")):
+            if until and until in out:
                 return Result(out, None)
 
 

@@ -69,8 +69,6 @@ def test_generate_edit_and_apply():
         assert shell.editing.path == "/home/learner/p.yaml"
         assert shell.save(shell.editing.text.replace("nginx", "httpd")) == ("pod/new created\n", 0)
         assert world.get("pods", "default", "new")["spec"]["containers"][0]["image"] == "httpd"
-        shell.run("kubectl edit pod new")
-        assert shell.panels == ["edit/pods/default/new"]
         assert shell.run("nano /tmp") == ("nano: /tmp: not a regular file\n", 1)
         assert "only UTF-8 text" in shell.run("printf '\\377' > binary; nano binary").out
 
@@ -90,11 +88,11 @@ def test_shells_in_containers_get_every_key():
     world = with_pods()
     with learner_at(world) as shell:
         assert shell.run("kubectl exec -it box -- sh").out.endswith("# ")
-        assert "\r\nbox\r\n" in shell.run("hostnx\x7fame").out
-        assert "^C" in shell.run("sleep 1000\r\x03").out
+        assert "\r\nbox\r\n" in shell.press("hostnx\x7fame\r").out
+        assert "^C" in shell.press("sleep 1000\r\x03").out
         assert shell.run("exit 3").status == 3
-        shell.run("kubectl run test -it --rm --restart=Never --image=busybox -- sh", until="prompt")
-        assert "\r\ntest\r\n" in shell.run("hostname", until="\r\ntest\r\n/ # ").out
+        shell.run("kubectl run test -it --rm --restart=Never --image=busybox -- sh")
+        assert shell.run("hostname").out == "test\r\n/ # "
         assert 'pod "test" deleted' in shell.end_input().out
 
 

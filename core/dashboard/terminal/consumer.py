@@ -1,7 +1,7 @@
 """A WebSocket that runs one command at a time in a workstation shell, for clients that are not terminals.
 
 The client sends `run` with a `line` and a `draft`, which is the command's standard input, `stop`, or `complete` with a
-`line`. It receives `hello`, `out`, `open`, `done` and `words`.
+`line`. It receives `hello`, `out`, `done` and `words`.
 """
 
 from typing import Any
@@ -9,7 +9,7 @@ from typing import Any
 from core.dashboard.terminal.base import ShellConsumer
 from core.kubectl.client import user_of
 from core.language import marked, tr
-from core.workstation.events import Event, Exited, Mode, ModeChanged, OpenEditor, OpenPanel, Output
+from core.workstation.events import Event, Exited, Mode, ModeChanged, OpenEditor, Output, Page
 from core.workstation.terminal import Terminal
 
 OUTPUT_MAX = 2 << 20  # characters of one command
@@ -62,7 +62,9 @@ class TerminalConsumer(ShellConsumer):
                 await terminal.end_input()
             case ModeChanged(Mode.RAW):
                 await terminal.press("\x04")
-            case OpenPanel(subject):
-                await self.send_json(t="open", subject=subject)
+            case Page(text=text, is_complete=is_complete):
+                await self.handle_event(terminal, Output(text))
+                if is_complete:
+                    terminal.close_editor()
             case OpenEditor():
                 terminal.close_editor()

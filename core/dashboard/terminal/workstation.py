@@ -9,7 +9,17 @@ from django.conf import settings
 from core.dashboard.terminal.base import ShellConsumer
 from core.kubectl.client import user_of
 from core.workstation.buckets import TokenBucket
-from core.workstation.events import CloseEditor, Event, Exited, ModeChanged, OpenEditor, OpenPanel, Output
+from core.workstation.events import (
+    CloseEditor,
+    Event,
+    Exited,
+    HistoryChanged,
+    ModeChanged,
+    OpenEditor,
+    Output,
+    Page,
+    RemoteModeChanged,
+)
 from core.workstation.terminal import Terminal
 
 WINDOW = 4  # messages of output that the page may be behind
@@ -44,7 +54,11 @@ class WorkstationConsumer(ShellConsumer):
                 start, words = await terminal.complete(line)
                 await self.send_json(t="words", line=line, start=start, words=words)
             case {"t": "save", "path": str(path), "text": str(text)}:
-                await self.send_json(t="saved", path=path, error=await terminal.save(path, text))
+                name, overwrites = str(message.get("name", "")), bool(message.get("overwrites"))
+                error = await terminal.save(path, text, name, overwrites=overwrites)
+                await self.send_json(t="saved", path=path, error=error)
+            case {"t": "closed", "status": int(status)}:
+                terminal.close_editor(status & 0xFF)
             case {"t": "closed"}:
                 terminal.close_editor()
             case {"t": "shown"}:
@@ -60,10 +74,17 @@ class WorkstationConsumer(ShellConsumer):
                 await asyncio.sleep(self.budget.take(max(len(text), MESSAGE_BYTES), BYTES_PER_SECOND))
             case ModeChanged(mode, prompt):
                 await self.send_json(t="mode", mode=mode, prompt=prompt)
-            case OpenPanel(subject):
-                await self.send_json(t="open", subject=subject)
-            case OpenEditor(path, text):
-                await self.send_json(t="edit", path=path, text=text)
+            case RemoteModeChanged(mode):
+                await self.send_json(t="remote", mode=mode)
+            case HistoryChanged(commands):
+                await self.send_json(t="history", history=commands)
+            case OpenEditor(path, text, keys, commands):
+                await self.send_json(t="edit", path=path, text=text, keys=keys, commands=commands)
+            case Page(name, options, text, is_complete, is_first):
+                await self.send_json(
+                    t="page", name=name, options=options, text=text, first=is_first, complete=is_complete
+                )
+                await asyncio.sleep(self.budget.take(len(text), BYTES_PER_SECOND))
             case CloseEditor(path):
                 await self.send_json(t="unedit", path=path)
             case Exited(status):

@@ -12,7 +12,7 @@ from core.kernel.limits import PIPE_CAPACITY
 from core.kernel.scheduler import Kernel
 from core.kernel.state import Process
 from core.kernel.task import Task
-from core.kernel.terminal import Terminal, to_screen
+from core.kernel.terminal import Terminal, Typed, to_screen
 from core.kube.streams import STDERR, STDOUT, WINDOW, DialResult, End, Output
 from core.runtime.records import Config
 
@@ -172,6 +172,8 @@ class FailedDial(Stream):
 class ProcessStream(Stream):
     """The standard streams of the process `leader`. With a `terminal`, the input is typed."""
 
+    _stdin_key: str
+
     def __init__(self, kernel: Kernel, task: Task, leader: Process, *, tty: bool) -> None:
         super().__init__(task.pod.node)
         self.kernel, self.task, self.leader = kernel, task, leader
@@ -190,7 +192,9 @@ class ProcessStream(Stream):
         """Pass keys through the terminal to the open file `key`."""
         waiting = len(self.input)
         while self.input and not self.is_full and self._has_room(key):
-            echo, events = terminal.type(self._take_input(KEYS_AT_ONCE))
+            if (typed := self._take_keys(terminal)) is None:
+                break
+            echo, events = typed
             self._echo(echo)
             for event in events:
                 if isinstance(event, Signal):
@@ -199,6 +203,10 @@ class ProcessStream(Stream):
                     self._deliver(key, event)
                     outside.forgive(self.kernel, self.task, self.leader.session)
         return len(self.input) < waiting
+
+    def _take_keys(self, terminal: Terminal) -> Typed | None:
+        """Return the effect of the next keys, or None if more input has to arrive first."""
+        return terminal.type(self._take_input(KEYS_AT_ONCE))
 
     def _has_room(self, key: str) -> bool:
         file = self.task.state.open_files.get(key)
@@ -254,6 +262,7 @@ class AttachStream(ProcessStream):
         super().__init__(kernel, task, task.processes[task.state.init], tty=config.tty)
         self._has_stdin = stdin and bool(task.state.stdin)
         self._closes_stdin = self._has_stdin and config.stdin_once and not config.tty
+        self._stdin_key = task.state.stdin
         self._is_skipping = False
         self._detach = outside.attach(kernel, task, self._receive)
 

@@ -10,6 +10,7 @@ from core.engine.nodes.kubelets import Kubelets
 from core.engine.nodes.network import ClusterNetwork
 from core.engine.streams.kinds import AttachStream, ExecStream, ExternalStream, FailedDial, SocketStream, Stream
 from core.engine.streams.logins import Logins
+from core.engine.streams.page_sessions import PageAttachStream, PageExecStream
 from core.kernel import outside, sockets
 from core.kernel.encoding import from_text
 from core.kernel.errors import Errno, SystemCallError
@@ -76,6 +77,8 @@ class Opener:
         if isinstance(target, PortForward):
             return self._forward(target)
         container, task = self._find_container(target)
+        if isinstance(target, Attach) and target.from_page:
+            return self.logins.add(PageAttachStream(self.tasks.kernel, task, container.config, stdin=target.stdin))
         if isinstance(target, Attach):
             return AttachStream(self.tasks.kernel, task, container.config, stdin=target.stdin)
         argv = [from_text(word) for word in target.command]
@@ -86,6 +89,8 @@ class Opener:
                 raise TooManyRequests(f"cluster-viz: {error.notice}") from None
             exec_id = hashlib.sha256(f"{task.id}:{self.now()}".encode()).hexdigest()
             raise ApiError(CANNOT_EXEC.format(id=exec_id, why=exec_error("".join(target.command[:1]), error))) from None
+        if target.from_page:
+            return self.logins.add(PageExecStream(command, tty=target.tty))
         return ExecStream(command, tty=target.tty)
 
     def is_reachable(self, node: str) -> bool:

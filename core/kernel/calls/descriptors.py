@@ -83,12 +83,15 @@ class DescriptorCalls(PacingCalls):
 
     def write_prompt(self, text: str, *, is_continuation: bool) -> None:
         """Ask for a command, or for its next line. A terminal that has its own line editor draws the prompt itself."""
+        self.task.prompts[self.pid] = is_continuation
         with suppress(SystemCallError):
             self.write(text, STDERR)
 
     def read_command(self) -> str:
         """Return the next line of a shell's input. A terminal with its own line editor can add a whole here-document."""
-        return self.read_line()
+        line = self.read_line()
+        self.task.prompts.pop(self.pid, None)
+        return line
 
     def write_screen(self, data: str) -> None:
         """Clear the screen, and write `data`."""

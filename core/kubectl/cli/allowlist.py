@@ -36,7 +36,7 @@ VERBS = {
     " scopes= value= description= global-default preemption-policy= min-available= max-unavailable= selector/l="
     " audience= duration= bound-object-kind= bound-object-name= bound-object-uid=",
     "delete": CHOOSES + FILES + DELETES + "output/o= dry-run?unchanged all now ignore-not-found",
-    "edit": FILES,
+    "edit": FILES + "output/o= field-manager= save-config subresource= validate?strict",
     "diff": FILES + "selector/l= server-side force-conflicts field-manager= show-managed-fields prune prune-allowlist=",
     "kustomize": "output/o=",
     "scale": PRINTS + FILES + "replicas= current-replicas= resource-version= all selector/l= timeout= dry-run?unchanged"

@@ -22,7 +22,7 @@ from core.kubectl.process import Process
 from core.kubectl.threads import compute
 from core.language import marked, tr
 
-WAITING = ("rollout", "wait", "drain", "delete", "replace", "exec", "run", "attach", "debug", "port-forward")
+WAITING = ("edit", "rollout", "wait", "drain", "delete", "replace", "exec", "run", "attach", "debug", "port-forward")
 LOCAL = ("completion", "config", "kustomize")
 """Verbs that need no cluster."""
 
@@ -127,6 +127,6 @@ def time_limit(command: Command) -> float:
 
 def help_text(process: Process, *, is_built_in: bool) -> str:
     """List the commands, and name the implementation."""
-    known = ", ".join(sorted({*verbs(), *LOCAL, "edit"} if is_built_in else VERBS))
+    known = ", ".join(sorted({*verbs(), *LOCAL} if is_built_in else VERBS))
     text = tr(HELP, user=user_of(process.login).name, cluster=process.cluster.name, verbs=known)
     return text + tr(BUILT_IN if is_built_in else REAL)

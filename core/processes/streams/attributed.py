@@ -8,7 +8,7 @@ from django.db import close_old_connections
 
 from core.apiserver.access.shells import record_shell
 from core.engine.clock import WallClock
-from core.kube.streams import Attach, Connection, End, Exec, Login, Output, Target
+from core.kube.streams import REQUEST, Attach, Connection, End, Exec, Login, Output, Target
 from core.models import Cluster
 from core.processes.streams import client
 
@@ -23,7 +23,7 @@ class _RecordedConnection:
     record: Callable[[], Awaitable[None]]
 
     async def write(self, data: bytes) -> None:
-        if data.endswith((b"\n", b"\r")) and len(data) <= LINE_MAX:
+        if data.endswith((b"\n", b"\r")) and (len(data) <= LINE_MAX or data.startswith(REQUEST)):
             await self.record()
         await self.connection.write(data)
 

@@ -10,6 +10,7 @@ from core.programs.options import Options, parse
 from core.programs.tool import Tool, program
 
 LONG_OPTIONS = {"number": "n", "number-nonblank": "b", "squeeze-blank": "s", "show-all": "A", "show-ends": "E"}
+PAGER_OPTIONS = "FINRSXir"
 IMPLIED = {"A": "vET", "e": "vE", "t": "vT"}
 
 
@@ -23,7 +24,7 @@ def main(tool: Tool, system: System) -> None:
 @program
 def pager(tool: Tool, system: System) -> None:
     """Copy the files without stopping after each screen."""
-    _copy(tool, parse(system, "").operands or ["-"], "")
+    _copy(tool, parse(system, PAGER_OPTIONS).operands or ["-"], "")
 
 
 def _flags(options: Options) -> str:

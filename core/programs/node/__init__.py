@@ -6,6 +6,8 @@ Start with: `systemctl.py`.
 PROGRAMS: dict[str, str] = {
     "node/aa-status": "apparmor:status",
     "node/apparmor_parser": "apparmor:parser",
+    **dict.fromkeys(("nano", "vi", "vim"), "forwarding:main"),
+    **dict.fromkeys(("less", "more"), "forwarding:pager"),
     "node/containerd": "daemons:containerd",
     "node/crictl": "crictl:main",
     "node/crictl-exec": "crictl_exec:in_container",

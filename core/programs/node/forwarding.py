@@ -1,4 +1,4 @@
-"""The node's end of the programs that run in the ssh client: kubectl, the page's editor, ssh and scp.
+"""The remote end of the programs that the page's terminal runs: the editors, the pager, kubectl, ssh and scp.
 
 The process opens a channel to the client of its session, sends its command line, and then makes the system calls that
 the client asks for. Each message is one line of JSON with byte strings. A request is `[number, operation, *arguments]`.
@@ -18,9 +18,15 @@ from core.kernel.encoding import from_bytes, is_byte_string, to_bytes
 from core.kernel.errors import Errno, HostCallError, SystemCallError
 from core.kernel.inodes import DIRECTORY, FILE
 from core.kernel.state import Json
+from core.programs.assumptions import report
+from core.programs.files import cat
 
 CHANNEL = FIRST_FREE
-NO_EDITOR = "{name} opens the page's editor only after ssh NODE in the page's terminal. Here, use sed -i or cat > FILE."
+NO_EDITOR = (
+    "{name} works only in the page's terminal, after ssh or kubectl exec -it. "
+    "Here, use sed -i, cat > FILE or kubectl cp."
+)
+NO_HISTORY = "{name} works only in the page's terminal"
 NO_CLIENT = "on a node, {name} works only after ssh NODE in the page's terminal. Here, exit and run it outside."
 NEW_FILE = 0o666  # permissions, before the umask
 EDITORS = ("vi", "vim", "nano")
@@ -28,11 +34,25 @@ EDITORS = ("vi", "vim", "nano")
 
 def main(system: System) -> int:
     """Let the client of the process's session run it."""
-    if not system.host_call("ssh/channel", fd=CHANNEL):
-        message = NO_EDITOR if system.name in EDITORS else NO_CLIENT
-        system.once(lambda: system.write_notice(message.format(name=system.name)), "notice")
+    if not _open_channel(system):
+        message = NO_EDITOR if system.name in EDITORS else NO_HISTORY if system.name == "history" else NO_CLIENT
+        report(system, message.format(name=system.name))
         return NOT_SIMULATED
     return _serve(system, CHANNEL, CHANNEL)
+
+
+def pager(system: System) -> int | None:
+    """Page in the page's terminal. Anywhere else, copy the text."""
+    if system.isatty(STDOUT) and _open_channel(system):
+        return _serve(system, CHANNEL, CHANNEL)
+    return cat.pager(system)
+
+
+def _open_channel(system: System) -> bool:
+    try:
+        return bool(system.host_call("ssh/channel", fd=CHANNEL))
+    except HostCallError:
+        return False
 
 
 def file_server(system: System) -> int:
@@ -104,6 +124,9 @@ OPERATIONS: dict[str, Callable[..., Json]] = {
     "stat": lambda system, path: list(system.stat(path)[:2]),
     "remove": lambda system, path: system.unlink(path),
     "locate": locate,
+    "spawn": lambda system, line: system.spawn(["sh", "-c", line]),
+    "wait": lambda system: list(system.wait()),
+    "suspend": lambda system: system.suspend_job(),
     "make_directories": make_directories,
     "replace": replace_content,
     "authenticate": authenticate,
@@ -128,6 +151,8 @@ def _receive(system: System, fd: int) -> list[Any] | None:
 
 def _fits(operation: str, arguments: list[Any]) -> bool:
     """Any process can forge an executable, and so be the client."""
-    kinds = {"read": [], "write": [str, int], "replace": [str, str, int]}.get(operation, [str])
+    kinds = {"read": [], "wait": [], "suspend": [], "write": [str, int], "replace": [str, str, int]}.get(
+        operation, [str]
+    )
     is_bytes = all(is_byte_string(each) for each in arguments if isinstance(each, str))
     return operation in OPERATIONS and list(map(type, arguments)) == kinds and is_bytes

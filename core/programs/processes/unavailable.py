@@ -1,4 +1,4 @@
-"""Package managers and editors, which say why they do not work and what to use instead."""
+"""Package managers, which say why they do not work and what to use instead."""
 
 from typing import NoReturn
 
@@ -13,14 +13,6 @@ def package_manager(system: System) -> None:
         system,
         f"{system.name} is not simulated: Pods have no internet access and cannot install packages. "
         "Use an image that has the tools, such as busybox or nicolaka/netshoot.",
-    )
-
-
-def editor(system: System) -> None:
-    """Refuse to edit."""
-    _refuse(
-        system,
-        f"{system.name} is not simulated. To change a file, use sed -i, cat > FILE, or kubectl cp.",
     )
 
 

@@ -105,7 +105,7 @@ def _run(shell: Shell, argv: list[str], is_special: bool, is_last: bool, text: s
     except SystemCallError as error:
         control.finish(shell, children.report_launch_error(shell, argv[0], error))
     else:
-        children.await_foreground(shell, [pid], text or " ".join(argv))
+        children.await_foreground(shell, [pid], text)
 
 
 def _run_builtin(shell: Shell, argv: list[str], is_special: bool) -> None:

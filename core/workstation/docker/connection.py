@@ -6,9 +6,10 @@ from contextlib import suppress
 
 from core.engine.streams.kinds import Stream
 from core.kernel.calls.replay import Blocked
-from core.kube.streams import STDERR, WINDOW, End, Output
+from core.kube.streams import STDERR, WINDOW, Connection, End, Output
 from core.workstation.process import ClientProcess
 from core.workstation.runner import Runner, Stopped
+from core.workstation.ssh.session import ContainerSession
 
 _background: set[asyncio.Task[None]] = set()  # the event loop holds its tasks only weakly
 
@@ -61,8 +62,10 @@ class LocalConnection:
         task.add_done_callback(_background.discard)
 
 
-async def relay(process: ClientProcess, connection: LocalConnection, *, stdin: bool, tty: bool) -> End:
+async def relay(process: ClientProcess, connection: Connection, *, stdin: bool, tty: bool) -> End:
     """Connect the standard streams of `process` to a container until the connection ends."""
+    if tty:
+        connection = ContainerSession(process, "docker", connection, tty=True)
 
     async def send_input() -> None:
         with suppress(OSError, Stopped):

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
-from core.engine.streams.kinds import AttachStream, SocketStream
+from core.engine.streams.kinds import SocketStream
+from core.engine.streams.page_sessions import PageAttachStream
 from core.kernel import outside, processes
 from core.kernel.calls.replay import Blocked
 from core.kernel.clock import SECOND
@@ -91,7 +92,7 @@ class LocalContainer:
     def start_attached(self) -> LocalConnection:
         """Start the container, and return its standard streams."""
         self.start()
-        return LocalConnection(self.runner, AttachStream(self.kernel, self.task, self.config, stdin=True))
+        return LocalConnection(self.runner, PageAttachStream(self.kernel, self.task, self.config, stdin=True))
 
     def signal(self, number: int) -> None:
         """Send a signal to the main process."""

@@ -13,11 +13,12 @@ from core.kernel.calls.descriptors import STDERR, STDOUT
 from core.kernel.encoding import from_bytes, from_text, to_bytes, to_text
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.limits import PIPE_CAPACITY, STRING_MAX
-from core.kube.streams import Connection, End
+from core.kube.streams import Attach, Connection, End, Exec, Open
 from core.kubectl.cli.line import Refused
 from core.kubectl.process import Connect
 from core.language import marked, tr
 from core.programs.node.forwarding import NEW_FILE
+from core.workstation.editor import run_editor
 from core.workstation.events import Event
 from core.workstation.process import Program
 
@@ -95,6 +96,9 @@ class NodeProcess:
 
     async def write(self, data: bytes, fd: int = STDOUT) -> None:
         """Write to standard output, and wait while the channel is full."""
+        if self._keys is not None and self.is_stdout_terminal:  # so that a prompt precedes the report of its mode
+            await self.parent.write(data)
+            return
         for start in range(0, len(data), PIPE_CAPACITY):
             await self._send(0, "write", from_bytes(data[start : start + PIPE_CAPACITY]), fd)
 
@@ -135,9 +139,13 @@ class NodeProcess:
         """Return the sorted names in a directory."""
         return [to_text(name) for name in await self.perform("list", from_text(path))]
 
-    async def edit(self, subject: str) -> None:
-        """Open an object in the page's editor."""
-        await self.parent.edit(subject)
+    async def edit(self, editor: str, path: str) -> int:
+        """Run an editor on a file, and return its exit status."""
+        return await run_editor(self, editor, path)
+
+    async def open_session(self, target: Exec | Attach, open_stream: Open) -> Connection:
+        """Connect the terminal to one in a container."""
+        return await self.attachment.open_session(self, target, open_stream)
 
     async def report(self, event: Event) -> None:
         """Send an event to the page."""

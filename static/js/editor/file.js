@@ -1,7 +1,7 @@
-// Edits a file of the workstation for `nano` and `vi`. Unsaved text stays in this browser as a draft.
+// Edits a file for `nano`, `vi` and `kubectl edit`. Unsaved text stays in this browser as a draft.
 import {
-  autocompletion, bracketMatching, completionKeymap, defaultKeymap, drawSelection, EditorState, EditorView, highlightActiveLine,
-  highlightActiveLineGutter, history, historyKeymap, indentUnit, indentWithTab, keymap, lineNumbers, linter, lintGutter, search, searchKeymap, yaml,
+  autocompletion, bracketMatching, completionKeymap, defaultKeymap, drawSelection, EditorState, EditorView,
+  highlightActiveLineGutter, history, historyKeymap, keymap, linter, lintGutter, search, searchKeymap, yaml,
 } from '../../vendor/codemirror.js';
 import { token } from '../commands.js';
 import { tr } from '../language.js';
@@ -10,23 +10,37 @@ import { helpFrom } from './help.js';
 import { look } from './look.js';
 import { pasteBlocks } from './paste.js';
 import { phrases } from './phrases.js';
+import { replay } from './typeahead.js';
 
+const STOPPED = 148; // the status that suspends the editor's command
 const root = document.getElementById('file-editor');
 const template = document.getElementById('file-editor-template');
 const openPane = (name) => document.dispatchEvent(new CustomEvent('pane:open', { detail: { name, passive: true } }));
 let current = null; // the page has one editor
+const cursors = new Map(); // of the suspended editors, by path
 
 /** Whether the server can check a text. It cannot check Helm's and Kustomize's own files. */
 const isManifest = (path, text) => /^apiVersion:/m.test(text) && !/\{\{|\$\{|^kind: *(Kustomization|Component|Config)\b/m.test(text) && !path.endsWith('/Chart.yaml');
 
-export class FileEditor {
-  /** `save(text)` resolves to the reason of a failure. `home` identifies the learner, whose drafts no other learner gets. */
-  constructor({ path, text, home, save, closed, focusTerminal }) {
+/** Open the editor with the keys of `options.keys`, and give it those that `options.nextKey` has waiting. */
+export async function openFile(options) {
+  const isVim = options.keys === 'vim';
+  const { Keys } = await (isVim ? import('./vim.js') : import('./nano.js'));
+  const editor = new FileEditor({ ...options, Keys, isVim });
+  let key;
+  while (!editor.isLeaving && (key = options.nextKey())) replay(editor.view, key);
+  return editor;
+}
+
+class FileEditor {
+  /** `save(text, target)` resolves to the reason of a failure. `home` identifies the learner, whose drafts no other learner gets. */
+  constructor({ path, text: content, home, save, closed, focusTerminal, commands, Keys, isVim }) {
     current?.close();
     current = this;
-    Object.assign(this, { path, saved: text, store: save, closed, focusTerminal, draft: new Draft(`home/${home}`, path) });
+    const text = content.replace(/\r\n?/g, '\n').replace(/\n$/, isVim ? '' : '\n'); // Vim shows no line after the last line feed
+    Object.assign(this, { path, isVim, saved: text, store: save, closed, focusTerminal, draft: new Draft(`home/${home}`, path), keys: new Keys(this) });
     root.replaceChildren(template.content.cloneNode(true));
-    this.part('name').textContent = path.replace(/^\/home\/learner\//, '~/');
+    this.name = path.replace(/^\/home\/learner\//, '~/');
     this.left = this.draft.read();
     const isRestored = this.left?.original === text;
     this.part('restore').hidden = !this.left || isRestored || this.left.text === text;
@@ -37,6 +51,14 @@ export class FileEditor {
     root.hidden = false;
     openPane('editor');
     this.view.focus();
+    this.keys.start(commands);
+    if (cursors.has(path)) this.view.dispatch({ selection: { anchor: Math.min(cursors.get(path), this.text.length) }, scrollIntoView: true });
+    cursors.delete(path);
+  }
+
+  /** Whether the text differs from the file, once a save that is under way has succeeded. */
+  get isChanged() {
+    return this.text !== (this.sent ?? this.saved);
   }
 
   get text() {
@@ -52,10 +74,10 @@ export class FileEditor {
     const isYaml = /\.ya?ml$/.test(this.path) || isManifest(this.path, this.saved);
     const command = (key, action) => ({ key, preventDefault: true, run: () => Boolean(action()) });
     return [
-      lineNumbers(), highlightActiveLineGutter(), highlightActiveLine(), history(), drawSelection(), bracketMatching(), indentUnit.of('  '), search({ top: true }),
-      isYaml ? [yaml(), lintGutter(), autocompletion({ override: [help.complete] }), help.explain, linter(() => this.check(), { delay: 500 })] : [],
-      keymap.of([command('Mod-s', () => this.save()), command('Mod-Enter', () => this.finish()), ...completionKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab]),
-      EditorView.contentAttributes.of({ 'aria-label': this.path, tabindex: '0' }), look, phrases, pasteBlocks,
+      this.keys.extensions(), highlightActiveLineGutter(), history(), drawSelection(), bracketMatching(), search({ top: true }),
+      isYaml ? [yaml(), lintGutter(), autocompletion({ override: [help.complete], activateOnTyping: this.keys.completesWhileTyping }), help.explain, linter(() => this.check(), { delay: 500 })] : [],
+      keymap.of([command('Mod-s', () => this.save()), command('Mod-Enter', () => this.finish()), ...completionKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
+      EditorView.contentAttributes.of({ 'aria-label': this.path || '[No Name]', tabindex: '0' }), look, phrases, pasteBlocks,
       EditorView.updateListener.of((update) => update.docChanged && this.changed()),
     ];
   }
@@ -80,50 +102,93 @@ export class FileEditor {
 
   render(message, isProblem = false) {
     const isChanged = this.text !== this.saved;
+    this.part('name').textContent = this.name || '[No Name]';
     this.part('state').textContent = message ?? (isChanged ? tr('Not saved') : '');
     this.part('state').classList.toggle('problem', isProblem);
     this.part('discard').textContent = isChanged ? tr('Discard and close') : tr('Close');
   }
 
-  /** Resolves to whether the file was stored. As nano and vi do, it ends the last line. */
-  async save() {
+  /** Resolves to whether the text was stored. A `target` is another file: {name, overwrites}. */
+  save(target) {
+    this.saving = this.write(target);
+    return this.saving;
+  }
+
+  /** As nano and vi do, it ends the last line. A text without a file takes the first name that it is stored under. */
+  async write(given) {
     const { text } = this;
-    const error = await this.store(text && !text.endsWith('\n') ? `${text}\n` : text);
+    const target = given ?? this.target;
+    const isOwnFile = !given || !this.name;
+    const content = text && (this.isVim || !text.endsWith('\n')) ? `${text}\n` : text;
+    if (isOwnFile) this.sent = text;
+    const error = await (target || this.path ? this.store(content, target) : 'No file name');
+    if (this.sent === text) this.sent = undefined;
     if (current !== this) return false;
     if (error) {
       this.render(tr('Not saved: {error}', { error }), true);
       return false;
     }
-    this.saved = text;
+    if (!this.name) Object.assign(this, { name: target.name, target: { ...target, overwrites: true } });
+    if (isOwnFile) this.saved = text;
     this.changed(this.text === text ? tr('Saved') : undefined);
     return true;
   }
 
-  async finish() {
-    if (await this.save()) this.close();
+  finish(target) {
+    return this.leave(this.save(target));
   }
 
-  discard() {
-    if (this.text !== this.saved) this.draft.forget();
-    this.close();
+  /** Close, or show `warning` if that would lose changes. */
+  quit(warning) {
+    return this.isChanged ? this.render(warning, true) : this.leave(this.sent === undefined || this.saving);
+  }
+
+  discard(status = 0) {
+    return this.leave(true, status);
+  }
+
+  /** Ctrl-Z. The draft keeps the text until `fg` opens the file again. */
+  suspend() {
+    cursors.set(this.path, this.view.state.selection.main.head);
+    return this.leave(true, STOPPED);
+  }
+
+  /** Close if `mayClose` resolves to true. The terminal takes the focus at once, so that it gets the start of your next command. */
+  async leave(mayClose, status = 0) {
+    this.isLeaving = true;
+    queueMicrotask(this.focusTerminal); // after Vim's command line has closed
+    this.isLeaving = await mayClose;
+    if (!this.isLeaving) return this.view.focus();
+    if (status !== STOPPED && this.text !== this.saved) this.draft.forget();
+    return this.close(status);
   }
 
   /** Bring back a draft although the file has changed since. */
   restore() {
     this.part('restore').hidden = true;
-    this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: this.left.text } });
+    this.replaceText(this.left.text);
     this.view.focus();
   }
 
+  /** Change only the part that differs, so that Vim's marks stay. */
+  replaceText(text) {
+    const old = this.text;
+    const shared = Math.min(old.length, text.length);
+    let [from, tail] = [0, 0];
+    while (from < shared && old[from] === text[from]) from += 1;
+    while (from + tail < shared && old.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
+    this.view.dispatch({ changes: { from, to: old.length - tail, insert: text.slice(from, text.length - tail) } });
+  }
+
   /** Close without saving. A draft stays. */
-  close() {
+  close(status = 0) {
     if (current !== this) return;
-    const hadFocus = root.contains(document.activeElement) || document.activeElement === document.body;
+    const hadFocus = this.isLeaving || root.contains(document.activeElement) || document.activeElement === document.body;
     current = null;
     this.view.destroy();
     root.replaceChildren();
     root.hidden = true;
-    this.closed();
+    this.closed(status);
     if (!hadFocus) return;
     openPane('terminal');
     queueMicrotask(this.focusTerminal); // after the editor pane has closed

@@ -20,6 +20,11 @@ const frame = EditorView.theme({
   '.explained p': { margin: '3px 0 0' },
   '.cm-panels': { backgroundColor: 'var(--soft)', color: 'var(--ink)', borderColor: 'var(--line)' },
   '.cm-panels button, .cm-panels input': { background: 'var(--raise)', color: 'var(--ink)', border: '1px solid var(--line)', borderRadius: '6px' },
+  '.cm-panels-bottom': { borderRadius: '0 0 10px 10px' },
+  '.cm-panels .cm-vim-panel': { padding: '2px 10px', minHeight: '22px', alignItems: 'center' },
+  '.cm-vim-panel *': { fontFamily: 'var(--mono) !important', color: 'inherit !important' }, // the library sets both on its elements
+  '.cm-panels .cm-vim-panel input': { padding: '0', border: '0', borderRadius: '0', background: 'none', fontSize: 'inherit' },
+  '&.no-matches .cm-content .cm-searchMatch': { background: 'none' },
   '.cm-diagnostic': { fontFamily: 'var(--sans)', fontSize: '12.5px', padding: '5px 10px' },
   '.cm-diagnostic-error': { borderLeftColor: 'var(--bad)' },
 });

@@ -22,6 +22,7 @@ const isRemembered = !isFramed && !page.matches('.showing');
 const openKey = `cluster-viz.panes.${element('lesson') ? 'lab' : 'dashboard'}`;
 const defaults = element('lesson') ? ['diagram', 'lesson'] : ['inspector', 'diagram'];
 const scale = () => Number(getComputedStyle(page).getPropertyValue('--grow')) || 1;
+const isEditingFile = () => document.getElementById('file-editor')?.hidden === false; // a command in the terminal waits for it
 const send = (type, detail) => document.dispatchEvent(new CustomEvent(type, { detail }));
 
 const stored = parseOpen(isRemembered ? kept(openKey) : null, available);
@@ -30,10 +31,14 @@ let state = { open: stored.open.length ? stored.open : defaults, temporary: [], 
 if (state.open.includes(defaults.at(-1))) state = opened(state, defaults.at(-1)); // a phone starts on this tab
 let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
+let isMaximized = false; // the terminal fills the window, together with the file that it edits
 const separators = new Map(); // by key
+
+const isWithTerminal = (name) => name === 'terminal' || (name === 'editor' && isEditingFile());
 
 /** The open panes. In a frame and in presentation mode, the inspector takes space only for a panel, not for the event log. */
 function wanted() {
+  if (isMaximized) return state.open.filter(isWithTerminal);
   const hidesLog = (isFramed || page.dataset.big === 'true') && !element('inspector').dataset.open;
   const open = state.open.filter((name) => !(hidesLog && name === 'inspector'));
   return open.length ? open : ['diagram'];
@@ -47,6 +52,7 @@ function render() {
   visible = layout.boxes;
   grid.style.gridTemplate = template;
   grid.dataset.arranged = 'true';
+  grid.querySelector('[data-pane-maximize]')?.setAttribute('aria-pressed', String(isMaximized));
   grid.toggleAttribute('data-hides-timeline', layout.hidesTimeline);
   grid.toggleAttribute('data-hides-plots', layout.hidesPlots);
   for (const name of available) {
@@ -84,12 +90,14 @@ function update(next) {
 
 function open(detail) {
   if (!available.includes(detail.name)) return;
+  isMaximized &&= isWithTerminal(detail.name);
   update(opened(state, detail.name, detail.temporary));
   send('pane:opened', detail);
 }
 
 function close(detail) {
   if (!state.open.includes(detail.name)) return;
+  isMaximized &&= detail.name !== 'terminal';
   update(detail.temporary ? released(state, detail.name) : closed(state, detail.name));
   if (!state.open.includes(detail.name)) send('pane:closed', detail);
 }
@@ -110,9 +118,8 @@ export function resizeInspector(steps) {
 
 function applyLayout(content) {
   const panes = panesOfStep(content);
-  const isEditingFile = document.getElementById('file-editor')?.hidden === false; // a command in the terminal waits for it
   for (const name of panes.open) open({ name, passive: true });
-  for (const name of panes.close) if (!isEditingFile || name === 'diagram') close({ name, passive: true });
+  for (const name of panes.close) if (!isEditingFile() || name === 'diagram') close({ name, passive: true });
   open({ name: 'lesson', passive: true });
 }
 
@@ -135,10 +142,15 @@ function expand(name) {
   if (!narrow.matches && !element(name).contains(document.activeElement)) element(name).focus({ preventScroll: true });
 }
 
-const CLICKS = { paneToggle: togglePane, paneOpen: expand, paneCollapse: collapse, paneReset: reset };
+function toggleMaximized() {
+  isMaximized = !isMaximized;
+  open({ name: 'terminal' });
+}
+
+const CLICKS = { paneMaximize: toggleMaximized, paneToggle: togglePane, paneOpen: expand, paneCollapse: collapse, paneReset: reset };
 
 document.addEventListener('click', (event) => {
-  const button = event.target.closest('[data-pane-toggle], [data-pane-open], [data-pane-collapse], [data-pane-reset]');
+  const button = event.target.closest('[data-pane-toggle], [data-pane-open], [data-pane-collapse], [data-pane-reset], [data-pane-maximize]');
   for (const [attribute, name] of Object.entries(button?.dataset ?? {})) CLICKS[attribute]?.(name);
 });
 document.addEventListener('pane:open', ({ detail }) => open(detail));
@@ -156,5 +168,6 @@ new MutationObserver(() => {
   if (['gone', 'shut'].includes(page.dataset.link)) open({ name: 'diagram', passive: true }); // it says what happened
   render();
 }).observe(page, { attributeFilter: ['data-big', 'data-link'] });
+if (element('editor')) new MutationObserver(render).observe(document.getElementById('file-editor'), { attributeFilter: ['hidden'] });
 new MutationObserver(render).observe(element('inspector'), { attributeFilter: ['data-open'] });
 render();

@@ -1,58 +1,130 @@
 // The line editor: takes a state and a key, and returns the next state. Pure.
-// A state is {text, at: the cursor, back: the position in the history, own: what was typed before going there}.
-// `done` names what else a key asks for: 'run', 'complete', 'interrupt', 'clear' or 'eof'.
+// A state is {text, at: the cursor, back: the position in the history, own: what was typed before going there}. It can also have
+// `killed` for Ctrl-Y, `undo` with the state before the last change, `search` during Ctrl-R, and `last` with the kind of the last key.
+// `done` names what else a key asks for: 'run', 'complete', 'suspend', 'clear' or 'eof'.
+import { cellsOf } from './width.js';
 
 export const EMPTY = { text: '', at: 0, back: 0, own: '' };
 export const CONTINUATION_WIDTH = 2; // of `> `, which starts each further line of a pasted text
 
-const put = (state, text, at) => ({ ...state, text, at, done: undefined });
-const insert = (state, text) => put(state, state.text.slice(0, state.at) + text + state.text.slice(state.at), state.at + text.length);
-const cut = (state, from, to) => put(state, state.text.slice(0, from) + state.text.slice(to), from);
-const move = (state, at) => put(state, state.text, Math.max(0, Math.min(state.text.length, at)));
-const wordLeft = (state) => move(state, state.text.slice(0, state.at).search(/\S*\s*$/));
-const wordRight = (state) => move(state, state.at + /^\s*\S*/.exec(state.text.slice(state.at))[0].length);
+const ARGUMENT = /(?:\\.|'[^']*'|"[^"]*"|\S)+/g;
+const CONTROL = /[\x00-\x08\x0b-\x1f\x7f-\x9f]/g; // eslint-disable-line no-control-regex
 
-/** One step into the past (+1) or back. `past` has the newest first. */
-function recall(state, past, step) {
-  const back = state.back + step;
-  if (back < 0 || back > past.length) return put(state, state.text, state.at);
-  const own = state.back ? state.own : state.text;
-  const text = back ? past[back - 1] : own;
-  return { text, at: text.length, back, own };
+const put = (state, text, at) => ({ ...state, text, at, done: undefined, last: undefined });
+const move = (state, at) => put(state, state.text, at);
+const finish = (done) => (state) => ({ ...move(state, state.at), done });
+
+/** Replace a part of the line. Keys of the same kind in a row are undone together. */
+function replace(state, from, to, text, last) {
+  const undo = last && last === state.last ? state.undo : state;
+  return { ...put(state, state.text.slice(0, from) + text + state.text.slice(to), from + text.length), undo, last };
 }
 
-const KEYS = {
-  '\x7f': (state) => cut(state, state.text.slice(0, state.at).search(/.?$/su), state.at),
-  '\x1b[3~': (state) => cut(state, state.at, state.at + 1),
-  '\x1b[D': (state) => move(state, state.at - 1),
-  '\x1b[C': (state) => move(state, state.at + 1),
-  '\x1b[1;5D': wordLeft,
-  '\x1bb': wordLeft,
-  '\x1b[1;5C': wordRight,
-  '\x1bf': wordRight,
-  '\x01': (state) => move(state, 0),
-  '\x1b[H': (state) => move(state, 0),
-  '\x05': (state) => move(state, state.text.length),
-  '\x1b[F': (state) => move(state, state.text.length),
-  '\x15': (state) => cut(state, 0, state.at),
-  '\x0b': (state) => cut(state, state.at, state.text.length),
-  '\x17': (state) => cut(state, wordLeft(state).at, state.at),
-  '\x1b[A': (state, past) => recall(state, past, 1),
-  '\x1b[B': (state, past) => recall(state, past, -1),
-  '\t': (state) => ({ ...state, done: 'complete' }),
-  '\x03': (state) => ({ ...state, done: 'interrupt' }),
-  '\x0c': (state) => ({ ...state, done: 'clear' }),
-  '\x04': (state) => (state.text ? cut(state, state.at, state.at + 1) : { ...state, done: 'eof' }),
-  '\r': (state) => ({ ...state, done: 'run' }),
+const insert = (state, text, last) => replace(state, state.at, state.at, text, last);
+
+// Positions, seen from the cursor
+const right = ({ text, at }) => at + /^.?\p{M}*/su.exec(text.slice(at))[0].length;
+const backOver = (pattern) => ({ text, at }) => [...text.slice(0, at).matchAll(pattern)].at(-1)?.index ?? 0;
+const left = backOver(/.\p{M}*/gsu);
+const wordStart = backOver(/[\p{L}\p{N}]+/gu);
+const argumentStart = backOver(/\S+/g);
+const wordEnd = ({ text, at }) => at + /^[^\p{L}\p{N}]*[\p{L}\p{N}]*/u.exec(text.slice(at))[0].length;
+const lineStart = () => 0;
+const lineEnd = ({ text }) => text.length;
+
+const moveTo = (position) => (state) => move(state, position(state));
+const deleteRight = (state) => replace(state, state.at, right(state), '');
+
+/** Delete up to a position, and keep the text for Ctrl-Y. Deletions in a row add up. */
+const killTo = (position) => (state) => {
+  const [from, to] = [state.at, position(state)].sort((one, other) => one - other);
+  if (from === to) return state;
+  const [earlier, text] = [state.last === 'kill' ? state.killed : '', state.text.slice(from, to)];
+  return { ...replace(state, from, to, '', 'kill'), killed: from < state.at ? text + earlier : earlier + text };
 };
+
+const changeWord = (change) => (state) => replace(state, state.at, wordEnd(state), change(state.text.slice(state.at, wordEnd(state))));
+
+function transpose(state) {
+  const { text } = state;
+  const at = state.at === text.length ? left(state) : state.at;
+  const [from, to] = [left({ text, at }), right({ text, at })];
+  return at ? replace(state, from, to, text.slice(at, to) + text.slice(from, at)) : state;
+}
+
+/** Go to a position in the history. `past` has the newest first. */
+function recall(state, past, back) {
+  if (back < 0 || back > past.length) return move(state, state.at);
+  const own = state.back ? state.own : state.text;
+  const text = back ? past[back - 1] : own;
+  return { ...put(state, text, text.length), back, own, undo: undefined };
+}
+
+/** Insert the last argument of the previous command. Each repetition goes back one more command. */
+function lastArgument(state, past) {
+  const { age, from } = state.last === 'argument' ? state.argument : { age: 0, from: state.at };
+  if (age >= past.length) return state;
+  return { ...replace(state, from, state.at, past[age].match(ARGUMENT)?.at(-1) ?? '', 'argument'), argument: { age: age + 1, from } };
+}
+
+/** Show the newest command from the index `first` on that contains `query`. */
+function search(state, past, query, first, skipped) {
+  const index = past.findIndex((command, each) => each >= first && command !== skipped && command.includes(query));
+  const found = query && index >= 0 ? move(recall(state, past, index + 1), past[index].lastIndexOf(query)) : state;
+  return { ...found, search: { ...state.search, query, hasFailed: Boolean(query) && index < 0 } };
+}
+
+/** During Ctrl-R, any key without a meaning for the search ends it, and then acts on the command that was found. */
+function pressInSearch(state, key, past) {
+  const { query, before } = state.search;
+  if (key === '\x12') return search(state, past, query, state.back, state.text);
+  if (key === '\x7f') return search(state, past, query.replace(/.$/su, ''), before.back);
+  if (key === '\x07') return before;
+  if (key >= ' ') return search(state, past, query + key.replace(/\p{Cc}/gu, ''), state.back - 1);
+  return press({ ...state, search: undefined }, key, past);
+}
+
+const KEYS = new Map([
+  [['\x02', '\x1b[D'], moveTo(left)], // Ctrl-B
+  [['\x06', '\x1b[C'], moveTo(right)], // Ctrl-F
+  [['\x1bb', '\x1b[1;5D', '\x1b[1;3D'], moveTo(wordStart)],
+  [['\x1bf', '\x1b[1;5C', '\x1b[1;3C'], moveTo(wordEnd)],
+  [['\x01', '\x1b[H'], moveTo(lineStart)], // Ctrl-A
+  [['\x05', '\x1b[F'], moveTo(lineEnd)], // Ctrl-E
+  [['\x7f', '\b'], (state) => replace(state, left(state), state.at, '')],
+  [['\x1b[3~'], deleteRight],
+  [['\x15'], killTo(lineStart)], // Ctrl-U
+  [['\x0b'], killTo(lineEnd)], // Ctrl-K
+  [['\x17'], killTo(argumentStart)], // Ctrl-W
+  [['\x1b\x7f'], killTo(wordStart)], // Alt-Backspace
+  [['\x1bd', '\x1b[3;5~'], killTo(wordEnd)],
+  [['\x19'], (state) => insert(state, state.killed ?? '')], // Ctrl-Y
+  [['\x14'], transpose], // Ctrl-T
+  [['\x1bu'], changeWord((word) => word.toUpperCase())],
+  [['\x1bl'], changeWord((word) => word.toLowerCase())],
+  [['\x1f'], (state) => (state.undo ? { ...move(state.undo, state.undo.at), killed: state.killed } : state)], // Ctrl-_
+  [['\x10', '\x1b[A'], (state, past) => recall(state, past, state.back + 1)], // Ctrl-P
+  [['\x0e', '\x1b[B'], (state, past) => recall(state, past, state.back - 1)], // Ctrl-N
+  [['\x1b.', '\x1b_'], lastArgument],
+  [['\x12'], (state) => ({ ...state, search: { query: '', before: state } })], // Ctrl-R
+  [['\t'], finish('complete')],
+  [['\x1a'], finish('suspend')],
+  [['\x0c'], finish('clear')],
+  [['\x04'], (state) => (state.text ? deleteRight : finish('eof'))(state)],
+  [['\r', '\n'], finish('run')],
+].flatMap(([keys, action]) => keys.map((key) => [key, action])));
 
 /** What a key, or something pasted, makes of the line. */
 export function press(state, key, past = []) {
-  if (Object.hasOwn(KEYS, key)) return KEYS[key](state, past);
-  const text = key.replace(/\r\n?/g, '\n').replace(/[\x00-\x08\x0b-\x1f\x7f-\x9f]/g, ''); // eslint-disable-line no-control-regex
-  if (key.startsWith('\x1b') || !text) return put(state, state.text, state.at);
-  return insert(state, text);
+  if (state.search) return pressInSearch(state, key, past);
+  if (KEYS.has(key)) return KEYS.get(key)(state, past);
+  const text = key.replace(/\r\n?/g, '\n').replace(CONTROL, '');
+  if (key.startsWith('\x1b') || !text) return move(state, state.at);
+  return insert(state, text, 'text');
 }
+
+/** The prompt to show for a line. Ctrl-R has its own. */
+export const promptOf = ({ search: found }, prompt) => (found ? `(${found.hasFailed ? 'failed ' : ''}reverse-i-search)\`${found.query}': ` : prompt);
 
 /** What all words begin with. */
 const common = (words) => words.reduce((one, other) => {
@@ -79,7 +151,7 @@ export function remembered(past, text, isContinuation) {
 /** The [row, column] of the cursor and of the end of a text, after a prompt of `prompt` columns. */
 export function spread(prompt, text, at, columns) {
   const place = (end) => {
-    const widths = text.slice(0, end).split('\n').map((line, row) => (row ? CONTINUATION_WIDTH : prompt) + line.length);
+    const widths = text.slice(0, end).split('\n').map((line, row) => cellsOf(line, columns, row ? CONTINUATION_WIDTH : prompt));
     const last = widths.pop();
     const rows = widths.reduce((sum, width) => sum + Math.max(Math.ceil(width / columns), 1), 0);
     return [rows + Math.floor(last / columns), last % columns];

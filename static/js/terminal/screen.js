@@ -1,11 +1,10 @@
 // What a shell's terminal shows: the output, and below it the prompt with the line that is being typed.
-import { spread } from './line.js';
+import { promptOf, spread } from './line.js';
+import { cellsOf as widthOf } from './width.js';
 
-const ESCAPES = /\x1b\[[\d;]*[A-Za-z]/g; // eslint-disable-line no-control-regex
 const CLEAR = '\x1b[H\x1b[J';
 const RESET = '\x1b[0m';
 const PROMPT_MAX = 1000; // characters of an unfinished line of output that can serve as a program's prompt
-const widthOf = (text) => text.replace(ESCAPES, '').length;
 const up = (rows) => (rows > 0 ? `\x1b[${rows}A` : '');
 
 export class Screen {
@@ -47,15 +46,17 @@ export class Screen {
   /** Show the line in place of the one before. */
   draw(line) {
     const { prompt, line: before } = this.drawn;
-    if (line.text === before.text && line.at === before.at) return;
+    const shown = promptOf(line, prompt);
+    const hasSamePrompt = shown === promptOf(before, prompt);
+    if (hasSamePrompt && line.text === before.text && line.at === before.at) return;
     const isAppended = before.at === before.text.length && line.at === line.text.length && line.text.startsWith(before.text);
     const added = line.text.slice(before.text.length);
-    const isShort = isAppended && !added.startsWith('\n');
-    const start = isShort ? '' : `${up(this.place().cursor[0])}\r\x1b[J${prompt}`;
+    const isShort = hasSamePrompt && isAppended && !added.startsWith('\n');
+    const start = isShort ? '' : `${up(this.place().cursor[0])}\r\x1b[J${shown}`;
     this.drawn = { prompt, line };
     const { cursor, end } = this.place();
     const text = (isShort ? added : line.text).replaceAll('\t', ' ').replaceAll('\n', '\r\n\x1b[34m>\x1b[0m ');
-    const wrap = end[1] === 0 && widthOf(prompt + line.text) ? '\r\n' : ''; // a full row wraps only with the next character
+    const wrap = end[1] === 0 && widthOf(shown + line.text) ? '\r\n' : ''; // a full row wraps only with the next character
     const back = line.at === line.text.length ? '' : `${up(end[0] - cursor[0])}\x1b[${cursor[1] + 1}G`;
     this.terminal.write(start + text + wrap + back);
   }
@@ -63,7 +64,7 @@ export class Screen {
   /** Leave the line on the screen, followed by `ending`. */
   finish(ending) {
     const { line } = this.drawn;
-    this.draw({ ...line, at: line.text.length });
+    this.draw({ ...line, at: line.text.length, search: undefined });
     this.tail += line.text;
     this.drawn = null;
     this.write(ending);
@@ -84,6 +85,6 @@ export class Screen {
 
   place() {
     const { prompt, line } = this.drawn;
-    return spread(widthOf(prompt), line.text, line.at, this.terminal.cols);
+    return spread(widthOf(promptOf(line, prompt), this.terminal.cols), line.text, line.at, this.terminal.cols);
   }
 }

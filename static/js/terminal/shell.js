@@ -1,22 +1,24 @@
-// A shell on the workstation. The page edits each line, so a key echoes at once. The server says when a line is wanted.
+// A shell on the workstation, with its sessions on nodes and in Pods. The page edits each line, so a key echoes at once. The server says
+// when a line is wanted.
 import { tr } from '../language.js';
 import { Connection } from './connection.js';
 import { completed, EMPTY, inColumns, press, remembered } from './line.js';
 import { names } from './names.js';
+import { PagerScreen } from './pager-screen.js';
 import { Screen } from './screen.js';
 import { openTerminal } from './widget.js';
 
 const KILLED = 137; // the exit status of a shell that did not end by itself
-const CTRL_C = '\x03';
+const KEYS = { interrupt: '\x03', suspend: '\x1a' };
 
 export class Shell {
   /** `open` opens a panel, `leave` moves the focus out, `exited` closes the tab, and `changed` reports a new `status`. */
   constructor(room, { address, open, leave, exited, changed }) {
-    Object.assign(this, { open, exited, changed, mode: 'busy', prompt: undefined, line: EMPTY, past: [], hello: null, problem: '' });
+    Object.assign(this, { exited, changed, mode: 'busy', isRemote: false, line: EMPTY, past: [], hello: null, problem: '' });
     this.keys = []; // that were pressed while a command ran
     this.commands = []; // from buttons, which wait for the prompt
     this.saves = []; // the callbacks of the editor's saves that are under way
-    this.terminal = openTerminal(room, leave);
+    this.terminal = openTerminal(room, leave, () => Boolean(this.keys.length || this.line.search || this.paging?.pager.typed));
     this.screen = new Screen(this.terminal);
     this.terminal.registerLinkProvider(names(this.terminal, open));
     this.terminal.onData((key) => this.press(key));
@@ -30,17 +32,26 @@ export class Shell {
     return this.hello.builtin ? tr('Simulated shell · built-in kubectl') : tr('Simulated shell · real kubectl');
   }
 
-  /** Run a command from a button, after the one that is running. A shell in a container gets it at once. */
+  /** Whether the workstation's own shell waits for a command. */
+  get isIdle() {
+    return this.mode === 'command' && !this.isRemote;
+  }
+
+  /** Whether keys have to wait. */
+  get isBusy() {
+    return !this.paging && (this.mode === 'busy' || this.isCompleting);
+  }
+
+  /** Run a command from a button at the next prompt, which can be that of a node or a Pod. */
   run(command) {
-    if (this.mode === 'raw') this.press(`${command.trimEnd().replace(/^\$ /gm, '').replaceAll('\n', '\r')}\r`);
-    else this.commands.push(command.trimEnd());
+    this.commands.push(command.trimEnd());
     this.continue();
   }
 
   /** Store a file. Resolves to the reason if that fails. */
-  save(path, text) {
+  save(path, text, target) {
     if (!this.connection.isOpen) return Promise.resolve(tr('there is no connection to the server'));
-    this.connection.send({ t: 'save', path, text });
+    this.connection.send({ t: 'save', path, text, ...target });
     return new Promise((resolve) => { this.saves.push(resolve); });
   }
 
@@ -52,12 +63,14 @@ export class Shell {
   receive(message) {
     const handlers = {
       hello: () => this.greet(message),
-      out: () => this.above(() => this.screen.write(message.text, () => this.connection.send({ t: 'shown' }))),
-      mode: () => this.setMode(message),
+      out: () => this.show(message.text, () => this.connection.send({ t: 'shown' })),
+      mode: () => this.setMode(message.mode === 'raw' ? 'busy' : message.mode, message.mode === 'raw', message.prompt),
+      remote: () => this.setMode(message.mode, true),
+      history: () => { this.past = message.history.toReversed(); },
       words: () => this.complete(message),
-      open: () => this.open(message.subject),
       edit: () => this.edit(message),
-      unedit: () => this.editor?.then((editor) => editor.close()),
+      page: () => this.page(message),
+      unedit: () => this.closeViewer(),
       saved: () => this.saves.shift()?.(message.error),
       exit: () => message.status !== KILLED && this.exited(),
     };
@@ -75,31 +88,39 @@ export class Shell {
   /** The line stays, and you can go on editing it. */
   disconnected(problem) {
     for (const resolve of this.saves.splice(0)) resolve(tr('there is no connection to the server'));
-    if (this.mode === 'raw') this.mode = 'busy';
+    this.paging?.close();
+    this.isCompleting = false;
     if (this.hello) Object.assign(this, { keys: [], commands: [] });
     this.problem = problem;
     this.changed();
   }
 
-  setMode({ mode, prompt }) {
+  /** A program and a remote shell have written their own prompt. */
+  setMode(mode, isRemote, prompt) {
     if (this.screen.drawn) this.screen.finish('');
-    this.mode = mode;
-    this.prompt = mode === 'input' ? undefined : prompt;
-    if (mode !== 'busy' && mode !== 'raw') this.screen.ask(this.prompt, this.line);
+    Object.assign(this, { mode, isRemote });
+    if (mode !== 'busy' && !this.paging) this.screen.ask(mode === 'input' ? undefined : prompt, this.line);
     this.continue();
   }
 
   /** Take up the keys and commands that have waited. */
   continue() {
-    if (this.mode === 'command' && this.commands.length && this.connection.isOpen) {
+    if (this.mode === 'command' && !this.isBusy && this.commands.length && this.connection.isOpen) {
       const typed = this.line;
       this.line = EMPTY;
       this.press(this.commands.shift());
       this.press('\r');
       this.line = typed;
     }
-    while (this.keys.length && this.mode !== 'busy') this.press(this.keys.shift());
+    while (this.keys.length && !this.isBusy) this.press(this.keys.shift());
     this.changed();
+  }
+
+  /** Write output, and then call `shown`. */
+  show(text, shown) {
+    if (!this.paging) return this.above(() => this.screen.write(text, shown));
+    this.paging.hold(text);
+    return shown();
   }
 
   /** Let `write` put output above the line that is being edited. */
@@ -112,29 +133,38 @@ export class Shell {
 
   press(key) {
     if (key === '\r' && !this.connection.isOpen && this.problem) return this.connection.connect();
-    if (this.mode === 'raw') return this.connection.send({ t: 'keys', text: key });
-    if (this.mode === 'busy') return key === CTRL_C ? this.interrupt() : this.keys.push(key);
-    const { done, ...line } = press(this.line, key, this.mode === 'input' ? [] : this.past);
+    if (this.paging && (key !== KEYS.interrupt || this.paging.pager.typed)) return this.paging.update((pager) => pager.press(key));
+    if (key === KEYS.interrupt) return this.signal('interrupt', '^C');
+    if (this.isBusy) return key === KEYS.suspend && !this.editor ? this.signal('suspend', '^Z') : this.keys.push(key);
+    const { done, ...line } = press(this.line, key, this.hasHistory ? this.past : []);
     this.line = line;
+    this.screen.draw(line);
     const actions = {
       run: () => this.enter(),
-      interrupt: () => this.interrupt(),
+      suspend: () => this.mode === 'input' && this.signal('suspend', '^Z'),
       eof: () => this.submit({ t: 'eof' }, ''),
       clear: () => this.above(() => this.screen.clear()),
-      complete: () => (this.mode === 'input' ? this.press('  ') : this.connection.send({ t: 'complete', line: line.text.slice(0, line.at) })),
+      complete: () => (this.mode === 'input' ? this.press('  ') : this.requestWords()),
     };
-    return done ? actions[done]() : this.screen.draw(line);
+    return actions[done]?.();
+  }
+
+  /** Programs in containers, such as redis-cli, have a history too. */
+  get hasHistory() {
+    return this.mode !== 'input' || this.isRemote;
   }
 
   enter() {
     const { text } = this.line;
-    if (this.mode !== 'input') this.past = remembered(this.past, text.replace(/\n$/, ''), this.mode === 'continuation');
+    if (this.hasHistory) this.past = remembered(this.past, text.replace(/\n$/, ''), this.mode === 'continuation');
     this.submit({ t: 'line', text }, '\n');
   }
 
-  interrupt() {
+  /** Ctrl-C or Ctrl-Z. A remote terminal echoes the key itself. */
+  signal(name, echo) {
     this.keys = [];
-    this.submit({ t: 'interrupt' }, '^C');
+    if (this.isRemote) this.submit({ t: 'keys', text: KEYS[name] }, '');
+    else this.submit({ t: name }, echo);
   }
 
   /** Hand the terminal to the server until it asks for the next line. */
@@ -142,7 +172,7 @@ export class Shell {
     if (!this.connection.isOpen) return;
     if (this.screen.drawn) {
       this.screen.finish(echo);
-      this.line = EMPTY;
+      this.line = { ...EMPTY, killed: this.line.killed };
     } else {
       this.screen.write(echo);
     }
@@ -150,27 +180,64 @@ export class Shell {
     this.connection.send(message);
   }
 
-  complete({ line: typed, start, words }) {
-    if (!this.screen.drawn || typed !== this.line.text.slice(0, this.line.at)) return; // the line has changed meanwhile
-    const { state, left } = completed(this.line, start, words);
-    this.line = state;
-    if (left.length) {
-      this.screen.finish(`\n${inColumns(left, this.terminal.cols)}`);
-      this.screen.ask(this.prompt, state);
-    }
-    this.screen.draw(state);
+  /** The keys after Tab wait for the response. */
+  requestWords() {
+    this.isCompleting = this.connection.isOpen;
+    this.connection.send({ t: 'complete', line: this.line.text.slice(0, this.line.at) });
   }
 
-  /** The editor can outlive its command if the connection drops, so a late `closed` must not end the next one. */
-  edit({ path, text }) {
-    const closed = () => {
-      if (this.editor !== editor) return;
-      this.editor = null;
+  complete({ line: typed, start, words }) {
+    this.isCompleting = false;
+    if (this.screen.drawn && typed === this.line.text.slice(0, this.line.at)) {
+      const { state, left } = completed(this.line, start, words);
+      const { prompt } = this.screen.drawn;
+      this.line = state;
+      if (left.length) {
+        this.screen.finish(`\n${inColumns(left, this.terminal.cols)}`);
+        this.screen.ask(prompt, state);
+      }
+      this.screen.draw(state);
+    }
+    this.continue();
+  }
+
+  /** Text can still arrive after you have quit. */
+  page(message) {
+    const closed = (output) => {
+      this.paging = null;
+      this.screen.write(output);
+      if (this.mode !== 'busy') this.screen.ask(undefined, this.line);
       this.connection.send({ t: 'closed' });
     };
-    const options = { path, text, home: this.hello.home, save: (content) => this.save(path, content), closed, focusTerminal: () => this.terminal.focus() };
-    const editor = import('../editor/file.js').then(({ FileEditor }) => new FileEditor(options));
+    if (message.first && this.screen.drawn) this.screen.finish('');
+    if (message.first) this.paging = new PagerScreen(this.terminal, message, closed);
+    this.paging?.update((pager) => pager.append(message.text, message.complete));
+    this.continue();
+  }
+
+  /** The editor gets the keys that were typed while it loaded. It can outlive its command, so a late `closed` must not end the next one. */
+  edit(message) {
+    const closed = (status) => {
+      if (this.editor !== editor) return;
+      this.editor = null;
+      this.connection.send({ t: 'closed', status });
+    };
+    const save = (text, target) => this.save(message.path, text, target);
+    const options = { ...message, home: this.hello.home, save, closed, nextKey: () => this.keys.shift(), focusTerminal: () => this.terminal.focus() };
+    const editor = import('../editor/file.js').then(({ openFile }) => openFile(options));
     this.editor = editor;
-    editor.catch(closed);
+    editor.catch((error) => {
+      this.keys = [];
+      this.screen.note(tr('The editor did not load. Reload the page, and try again.'));
+      closed(1);
+      reportError(error);
+    });
+  }
+
+  /** The command of the editor or the pager has ended. */
+  closeViewer() {
+    this.editor?.then((editor) => editor.close());
+    this.editor = null;
+    this.paging?.close();
   }
 }

@@ -1,6 +1,5 @@
-// The tabs of the terminal pane. Each is a shell on the workstation or in a container, and runs until you close it.
+// The tabs of the terminal pane. Each is a shell on the workstation, and runs until you close it.
 import { tr } from '../language.js';
-import { ContainerShell } from './container.js';
 import { Shell } from './shell.js';
 
 export class Tabs {
@@ -16,50 +15,59 @@ export class Tabs {
     return this.current ?? this.addShell();
   }
 
-  /** Run a command in the current shell of the workstation. */
+  /** Run a command in the current shell, but not in a container that a Pod's panel has opened. */
   run(command) {
-    const tab = [this.current, ...this.tabs].find((each) => each?.shell instanceof Shell) ?? this.addShell();
+    const tab = this.current?.session?.startsWith('kubectl') ? this.idleTab() : this.ensure();
     this.select(tab);
     tab.shell.terminal.focus();
     tab.shell.run(command);
   }
 
-  /** Run `ssh NODE` in a shell of the workstation that runs nothing else. */
   logIn(node) {
-    const isIdle = (tab) => tab?.shell instanceof Shell && tab.shell.mode === 'command';
-    this.select([this.current, ...this.tabs].find(isIdle) ?? this.addShell());
-    this.run(`ssh ${node}`);
+    this.openSession(`ssh ${node}`);
+  }
+
+  /** Open a shell in NAMESPACE/POD/CONTAINER. */
+  openContainer(subject) {
+    const [namespace, pod, container] = subject.split('/');
+    if (/^[a-z0-9./-]+$/.test(subject)) this.openSession(`kubectl exec -it -n ${namespace} ${pod} -c ${container} -- sh`);
+  }
+
+  /** Run a command in a tab that runs nothing else, or show the tab in which it still runs. */
+  openSession(command) {
+    const running = this.tabs.find((each) => each.session === command);
+    const tab = running ?? this.idleTab();
+    this.select(tab);
+    tab.shell.terminal.focus();
+    if (!running) tab.shell.run(command);
+    tab.session = command;
+  }
+
+  idleTab() {
+    return [this.current, ...this.tabs].find((tab) => tab?.shell.isIdle) ?? this.addShell();
   }
 
   addShell() {
     const number = Math.max(0, ...this.tabs.map((tab) => tab.number ?? 0)) + 1;
-    const tab = this.add('workstation', tr('Shell {number}', { number }), { number });
+    const tab = this.add(tr('Shell {number}', { number }), { number });
     tab.shell = new Shell(tab.room, {
       address: this.pane.dataset.workstation,
       open: (subject) => { location.hash = subject; },
       leave: () => this.leave(),
       exited: () => this.remove(tab),
-      changed: () => this.render(),
+      changed: () => {
+        if (tab.shell.isIdle) tab.session = null;
+        this.render();
+      },
     });
     return tab;
   }
 
-  /** Show the shell in NAMESPACE/POD/CONTAINER. */
-  openContainer(subject) {
-    const [, pod, container] = subject.split('/');
-    const status = tr('Shell in {container} of Pod {pod}. Programs are simulated.', { container, pod });
-    const tab = this.tabs.find((each) => each.subject === subject) ?? this.add('container', pod, { subject, status });
-    tab.shell ??= new ContainerShell(tab.room, { address: `${this.pane.dataset.container}${subject}/`, leave: () => this.leave() });
-    this.select(tab);
-    tab.shell.terminal.focus();
-  }
-
-  add(kind, title, more) {
+  add(title, more) {
     const item = this.pane.querySelector('template').content.firstElementChild.cloneNode(true);
     const [button, closer] = item.querySelectorAll('button');
     const room = Object.assign(document.createElement('div'), { className: 'screen' });
     const tab = { item, button, closer, room, ...more };
-    room.dataset.for = kind;
     Object.assign(button, { textContent: title, title });
     closer.setAttribute('aria-label', tr('Close the tab {title}', { title }));
     button.addEventListener('click', () => {
@@ -98,7 +106,7 @@ export class Tabs {
       tab.button.setAttribute('aria-pressed', String(tab === this.current));
     }
     const line = this.pane.querySelector('[data-status]');
-    const status = this.current?.status ?? this.current?.shell?.status ?? '';
+    const status = this.current?.shell?.status ?? '';
     if (line.textContent !== status) line.textContent = status;
     line.classList.toggle('problem', Boolean(this.current?.shell?.problem));
   }

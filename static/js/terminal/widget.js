@@ -1,6 +1,7 @@
 // An xterm.js terminal in the page's colors, which fills its element. Every tab has one.
 import { FitAddon, Terminal } from '../../vendor/xterm.js';
 import { tr } from '../language.js';
+import { acceptInsertedText, guardAgainstCtrlW, OPTION_KEYS } from './input.js';
 import { theme } from './look.js';
 
 const HYPERLINK = 8; // the escape sequence with which output could show one address and open another
@@ -9,11 +10,13 @@ const HYPERLINK = 8; // the escape sequence with which output could show one add
 Terminal.strings.promptLabel = tr('Terminal input');
 Terminal.strings.tooMuchOutput = tr('Too much output to announce, navigate to rows manually to read');
 
+guardAgainstCtrlW();
+
 /** Whether a key is left to the browser: Ctrl-V pastes, and Ctrl-C copies while text is selected. */
 const isClipboardKey = (terminal, { ctrlKey, altKey, key }) => ctrlKey && !altKey && (key === 'v' || (key === 'c' && terminal.hasSelection()));
 
-/** `leave` moves the focus out, on Escape and Shift-Tab. */
-export function openTerminal(room, leave) {
+/** `leave` moves the focus out, on Shift-Tab, and on Escape unless the shell `needsEscape()`. */
+export function openTerminal(room, leave, needsEscape) {
   const terminal = new Terminal({
     convertEol: true, cursorBlink: true, fontSize: 13, fontFamily: '"JetBrains Mono", monospace', lineHeight: 1.25, scrollback: 5000, screenReaderMode: true, theme: theme(room),
   });
@@ -21,11 +24,15 @@ export function openTerminal(room, leave) {
   terminal.loadAddon(fit);
   terminal.parser.registerOscHandler(HYPERLINK, () => true);
   terminal.open(room);
+  acceptInsertedText(terminal);
   terminal.attachCustomKeyEventHandler((event) => {
-    if (event.key !== 'Escape' && !(event.key === 'Tab' && event.shiftKey)) return !isClipboardKey(terminal, event);
+    const leaves = event.key === 'Escape' ? !needsEscape() : event.key === 'Tab' && event.shiftKey;
+    const replacement = event.altKey && OPTION_KEYS.get(event.key);
+    if (!leaves && !replacement) return !isClipboardKey(terminal, event);
     event.preventDefault();
     event.stopPropagation();
-    if (event.type === 'keydown') leave();
+    if (event.type === 'keydown' && leaves) leave();
+    else if (event.type === 'keydown') terminal.input(replacement);
     return false;
   });
   room.addEventListener('copy', () => setTimeout(() => terminal.clearSelection())); // so that the next Ctrl-C interrupts

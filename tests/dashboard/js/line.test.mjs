@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { completed, EMPTY, inColumns, press, remembered, spread } from '../../../static/js/terminal/line.js';
+import { completed, EMPTY, inColumns, press, promptOf, remembered, spread } from '../../../static/js/terminal/line.js';
 
 const typed = (keys, past) => keys.reduce((state, key) => press(state, key, past), EMPTY);
 const [LEFT, UP, DOWN] = ['\x1b[D', '\x1b[A', '\x1b[B'];
@@ -17,6 +17,12 @@ const LINES = {
   'an unknown key does nothing': [['a', '\x1b[15~'], 'a', 1],
   'ctrl-left and ctrl-right move by words': [['get pods web', '\x1b[1;5D', '\x1b[1;5D', '\x1b[1;5C'], 'get pods web', 8],
   'a pasted word is never a key': [['constructor'], 'constructor', 11],
+  'ctrl-y brings back deletions in a row': [['a b c', '\x17', '\x17', '\x01', '\x19'], 'b ca ', 3],
+  'alt-backspace stops at a slash': [['ls /etc/hosts', '\x1b\x7f'], 'ls /etc/', 8],
+  'alt-d deletes the next word': [['get pods', '\x01', '\x1bd'], ' pods', 0],
+  'ctrl-t swaps two letters': [['sl', '\x14'], 'ls', 2],
+  'ctrl-_ undoes a change': [['a', 'b', '\x15', '\x1f'], 'ab', 2],
+  'an emoji is one character': [['a😀😀', LEFT, LEFT, '\x1b[3~'], 'a😀', 1],
   'what is pasted may have lines': [['a\r\nb'], 'a\nb', 3],
 };
 for (const [claim, [keys, text, at]] of Object.entries(LINES)) {
@@ -60,4 +66,24 @@ test('a long line wraps, and the cursor is found in it', () => {
 
 test('completions are listed in columns', () => {
   assert.equal(inColumns(['a', 'bb', 'c'], 9), 'a   bb\nc\n');
+});
+
+test('ctrl-r finds earlier commands, and another key acts on the one it shows', () => {
+  const past = ['get pods', 'ls', 'get pods', 'get nodes'];
+  const found = typed(['own', '\x12', 'g', 'e', '\x12'], past);
+  assert.deepEqual([promptOf(found, '$ '), found.text], ["(reverse-i-search)`ge': ", 'get nodes']);
+  assert.match(promptOf(press(found, 'x', past), '$ '), /failed/);
+  assert.equal(press(found, '\x07', past).text, 'own');
+  assert.equal(press(found, '\r', past).done, 'run');
+  assert.equal(typed(['\x12', 'ls', '\x05', ' -l'], past).text, 'ls -l');
+});
+
+test('alt-. inserts the last argument of each earlier command in turn', () => {
+  const past = ['vi a.yaml', 'echo "b c"'];
+  assert.equal(typed(['cat ', '\x1b.'], past).text, 'cat a.yaml');
+  assert.equal(typed(['cat ', '\x1b.', '\x1b.', '\x1b.'], past).text, 'cat "b c"');
+});
+
+test('a wide character takes two columns of one row, and an accent none', () => {
+  assert.deepEqual(spread(2, '漢字e\u0301', 1, 5), { cursor: [0, 4], end: [1, 3] });
 });

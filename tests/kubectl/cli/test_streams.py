@@ -25,13 +25,13 @@ def test_terminal_sessions_end_with_the_status_of_the_remote_shell() -> None:
     world = with_pods()
     with learner_at(world, kubectl=NO_REAL_KUBECTL) as shell:
         assert shell.run("kubectl exec -it box -- sh").out.endswith("/ # ")
-        assert "\r\nbox\r\n" in shell.run("hostname").out
+        assert shell.run("hostname").out == "box\r\n/ # "
         assert shell.run("exit 7", until="exit code 7\n").status is None
         assert shell.wait().status == 7
         assert shell.run("echo one two | kubectl exec -i box -- wc -w | sed s/2/two/") == ("two\n", 0)
 
-        shell.run("kubectl attach -it tty", until="pressing enter.")
-        assert "\r\ntty\r\n" in shell.run("hostname", until="tty\r\n").out
+        assert "pressing enter." in shell.run("kubectl attach -it tty").out
+        assert shell.run("hostname").out == "tty\r\n/ # "
         shell.end_input()
 
         shell.run("kubectl run tmp -it --rm --restart=Never --image=busybox:1.36 -- sh", until="pressing enter.")

@@ -8,14 +8,11 @@ import pytest
 from core.kube.resources import TABLE
 from core.kubeadm import pki
 from core.kubectl.cli.grammar import Command, flags_of, parse_command
-from core.kubectl.cli.invocation import Invocation
-from core.kubectl.cli.line import Refused
 from core.kubectl.cli.tables import Printer
-from core.kubectl.cli.verbs.editing import edited_subject
 from core.kubectl.cli.verbs.table import BUILT_IN, HELP_ONLY, check_supported, perform, verbs
 from core.kubectl.cli.verbs.usage import texts
 from tests.dashboard.demo import working_world
-from tests.dashboard.hand import client_of, kubectl
+from tests.dashboard.hand import kubectl
 from tests.kubectl.process import HOME
 from tests.kubectl.virtual import run_kubectl
 from tests.world import World
@@ -169,14 +166,6 @@ def test_another_may_do_only_what_that_one_may(world: World) -> None:
     assert kubectl(world, f"get {pod} -o name --as visitor") == f"{pod}\n"
     assert 'User "visitor" cannot get resource "pods/log"' in kubectl(world, f"logs {pod} --as visitor")
     assert 'User "visitor" cannot watch resource "pods"' in kubectl(world, f"get {pod} -w --as visitor", steps=1)
-
-
-def test_what_opens_in_the_page_is_saved_as_oneself(world: World) -> None:
-    asked = Invocation(client_of(world), parse_command(["describe", "deploy/web", "--as=visitor"]))
-    with pytest.raises(Refused, match="saves as your own user"):
-        edited_subject(asked)
-    with pytest.raises(Refused, match="one object at a time"):
-        edited_subject(Invocation(asked.client, parse_command(["edit", "deploy/web", "svc/web"])))
 
 
 def test_kind_that_no_generator_makes_is_refused_with_those_there_are(world: World) -> None:

@@ -101,7 +101,7 @@ def test_an_interactive_shell_continues_lines_and_survives_errors():
     assert terminal.type("do echo $i; done\r") == "do echo $i; done\n1\n2\n/ # "
     assert terminal.type("fi\r") == 'fi\nsh: syntax error: unexpected "fi"\n/ # '
     assert terminal.type("echo ${x?}; echo never\r").endswith("\nsh: x: parameter not set\n/ # ")
-    assert terminal.type("history\r").endswith("is not simulated\n/ # ")
+    assert terminal.type("times\r").endswith("is not simulated\n/ # ")
     terminal.type("exit 3\r")
     assert terminal.command.status == 3
 

@@ -4,15 +4,12 @@ from collections.abc import Awaitable, Callable
 
 from core.kubectl.cli.grammar import Command
 from core.kubectl.cli.invocation import Invocation
-from core.kubectl.cli.verbs import editing
 from core.kubectl.process import Process
 
 ProcessVerb = Callable[[Process, Invocation], Awaitable[int]]
 """Returns the exit status. It must honor or refuse every flag that the allowlist has for it."""
 
-PROCESS_VERBS: dict[str, ProcessVerb] = {
-    "edit": editing.edit,
-}
+PROCESS_VERBS: dict[str, ProcessVerb] = {}
 
 
 def process_verb(command: Command) -> ProcessVerb | None:

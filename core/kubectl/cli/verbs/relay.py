@@ -23,7 +23,8 @@ async def relay(
     if target.tty and not process.is_stdin_terminal:
         await process.write_error(NO_TERMINAL)
         target = replace(target, tty=False)
-    with closing(await connect(target, open_stream)) as connection:
+    opener: Open = (lambda _: process.open_session(target, open_stream)) if target.tty else open_stream
+    with closing(await connect(target, opener)) as connection:
         if target.tty:
             await process.set_raw(True)
         await process.write_error((opened.replace("\n", "\r\n") if target.tty else opened).encode())

@@ -22,6 +22,7 @@ from core.kubectl.cli.verbs import (
     diff,
     discovery,
     draining,
+    editing,
     environment,
     events,
     executing,
@@ -102,6 +103,7 @@ BUILT_IN: dict[str, Row] = {
         draining.drain,
         "selector dry-run force ignore-daemonsets delete-emptydir-data disable-eviction grace-period timeout pod-selector",
     ),
+    "edit": Row(editing.edit, f"{FILES} output field-manager save-config subresource validate"),
     "events": Row(events.events, f"{PRINTS} all-namespaces for types watch no-headers"),
     "exec": Row(executing.execute, f"{ATTACHES} container pod-running-timeout"),
     "explain": Row(explain.explain, "recursive"),
@@ -184,7 +186,7 @@ NO_ARGUMENTS = (
     "version",
 )
 
-HELP_ONLY = ("completion", "config", "edit", "kustomize")
+HELP_ONLY = ("completion", "config", "kustomize")
 """Commands that are implemented outside this table."""
 
 NOT_BUILT_IN = marked(

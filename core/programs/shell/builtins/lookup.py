@@ -121,3 +121,9 @@ def ulimit(shell: Shell, arguments: list[str]) -> int:
         raise NotSimulatedError("changing a limit with ulimit")
     shell.write(f"{OPEN_FILES_MAX if 'n' in options else 'unlimited'}\n")
     return 0
+
+
+def history(shell: Shell, arguments: list[str]) -> None:
+    """Ask the page's terminal, which edits the lines and so keeps the history."""
+    pid = shell.system.spawn(["history", *arguments], program="node/forwarded")
+    children.await_foreground(shell, [pid], "history")

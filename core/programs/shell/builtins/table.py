@@ -54,6 +54,7 @@ _BY_NAMES: dict[str, Builtin] = {
     "command": lookup.command,
     "builtin": lookup.builtin,
     "hash": lookup.hash_,
+    "history": lookup.history,
     "alias": lookup.alias,
     "unalias": lookup.unalias,
     "ulimit": lookup.ulimit,

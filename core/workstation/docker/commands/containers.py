@@ -5,6 +5,7 @@ from contextlib import suppress
 from functools import partial
 
 from core.engine.streams.kinds import AttachStream, ExecStream
+from core.engine.streams.page_sessions import PageExecStream
 from core.kernel import outside
 from core.kernel.encoding import from_text, to_bytes
 from core.kernel.errors import SystemCallError
@@ -90,7 +91,9 @@ async def execute(client: Client, options: Options) -> int:
             raise daemon_error(f"container {container.id} is not running")
         argv = [from_text(word) for word in command]
         try:
-            return ExecStream(outside.Command(container.kernel, container.task, argv, stdin=stdin, tty=tty), tty=tty)
+            return PageExecStream(
+                outside.Command(container.kernel, container.task, argv, stdin=stdin, tty=tty), tty=tty
+            )
         except SystemCallError as error:
             raise start_error(command[0], error) from None
 

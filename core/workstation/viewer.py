@@ -1,0 +1,41 @@
+"""Lends the page's editor or pager to one program of a terminal at a time."""
+
+import asyncio
+import errno
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from typing import TYPE_CHECKING, NamedTuple
+
+from core.language import marked, tr
+from core.workstation.events import CloseEditor
+from core.workstation.runner import Stopped
+
+if TYPE_CHECKING:
+    from core.workstation.process import Program
+
+IN_USE = marked("this works only in the foreground, and while no other editor or pager is open in this tab")
+
+
+class Viewer(NamedTuple):
+    """`closed` gets the exit status when the learner closes the editor or the pager."""
+
+    process: "Program"
+    path: str
+    closed: asyncio.Future[int]
+
+
+@asynccontextmanager
+async def viewing(process: "Program", path: str) -> AsyncIterator[asyncio.Future[int]]:
+    """Provide `Viewer.closed`. If the program ends before that, tell the page. Raises OSError."""
+    attachment = process.attachment
+    if attachment.viewer is not None or process.is_background:
+        raise OSError(errno.EBUSY, tr(IN_USE))
+    closed = asyncio.get_running_loop().create_future()
+    attachment.viewer = Viewer(process, path, closed)
+    try:
+        yield closed
+    finally:
+        attachment.viewer = None
+        if closed.cancelled() or not closed.done():
+            with suppress(Stopped):
+                await process.report(CloseEditor(path))
