@@ -99,6 +99,7 @@ class Forward(NamedTuple):
     """A built-in proxy passes the connection on, starting with `data`. If that fails, the client gets `fallback`.
 
     The proxy removes the headers `removed`, named in lower case, from the response, and adds the header lines `added`.
+    The response to a subrequest goes to the proxy, which then gets the request again with `Connection.subresponse`.
     """
 
     route: Route
@@ -106,6 +107,7 @@ class Forward(NamedTuple):
     fallback: str
     removed: Sequence[str] = ()
     added: Sequence[str] = ()
+    is_subrequest: bool = False
 
 
 class Certificate(NamedTuple):

@@ -12,6 +12,8 @@ from core.kernel.tls import presented
 
 CONNECTION_FD = 3
 """The descriptor on which a thread has its connection. It shares 0, 1 and 2 with the server."""
+BUILTIN_HANDLER = "builtin:"
+"""A listener whose handler starts with this passes its connections to the built-in server of the name that follows."""
 
 
 def namespace_of(kernel: KernelTables, pod: Pod) -> list[Pod]:
@@ -63,6 +65,11 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     server, listener = found
     if server.state.refusal:
         raise SystemCallError(server.state.refusal)
+    if listener.handler.startswith(BUILTIN_HANDLER):
+        if client.accepted_by is not None:  # two proxies could pass a request back and forth forever
+            raise SystemCallError(Errno.ECONNREFUSED)
+        pass_to_builtin(kernel, client, route)
+        return
     if client.mode != PROFILE and not lazy and capacity.refuses(server, kernel.now, client.local):
         raise SystemCallError(Errno.ECONNREFUSED)
     if sum(each.is_thread for each in server.state.processes) >= CONNECTIONS_MAX:
@@ -80,6 +87,18 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     accepted.owner = thread.pid
     if route.handshake and thread.wake is not None:
         kernel.schedule(server, thread, opens)
+
+
+def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:
+    """Connect a client to a built-in server, if the listener at the end of a route names one. Return whether it does."""
+    pod = kernel.pods.get(route.pod)
+    found = find_listener(kernel, pod, client.protocol, route.address, route.port) if pod is not None else None
+    if found is None or not found[1].handler.startswith(BUILTIN_HANDLER):
+        return False
+    task, listener = found
+    client.builtin = listener.handler.removeprefix(BUILTIN_HANDLER)
+    client.accepted_by = [task.id, listener.pid, listener.tls, route.source]
+    return True
 
 
 def is_accepting(kernel: KernelTables, route: Route) -> bool:
@@ -134,6 +153,8 @@ def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:
     reply = kernel.network.respond(None if task is kernel.outside else task.pod, connection, task.random())
     if reply is None:
         return
+    if isinstance(reply, Forward) and reply.is_subrequest:
+        connection.suspended = [connection.builtin, connection.sent]
     connection.sent = ""
     if isinstance(reply, Forward):
         request, tls, connection.tls = connection.request, connection.tls, None

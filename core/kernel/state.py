@@ -113,6 +113,9 @@ class Connection:
     mode            that of the client;  attempt  the number of the retry
     request         what it sent before the response, if it has an owner;  timeout, connect_timeout  the client's, in seconds
     spans           of the server's thread, once one end has closed
+    accepted_by     [task id, pid, whether the port has TLS, client address] if a process has passed it to `builtin`
+    access_log      what precedes and follows the status in that process's log, until the response starts
+    suspended       `builtin` and `sent` during a subrequest;  subresponse  the start of the response to it
     """
 
     protocol: str
@@ -143,6 +146,10 @@ class Connection:
     timeout: float = NO_TIMEOUT
     connect_timeout: float = CONNECT_TIMEOUT
     spans: list[list[Json]] = field(default_factory=list)
+    accepted_by: list[Json] | None = None
+    access_log: list[str] | None = None
+    suspended: list[str] | None = None
+    subresponse: str = ""
 
 
 @dataclass(slots=True, eq=False)

@@ -111,13 +111,41 @@ def first_of(*times: int | None) -> int | None:
 def deliver(kernel: KernelTables, task: Task, key: str, data: str) -> None:
     """Add data to what an open file has received."""
     file = task.state.open_files[key]
-    if (connection := file.connection) is not None and connection.header_changes is not None:
+    if (connection := file.connection) is not None and connection.suspended is not None:
+        _end_subrequest(kernel, task, key, data)
+        return
+    if connection is not None and connection.access_log is not None:
+        _log_access(kernel, connection, data)
+    if connection is not None and connection.header_changes is not None:
         data, connection.header_changes = _with_headers(data, *connection.header_changes), None
     file.buffer += data
     if connection is not None and connection.is_client and len(connection.head) < STATUS_LINE:
         connection.head = (connection.head + data[:STATUS_LINE])[:STATUS_LINE]
         connection.answered = connection.answered or max(kernel.now, connection.arrives)
     kernel.notify(task, key)
+
+
+def _end_subrequest(kernel: KernelTables, task: Task, key: str, response: str) -> None:
+    """Disconnect the server, and give the client's request back to the built-in proxy."""
+    file = task.state.open_files[key]
+    connection = file.connection
+    assert connection is not None
+    assert connection.suspended is not None
+    if (found := peer_of(kernel, file)) is not None:
+        shut_down(kernel, task, file)
+        found[2].peer = None
+    file.peer, file.eof = None, False
+    connection.builtin, connection.sent = connection.suspended
+    connection.suspended, connection.subresponse = None, response[: traces.REQUEST_MAX] or "\n"
+    kernel.requests[task.id, key] = task
+
+
+def _log_access(kernel: KernelTables, connection: Connection, response: str) -> None:
+    parts, connection.access_log = connection.access_log or [], None
+    proxy = kernel.tasks.get(connection.accepted_by[0]) if connection.accepted_by else None
+    if proxy is not None and connection.mode != PROFILE:
+        size = len(response.partition("\r\n\r\n")[2])
+        kernel.write_log(proxy, 1, f" {traces.status_of(response)} {size} ".join(parts) + "\n")
 
 
 def _with_headers(data: str, removed: list[str], added: list[str]) -> str:

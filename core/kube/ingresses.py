@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from core.kube.ingress_annotations import CHECKS, PREFIX
 from core.kube.objects import Obj, annotations_of
 from core.kube.wellknown import INGRESS_CLASS
 
@@ -10,9 +11,11 @@ CONTROLLER, CLASS_NAME = "cluster-viz.dev/simulated-ingress", "simulated"
 CONTROLLER_ADDRESS = "198.51.100.1"  # TEST-NET-2 of RFC 5737
 NGINX_CONTROLLER, NGINX_CLASS = "k8s.io/ingress-nginx", "nginx"
 IS_DEFAULT = "ingressclass.kubernetes.io/is-default-class"
-ANNOTATION_PREFIX = "nginx.ingress.kubernetes.io/"
-ANNOTATIONS = tuple(ANNOTATION_PREFIX + name for name in ("rewrite-target", "use-regex", "ssl-redirect"))
-REWRITE_TARGET, USE_REGEX, SSL_REDIRECT = ANNOTATIONS
+INSTALLED = "cluster-viz.dev/installed-controller"  # on an IngressClass that a Pod of ingress-nginx has taken over
+PROXY_NAME = "ingress-nginx"
+ANNOTATION_PREFIX = PREFIX
+ANNOTATIONS = tuple(PREFIX + name for name in CHECKS)
+REWRITE_TARGET, USE_REGEX, SSL_REDIRECT = (PREFIX + name for name in ("rewrite-target", "use-regex", "ssl-redirect"))
 
 
 def class_of(ingress: Obj) -> str:
@@ -21,8 +24,9 @@ def class_of(ingress: Obj) -> str:
 
 
 def is_served(ingress: Obj, find_class: Callable[[str], Obj | None]) -> bool:
-    """Return whether the simulated controller serves an Ingress. It also stands in for ingress-nginx."""
+    """Return whether the simulated controller serves an Ingress. It stands in for ingress-nginx until you install that."""
     name = class_of(ingress)
     if name and (found := find_class(name)) is not None:
-        return (found.get("spec") or {}).get("controller") in (CONTROLLER, NGINX_CONTROLLER)
+        controller = (found.get("spec") or {}).get("controller")
+        return controller == CONTROLLER or (controller == NGINX_CONTROLLER and INSTALLED not in annotations_of(found))
     return name in ("", NGINX_CLASS)

@@ -4,15 +4,20 @@ The host selects the rules: an exact host first, then a wildcard, then the rules
 longest wins. If one Ingress of a host has `rewrite-target` or `use-regex`, all paths of that host are regular expressions.
 """
 
+import random
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from copy import copy
 from dataclasses import replace
 from typing import NamedTuple
 from urllib.parse import quote
 
 from core.kernel.encoding import from_text
-from core.kube.ingresses import INGRESS_CLASSES, INGRESSES, REWRITE_TARGET, SSL_REDIRECT, USE_REGEX, is_served
+from core.kube import ingress_nginx
+from core.kube.ingress_annotations import FALSE, TRUE, is_canary
+from core.kube.ingresses import INGRESS_CLASSES, INGRESSES, REWRITE_TARGET, USE_REGEX, is_served
 from core.kube.objects import Obj, annotations_of, key_of
+from core.network import ingress_rules
 from core.network.objects import SLICES, Objects, slices_by_service
 from core.programs.dns_messages import is_address
 from core.programs.http import REASONS, Request, Response
@@ -30,13 +35,14 @@ PAGE = (
 class Backend(NamedTuple):
     """A port of the Service `namespace/name`, by name or number, and the request target that it gets.
 
-    `via` is the Ingress or Gateway that chose it, as `Kind/namespace/name`.
+    `via` is the Ingress or Gateway that chose it, as `Kind/namespace/name`. The annotations of `ingress` apply.
     """
 
     service: str
     port: str | int
     target: str
     via: str = ""
+    ingress: Obj | None = None
 
 
 class Proxy:
@@ -44,10 +50,37 @@ class Proxy:
 
     def __init__(self, objects: Objects) -> None:
         self.objects = objects
+        self.flags: ingress_nginx.Flags = {}
         self._slow: set[str] = set()
 
-    def choose(self, request: Request, *, is_tls: bool) -> Backend | Response:
-        """Return where a request goes, or the proxy's own response."""
+    def with_flags(self, flags: ingress_nginx.Flags) -> "Proxy":
+        """Return the proxy of an installed controller. The built-in one has no flags."""
+        proxy = copy(self)
+        proxy.flags = flags
+        return proxy
+
+    @property
+    def config(self) -> Mapping[str, str]:
+        """The data of the controller's ConfigMap."""
+        return (self.named_by("configmap", "configmaps") or {}).get("data") or {}
+
+    def named_by(self, flag: str, resource: str) -> Obj | None:
+        """Return the object that a flag names as `namespace/name`."""
+        namespace, _, name = self.flags.get(flag, "").partition("/")
+        return self.objects.get(resource, namespace, name) if name else None
+
+    def find_class(self, name: str) -> Obj | None:
+        """Return an IngressClass."""
+        return self.objects.get(INGRESS_CLASSES, "", name)
+
+    def serves(self, ingress: Obj) -> bool:
+        """Return whether an Ingress belongs to this controller."""
+        if self.flags:
+            return not ingress_nginx.why_ignored(self.flags, ingress, self.find_class)
+        return is_served(ingress, self.find_class)
+
+    def choose(self, request: Request, *, is_tls: bool, draw: random.Random | None = None) -> Backend | Response:
+        """Return where a request goes, or the proxy's own response. Without `draw`, it goes to no canary."""
         host = request.header("Host").lower().partition(":")[0]
         if (not host and request.version == "HTTP/1.1") or not request.target.startswith("/"):
             return page(400)
@@ -56,19 +89,16 @@ class Proxy:
         pattern, ingresses = next(
             ((each, found) for each in (*_patterns(host), "") if (found := self._serving(each))), ("", [])
         )
-        redirects = all(annotations_of(each).get(SSL_REDIRECT) != "false" for each in ingresses)
-        if pattern and not is_tls and redirects and self.tls_of(host):
-            return page(308, ("Location", f"https://{host}{request.target}"))
         try:
-            backend = self._match(pattern, ingresses, request)
+            backend = self._match(pattern, ingresses, request, draw) or self._default(ingresses, request.target)
         except TimeoutError:
-            return Response(500, (("Content-Type", "text/plain"),), f"cluster-viz: {TOO_SLOW}\n")
-        if backend is not None:
-            return backend
-        defaults = (
-            each for each in (*ingresses, *self._serving(DEFAULT_BACKEND)) if each["spec"].get("defaultBackend")
-        )
-        return next((_backend(each, each["spec"]["defaultBackend"], request.target) for each in defaults), page(404))
+            return notice(TOO_SLOW)
+        owner = backend.ingress if backend else next(iter(ingresses), None)
+        if owner is not None and not is_tls and self._needs_tls(owner, host):
+            return page(308, ("Location", f"https://{host}{request.target}"))
+        if backend is None and not pattern and request.path == "/healthz":
+            return Response(200)
+        return backend or page(404)
 
     def tls_of(self, host: str) -> tuple[str, Obj] | None:
         """Return the namespace and the `tls` entry that covers a host."""
@@ -93,29 +123,64 @@ class Proxy:
             if (endpoint.get("conditions") or {}).get("ready") is not False and is_address(endpoint["addresses"][0])
         )
 
-    def _serving(self, host: str) -> list[Obj]:
+    def _serving(self, host: str, *, canaries: bool = False) -> list[Obj]:
         """The oldest Ingress wins a conflict."""
         found = self.objects.find(INGRESSES, _by_host, host)
-        served = (each for each in found if is_served(each, lambda name: self.objects.get(INGRESS_CLASSES, "", name)))
+        served = (each for each in found if is_canary(each) == canaries and self.serves(each))
         return sorted(served, key=lambda each: each["metadata"].get("creationTimestamp", ""))
 
-    def _match(self, host: str, ingresses: Sequence[Obj], request: Request) -> Backend | None:
+    def _match(
+        self, host: str, ingresses: Sequence[Obj], request: Request, draw: random.Random | None
+    ) -> Backend | None:
         notes = [annotations_of(each) for each in ingresses]
-        uses_regex = any(each.get(REWRITE_TARGET) or each.get(USE_REGEX) == "true" for each in notes)
+        uses_regex = any(each.get(REWRITE_TARGET) or each.get(USE_REGEX) in TRUE for each in notes)
         paths = sorted(_paths(host, ingresses), key=lambda each: (-len(each[0]), each[1].get("pathType") != "Exact"))
         for path, entry, ingress in paths:
             groups = self._search(path, request.path) if uses_regex else _compare(path, entry, request.path)
             if groups is not None:
                 target = from_text(annotations_of(ingress).get(REWRITE_TARGET, ""))
                 rewritten = _rewrite(target, groups, request) if target and target != path else request.target
-                return _backend(ingress, entry["backend"], rewritten)
+                main = _backend(ingress, entry["backend"], rewritten)
+                return self._canary_or(main, host, entry, request, draw) if draw else main
         return None
 
-    def _search(self, pattern: str, path: str) -> Sequence[str] | None:
+    def _canary_or(self, main: Backend, host: str, entry: Obj, request: Request, draw: random.Random) -> Backend:
+        """Only the oldest canary of a path counts, and only while it has endpoints. It inherits the main annotations."""
+        offered = _paths(host, self._serving(host, canaries=True))
+        found = next((each for each in offered if each[1] | {"backend": entry["backend"]} == entry), None)
+        if found is None or main.ingress is None:
+            return main
+        canary = _backend(found[2], found[1]["backend"], main.target)._replace(ingress=main.ingress)
+        session = ingress_rules.session_of(ingress_rules.settings_of(main.ingress, {}), request)
+        for backend in (main, canary) if session else ():
+            if any(ingress_rules.session_key(address) == session for address, _ in self.endpoints(backend)):
+                return backend
+        settings = ingress_rules.settings_of(found[2], {})
+        is_chosen = self.endpoints(canary) and ingress_rules.prefers_canary(settings, request, draw, self._contains)
+        return canary if is_chosen else main
+
+    def _default(self, ingresses: Sequence[Obj], target: str) -> Backend | None:
+        for each in (*ingresses, *self._serving(DEFAULT_BACKEND)):
+            if each["spec"].get("defaultBackend"):
+                return _backend(each, each["spec"]["defaultBackend"], target)
+        service = self.named_by("default-backend-service", "services")
+        if service is None or not service["spec"].get("ports"):
+            return None
+        return Backend(str(key_of(service)), service["spec"]["ports"][0]["port"], target)
+
+    def _needs_tls(self, ingress: Obj, host: str) -> bool:
+        settings = ingress_rules.settings_of(ingress, self.config)
+        is_forced = settings.get("force-ssl-redirect") in TRUE
+        return is_forced or (settings.get("ssl-redirect") not in FALSE and self.tls_of(host) is not None)
+
+    def _contains(self, pattern: str, text: str) -> bool:
+        return self._search(f".*?(?:{pattern})", text, ignores_case=False) is not None
+
+    def _search(self, pattern: str, path: str, *, ignores_case: bool = True) -> Sequence[str] | None:
         if pattern in self._slow or len(self._slow) >= SLOW_PATTERNS_MAX:
             raise TimeoutError
         try:
-            found = compile_bounded(pattern, PERL, True).match(path, timeout=MATCH_SECONDS)
+            found = compile_bounded(pattern, PERL, ignores_case).match(path, timeout=MATCH_SECONDS)
         except PatternError:
             return None
         except (TimeoutError, MemoryError):
@@ -149,6 +214,11 @@ def page(status: int, *headers: tuple[str, str]) -> Response:
     """Return one of nginx's own pages."""
     reason = "Service Temporarily Unavailable" if status == 503 else REASONS[status]
     return Response(status, (("Content-Type", "text/html"), *headers), PAGE.format(f"{status} {reason}"), reason)
+
+
+def notice(message: str, status: int = 500) -> Response:
+    """Return a response that names a limit of the simulator."""
+    return Response(status, (("Content-Type", "text/plain"),), f"cluster-viz: {message}\n")
 
 
 def _patterns(host: str) -> list[str]:
@@ -192,4 +262,4 @@ def _backend(ingress: Obj, backend: Obj, target: str) -> Backend:
     service = backend.get("service") or {}
     port = service.get("port") or {}
     name = f"{key_of(ingress).namespace}/{service.get('name', '')}"
-    return Backend(name, port.get("name") or port.get("number", 0), target, f"Ingress/{key_of(ingress)}")
+    return Backend(name, port.get("name") or port.get("number", 0), target, f"Ingress/{key_of(ingress)}", ingress)

@@ -3,7 +3,7 @@
 from functools import cache
 
 from core.kube.controlplane import API_ADDRESS
-from core.kube.ingresses import CONTROLLER_ADDRESS
+from core.kube.ingresses import CONTROLLER_ADDRESS, PROXY_NAME
 from core.kube.objects import Obj
 from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
 from core.network.addresses import CLUSTER_DNS, NODE_DNS
@@ -32,7 +32,7 @@ DNS = Server("kube-dns", DNS_PORTS, Peer("10.244.0.2", COREDNS), answers_ping=Fa
 UPSTREAM_DNS = Server("node-dns", DNS_PORTS, Peer(NODE_DNS))
 API = Server("apiserver", frozenset({("tcp", API_SERVER_PORT)}), Peer(API_SERVER_ADDRESS))
 API_BALANCER = Server(API.name, API.ports, Peer(API_ADDRESS))  # of the kubeadm layout
-INGRESS = Server("ingress-nginx", frozenset({("tcp", 80), ("tcp", 443)}), Peer(CONTROLLER_ADDRESS, INGRESS_NGINX))
+INGRESS = Server(PROXY_NAME, frozenset({("tcp", 80), ("tcp", 443)}), Peer(CONTROLLER_ADDRESS, INGRESS_NGINX))
 GATEWAY = "gateway"  # the name of the server at the address of any Gateway
 
 SERVERS = {

@@ -116,6 +116,14 @@ def parse_request(data: str) -> Request | None:
     return None if body is None else Request(line[1], line[2], headers, body, line[3])
 
 
+def parse_partial_request(data: str) -> Request | None:
+    """Return a request with the raw part of its body that has arrived, or None before its headers end. Raises HttpError."""
+    if (head := _parse_head(data.lstrip("\r\n"), REQUEST_LINE)) is None:
+        return None
+    line, headers, rest = head
+    return Request(line[1], line[2], headers, rest, line[3])
+
+
 def parse_response(data: str, method: str = "GET", *, at_end: bool = False) -> Response | None:
     """Return the response that `data` starts with, or None while it is incomplete. Raises HttpError.
 

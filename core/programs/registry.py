@@ -10,6 +10,7 @@ from importlib import import_module
 from core.kernel.calls import System
 from core.kernel.scheduler import Program
 from core.programs import (
+    addons,
     clients,
     control_plane,
     coredns,
@@ -36,6 +37,7 @@ PROGRAMS: dict[str, str] = {
         text,
         clients,
         servers,
+        addons,
         kubelet,
         node,
         control_plane,

@@ -104,5 +104,5 @@ def test_class(name, controller, expected):
 
 
 def test_only_an_annotation_without_effect_draws_a_warning():
-    (warning,) = said(INGRESSES, ingress(annotations={REWRITE_TARGET: "/", f"{ANNOTATION_PREFIX}canary": "true"}), None)
-    assert warning.startswith("metadata.annotations[nginx.ingress.kubernetes.io/canary] is stored but has no effect")
+    (warning,) = said(INGRESSES, ingress(annotations={REWRITE_TARGET: "/", f"{ANNOTATION_PREFIX}limit-rps": "5"}), None)
+    assert warning.startswith("metadata.annotations[nginx.ingress.kubernetes.io/limit-rps] is stored but has no effect")

@@ -8,6 +8,7 @@ Components are not told: only requests with a user agent come from somebody who 
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from core.kube.ingress_annotations import invalid_names
 from core.kube.ingresses import ANNOTATION_PREFIX, ANNOTATIONS, INGRESS_CLASSES, INGRESSES
 from core.kube.objects import Obj, annotations_of
 from core.kube.pods import TEMPLATES
@@ -17,6 +18,7 @@ from core.language import noted
 
 WHOLE = noted("{kind} is stored but has no effect in this simulator: {why}")
 FIELD = noted("{path} is stored but has no effect in this simulator: {why}")
+BAD_ANNOTATION = "annotation {name} contains invalid value"
 
 
 class Silent(NamedTuple):
@@ -148,6 +150,8 @@ def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
             sentences.append(FIELD.format(path=shown(row.path), why=row.why))
     if resource in WEBHOOK_CONFIGURATIONS and _has_ca_bundle(new) and not _has_ca_bundle(old):
         sentences.append(SIMULATED_TLS)
+    if resource == INGRESSES:
+        sentences += [BAD_ANNOTATION.format(name=ANNOTATION_PREFIX + name) for name in invalid_names(new)]
     return sentences
 
 
@@ -158,7 +162,7 @@ def _has_ca_bundle(configuration: Obj | None) -> bool:
 def _ingress_annotations(obj: Obj) -> Iterator[Silent]:
     for name in annotations_of(obj):
         if name.startswith(ANNOTATION_PREFIX) and name not in ANNOTATIONS:
-            why = noted("the simulated ingress controller reads only rewrite-target, use-regex and ssl-redirect")
+            why = noted("the simulated ingress controller does not read this annotation")
             yield Silent(INGRESSES, ("metadata", "annotations", name), why)
 
 

@@ -33,6 +33,13 @@ FOR_ROOT: dict[str, str] = {
 """Name → `module:function`, for the calls that only root on the node may make."""
 
 FOR_ANYONE: dict[str, str] = {
+    "addon/find": "addons:find",
+    "addon/scrape": "addons:scrape",
+    "addon/write": "addons:write",
+    "ingress/review": "ingress:review",
+    "ingress/start": "ingress:start",
+    "ingress/stop": "ingress:stop",
+    "ingress/sync": "ingress:sync",
     "dns/access": "dns:access",
     "dns/lookup": "dns:lookup",
     "etcd/metrics": "etcd_metrics:read",

@@ -89,7 +89,8 @@ class Traffic:
                 if obj["metadata"]["uid"] in self._arrival.waiting:
                     continue
                 for stages, path in users.users_of(obj):
-                    call = _ingress_call(obj, path) if resource == INGRESSES else self._service_call(key_of(obj), path)
+                    is_ingress = resource == INGRESSES
+                    call = self._ingress_call(obj, path) if is_ingress else self._service_call(key_of(obj), path)
                     yield Flow([call], stages=stages)
 
     def _service_call(self, key: Key, path: str) -> Call:
@@ -98,14 +99,15 @@ class Traffic:
         is_http = NOT_HTTP.isdisjoint((port.get("port"), port.get("targetPort")))
         return Call(str(key), 0, _request(key.name, path) if is_http else "", timeout=TIMEOUT)
 
-
-def _ingress_call(ingress: Obj, path: str) -> Call:
-    """The users ask for the host of the first rule."""
-    address = INGRESS.peer.address
-    rule: Obj = next(iter(ingress["spec"].get("rules") or ()), {})
-    host = rule.get("host", address).replace("*", "www")
-    tls = host if ingress["spec"].get("tls") else None
-    return Call(address, HTTPS if tls else HTTP, _request(host, path), tls, TIMEOUT)
+    def _ingress_call(self, ingress: Obj, path: str) -> Call:
+        """The users ask for the host of the first rule, at the Ingress's address."""
+        published = ((ingress.get("status") or {}).get("loadBalancer") or {}).get("ingress") or [{}]
+        address = published[0].get("ip") or INGRESS.peer.address
+        rule: Obj = next(iter(ingress["spec"].get("rules") or ()), {})
+        host = rule.get("host", address).replace("*", "www")
+        tls = host if ingress["spec"].get("tls") else None
+        owners = (str(key_of(each)) for each in self.informers("services") if each["spec"].get("clusterIP") == address)
+        return Call(next(owners, address), HTTPS if tls else HTTP, _request(host, path), tls, TIMEOUT)
 
 
 def _request(host: str, path: str) -> str:

@@ -126,6 +126,7 @@ class Host:
         self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again)
         self.machines = Machines()
         self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
+        self.network.servers.tasks = self.tasks.kernel.tasks
         self.traffic = Traffic(cluster_id, self.informers, self.tasks.kernel, self.agenda, self.now)
         self.authority = ClusterAuthority(settings.DATA_DIR, cluster_id, clock.wall)
         self.lapses = DroppedEvents(cluster_id, self.informers, self.notes)

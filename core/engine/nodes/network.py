@@ -211,8 +211,10 @@ class ClusterNetwork:
     def _topology(self) -> ClusterTopology:
         return ClusterTopology(self.sources, self.now())
 
-    def _enter(self, source: str, address: str, port: int, draw: random.Random) -> Route:
-        """Route from a built-in server, which reaches each node directly."""
+    def _enter(self, source: str, address: str, port: int, draw: random.Random, start: str = "") -> Route:
+        """Route from a built-in server. It reaches each node directly, unless it runs on the node `start`."""
+        if start:
+            return self._route(start, Packet(source, address, TCP, 0, port), draw)
         topology = self._topology()
         node = topology.node_of(address)
         if node is None or (source == API_SERVER_ADDRESS and wire_of(node.name) in self.sources.cuts):

@@ -14,6 +14,7 @@ from core.runtime.records import Portals, Rules
 
 OF_NAMES = ("services", POLICIES)
 OF_ROUTES = (*OF_NAMES, "pods", "nodes", "namespaces", SLICES, INGRESSES, INGRESS_CLASSES, *gateways.RESOURCES)
+OF_INGRESSES = ("secrets", "configmaps")  # passwords, and the settings of an installed controller
 
 
 class NetworkChanges:
@@ -32,7 +33,7 @@ class NetworkChanges:
 
     def version(self) -> tuple[Hashable, int]:
         """Return the number of changes to routes, and to names."""
-        for resource in () if self._is_watching else OF_ROUTES:
+        for resource in () if self._is_watching else (*OF_ROUTES, *OF_INGRESSES):
             self.informers(resource).on_event(self._count)
         self._is_watching = True
         if any(self._rules_of(node) != rules for node, rules in self._rules.items()):
@@ -42,6 +43,8 @@ class NetworkChanges:
 
     def _count(self, event: WatchEvent) -> None:
         if event.resource == "pods" and event.type == "MODIFIED" and _routed_by(event.object) == _routed_by(event.old):
+            return
+        if event.resource in OF_INGRESSES and not self.informers(INGRESSES).objects:
             return
         self._routes += 1
         self._names += event.resource in OF_NAMES or HEADLESS in labels_of(event.object)

@@ -2,16 +2,19 @@
 
 import base64
 import random
-from collections.abc import Callable
-from functools import cached_property
+from collections.abc import Callable, Mapping
+from functools import cached_property, partial
 
 from core.apiserver.server import ApiServer
+from core.engine.nodes.ingress_server import Client, IngressServer, access_log
 from core.engine.nodes.topology import DAEMONS, KUBELET_HEALTH_PORT
+from core.kernel.clock import SECOND
 from core.kernel.encoding import from_bytes
 from core.kernel.errors import Errno
 from core.kernel.interfaces import Certificate, Forward, Reply, Route
 from core.kernel.state import Connection
 from core.kernel.tables import KernelTables
+from core.kernel.task import Task
 from core.kube.errors import ApiError
 from core.kube.ingresses import CONTROLLER_ADDRESS
 from core.kube.objects import Obj, key_of
@@ -19,12 +22,13 @@ from core.kube.requests import Request
 from core.models import Cluster
 from core.network import dns, gateway, ingress
 from core.network.gateway_filters import response_changes
+from core.network.ingress_rules import session_key
 from core.network.objects import Objects
 from core.network.servers import API, API_BALANCER, DNS, GATEWAY, INGRESS, UPSTREAM_DNS
 from core.programs import dns_messages
 from core.programs.http import HEAD_MAX, HttpError, Response, check_size, parse_request
 
-BODY_MAX = 1 << 20  # ingress-nginx's proxy-body-size
+BODY_MAX = 1 << 20  # at a Gateway
 QUESTION_MAX = 512
 TRIES, CONNECT_TIMEOUT = 3, 5_000_000  # proxy-next-upstream-tries, and proxy-connect-timeout in microseconds
 HTTPS = 443
@@ -80,12 +84,13 @@ class BuiltinServers:
 
     late_proxy    has the endpoints that the ingress controller knows
     is_accepting  returns whether a process listens at the end of a route
+    tasks         the kernel's containers, among which an installed ingress controller runs
     """
 
     def __init__(
         self,
         objects: Objects,
-        enter: Callable[[str, str, int, random.Random], Route],
+        enter: Callable[..., Route],
         call_api: Callable[[str], Reply | None],
     ) -> None:
         self.objects = objects
@@ -93,6 +98,7 @@ class BuiltinServers:
         self.call_api = call_api
         self.proxy = self.late_proxy = ingress.Proxy(objects)
         self.is_accepting: Callable[[Route], bool] = lambda route: True
+        self.tasks: Mapping[str, Task] = {}
         self.gateways = gateway.GatewayProxy(objects)
 
     def respond(self, connection: Connection, draw: random.Random) -> Reply | Forward | None:
@@ -126,17 +132,17 @@ class BuiltinServers:
                 *([service["spec"]["clusterIP"]] if service else ()),
             ]
             return Certificate([authority.get("ca.crt", "")], [*API_NAMES, *addresses])
-        if connection.builtin == INGRESS.name and _port(connection) == HTTPS:
-            return self._ingress_certificate(connection.tls or "")
+        if connection.builtin == INGRESS.name and _ingress_client(connection).expects_tls:
+            return self._ingress_certificate(self._controller(connection)[0], connection.tls or "")
         if connection.builtin == GATEWAY:
             return self._gateway_certificate(connection)
         return Certificate([""]) if _port(connection) == DAEMONS["kubelet"] else None
 
-    def _ingress_certificate(self, host: str) -> Certificate:
+    def _ingress_certificate(self, proxy: ingress.Proxy, host: str) -> Certificate:
         """Without a Secret, ingress-nginx shows a certificate that nobody can trust."""
-        found = self.proxy.tls_of(host.lower())
+        found = proxy.tls_of(host.lower())
         secret = self.objects.get("secrets", found[0], found[1].get("secretName", "")) if found else None
-        return _certificate_in(secret, host)
+        return _certificate_in(secret or proxy.named_by("default-ssl-certificate", "secrets"), host)
 
     def _gateway_certificate(self, connection: Connection) -> Certificate | None:
         found, host = gateway.gateway_at(self.objects, _address(connection)), connection.tls or ""
@@ -156,23 +162,24 @@ class BuiltinServers:
         return Reply("".join(each.encode() for each in responses))
 
     def _forward(self, connection: Connection, draw: random.Random) -> Reply | Forward | None:
-        is_tls = connection.tls is not None
-        try:
-            check_size(connection.sent, BODY_MAX)
-            if is_tls != (_port(connection) == HTTPS):
-                raise HttpError("wrong protocol for the port")
-            request = parse_request(connection.sent)
-        except HttpError as error:
-            return Reply(ingress.page(error.status).encode())
-        if request is None:
-            return None
-        backend = self.proxy.choose(request, is_tls=is_tls)
-        if isinstance(backend, Response):
-            return Reply(backend.encode(request.method))
-        route, status = self._connect(CONTROLLER_ADDRESS, backend, draw)
-        client = connection.local.rpartition(":")[0]
-        passed = ingress.forwarded(request, backend.target, client, f"{draw.getrandbits(128):032x}", is_tls=is_tls)
-        return Forward(route, passed.encode(), ingress.page(status).encode(request.method))
+        client = _ingress_client(connection)
+        proxy, task = self._controller(connection)
+        if connection.accepted_by is not None and task is None:
+            return Reply("")
+        source, node = (task.pod.address, task.pod.node) if task else (CONTROLLER_ADDRESS, "")
+        connect = partial(self._connect, self.late_proxy, partial(self.enter, source, start=node), draw)
+        reply = IngressServer(proxy, client, connect, draw).respond(connection.sent, connection.subresponse)
+        if task is not None and reply is not None:
+            connection.access_log = access_log(client, connection.sent, connection.opened / SECOND, reply)
+        return reply
+
+    def _controller(self, connection: Connection) -> tuple[ingress.Proxy, Task | None]:
+        """Return the ingress controller of a connection, and its container if it runs in one."""
+        task_id, pid, *_ = connection.accepted_by or ("", 0)
+        task = self.tasks.get(task_id)
+        if task is None or pid not in task.processes:
+            return self.proxy, None
+        return self.proxy.with_flags(task.processes[pid].state["flags"]), task
 
     def _forward_by_route(self, connection: Connection, draw: random.Random) -> Reply | Forward | None:
         try:
@@ -189,17 +196,26 @@ class BuiltinServers:
         if isinstance(choice, Response):
             return Reply(choice.encode(request.method))
         backend = choice.backend._replace(via=f"Gateway/{key_of(found)}")
-        route, status = self._connect(_address(connection), backend, draw)
+        route, status = self._connect(self.proxy, partial(self.enter, _address(connection)), draw, backend)
         fallback = gateway.page(status).encode(request.method)
         return Forward(route, choice.request.encode(), fallback, *response_changes(choice.response_modifiers))
 
-    def _connect(self, source: str, backend: ingress.Backend, draw: random.Random) -> tuple[Route, int]:
+    def _connect(
+        self,
+        proxy: ingress.Proxy,
+        enter: Callable[[str, int, random.Random], Route],
+        draw: random.Random,
+        backend: ingress.Backend,
+        session: str = "",
+    ) -> tuple[Route, int]:
         """Return a proxy's route to an endpoint of a backend, and the status to respond with if it fails."""
-        endpoints = (self.late_proxy if source == CONTROLLER_ADDRESS else self.proxy).endpoints(backend)
+        endpoints = proxy.endpoints(backend)
         route, status, waited = Route(Errno.ECONNREFUSED), 503, 0
         for _ in range(min(len(endpoints), TRIES)):
-            address, port = endpoints.pop(draw.choice(range(len(endpoints))))
-            route = self.enter(source, address, port, draw)
+            bound = [each for each in endpoints if session_key(each[0]) == session] if session else ()
+            address, port = draw.choice(bound or endpoints)
+            endpoints.remove((address, port))
+            route = enter(address, port, draw)
             status = 504 if route.error == Errno.ETIMEDOUT else 502
             waited += CONNECT_TIMEOUT * (status == 504)
             if route.error is None and self.is_accepting(route):
@@ -217,6 +233,12 @@ def _certificate_in(secret: Obj | None, host: str) -> Certificate:
         return Certificate([""], is_self_signed=True)
     issuers = [from_bytes(base64.b64decode(data[key]))[:HEAD_MAX] for key in ("tls.crt", "ca.crt") if key in data]
     return Certificate(issuers, [host], is_self_signed="ca.crt" not in data)
+
+
+def _ingress_client(connection: Connection) -> Client:
+    direct = _port(connection) == HTTPS, connection.local.rpartition(":")[0]
+    expects_tls, address = connection.accepted_by[2:] if connection.accepted_by else direct
+    return Client(address, connection.tls is not None, expects_tls)
 
 
 def _address(connection: Connection) -> str:

@@ -92,9 +92,12 @@ def _route(kernel: KernelTables, origin: Pod, call: Call, protocol: str, draw: r
     outcome = outcome_of(route.error) if route.error is not None else ""
     if outcome == TIMED_OUT or route.handshake / SECOND > call.connect_timeout:
         return Destination(route, call.connect_timeout, TIMED_OUT)
+    connection = _connection(origin, call, protocol, route)
+    if not outcome and sockets.pass_to_builtin(kernel, connection, route):
+        route = route._replace(builtin=connection.builtin, is_proxy=True)
     if outcome or not (route.is_proxy and call.data):
         return Destination(route, seconds, outcome, data=call.data)
-    reply = kernel.network.respond(origin, _connection(origin, call, protocol, route), draw)
+    reply = kernel.network.respond(origin, connection, draw)
     if not isinstance(reply, Forward):
         return Destination(route, seconds, ANSWERED, status_of(reply.data) if reply else 0)
     seconds += (reply.route.delay + reply.route.handshake) / SECOND

@@ -25,6 +25,13 @@ def credentials_of(request: Request) -> tuple[str, str] | None:
 
 
 def is_password(system: System, password: str, stored: str) -> bool | None:
+    """Return `has_hash`, and count its work."""
+    if stored.startswith("$"):
+        system.work(60)
+    return has_hash(password, stored)
+
+
+def has_hash(password: str, stored: str) -> bool | None:
     """Return whether a password has the stored hash, or None if the simulator lacks its format."""
     if stored.startswith("{PLAIN}"):
         return stored == f"{{PLAIN}}{password}"
@@ -33,7 +40,6 @@ def is_password(system: System, password: str, stored: str) -> bool | None:
     if not stored.startswith(("$apr1$", "$1$")):
         return None
     _, scheme, salt, *rest = stored.split("$")
-    system.work(60)
     return rest == [_md5_crypt(to_bytes(password[:PASSWORD_MAX]), to_bytes(f"${scheme}$"), to_bytes(salt[:8]))]
 
 
