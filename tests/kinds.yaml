@@ -120,6 +120,11 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: {name: whole}
 spec: {policyName: whole, validationActions: [Deny]}
 ---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata: {name: v1.example.org}
+spec: {group: example.org, version: v1, groupPriorityMinimum: 1, versionPriority: 1, service: {namespace: default, name: whole}}
+---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: wholes.example.com}

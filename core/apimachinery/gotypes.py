@@ -21,7 +21,12 @@ from typing import NamedTuple
 
 import orjson
 
-PACKAGES = ("io.k8s.api.", "io.k8s.apimachinery.pkg.", "io.k8s.apiextensions-apiserver.pkg.apis.")
+PACKAGES = (
+    "io.k8s.api.",
+    "io.k8s.apimachinery.pkg.",
+    "io.k8s.apiextensions-apiserver.pkg.apis.",
+    "io.k8s.kube-aggregator.pkg.apis.",
+)
 ALWAYS, OMITTED, OMITTED_EMPTY, PRESENT, EMBEDDED = "=", "~", "-", ":", "<"
 ENTRY = re.compile(r"(\d+)([=~:<-])(.+)")
 

@@ -18,7 +18,7 @@ from core.cloud import is_installed
 from core.controllers import REGISTRY as CONTROLLERS
 from core.faults import ELECTING
 from core.kube.controlplane import DISABLED_LOOPS, node_of
-from core.kube.resources import CHATTER
+from core.kube.resources import API_SERVICES, CHATTER
 from core.kubelet import LOOPS as KUBELET
 from core.models import Component, ProxyMode, State, wire_of
 from core.proxy import LOOPS as PROXY
@@ -50,6 +50,7 @@ WAKES: dict[str, frozenset[str]] = {
             "persistentvolumeclaims",
             "configmaps",
             "secrets",
+            API_SERVICES,
             WEBHOOK_CALLS,
             AUDIT_EVENTS,
         }

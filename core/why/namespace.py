@@ -3,7 +3,9 @@
 from collections import Counter
 
 from core.controllers.cluster.namespace import EVENTS, PODS
+from core.kube.apiservices import stale_versions
 from core.kube.objects import finalizers_of, is_deleting, key_of
+from core.kube.resources import API_SERVICES
 from core.language import tr, trc, trn
 from core.why.answer import Answer, Next, answer, fails, waits
 from core.why.silence import silence_of
@@ -30,6 +32,12 @@ def why(view: View, namespace: Thing) -> Answer | None:
         for obj in view.objects.all(row.name, name)
     ]
     later = Next(tr("the namespace controller removes its finalizer once the namespace is empty"), None, CONTROLLER)
+    if not left and (stale := stale_versions(view.objects.all(API_SERVICES))):
+        text = tr(
+            "The APIService {name} is not available, so the namespace controller cannot tell that the namespace is empty",
+            name=f"{stale[0][1]}.{stale[0][0]}",
+        )
+        return answer(STILL_THERE, fails(text, namespace.address, "status.conditions"))
     if not left:
         return answer(
             STILL_THERE,

@@ -18,7 +18,7 @@ from tests.compare.differences import Difference, compare, topic_of
 from tests.compare.mutations import Mutation, Schemas
 from tests.compare.servers import Call, Server
 
-NEVER_STORED = ("CSINode", "IPAddress", "Namespace", "Node", "ServiceCIDR", "VolumeAttachment")
+NEVER_STORED = ("APIService", "CSINode", "IPAddress", "Namespace", "Node", "ServiceCIDR", "VolumeAttachment")
 """Kinds whose objects would affect the peer's other users. Admission kinds and CRDs are not stored either."""
 LAST = ("LimitRange", "ResourceQuota")  # the peer's admission plugins still see them just after their deletion
 WITH_PROTOCOL = ("Secret", "Role")  # options and media types are handled alike for all kinds

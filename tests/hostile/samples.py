@@ -1,7 +1,7 @@
 """One valid object of every kind that is stored, with as many of its parts as go together: what hostile tests start from."""
 
 from core.kube.objects import Obj
-from core.kube.resources import CRDS, REGISTRY, Resource
+from core.kube.resources import API_SERVICES, CRDS, REGISTRY, Resource
 from tests.customresources.widgets import WIDGETS, definition
 
 NAMESPACE = "hostile"
@@ -71,6 +71,7 @@ CONTENTS: dict[str, Obj] = {
     "validatingadmissionpolicybindings.admissionregistration.k8s.io": {
         "spec": {"policyName": "a", "validationActions": ["Deny"]}
     },
+    API_SERVICES: {"spec": {"group": "example.org", "version": "v1", "groupPriorityMinimum": 1, "versionPriority": 1}},
     CRDS: {"spec": definition()["spec"]},
     "controllerrevisions.apps": {"revision": 1, "data": {"a": 1}},
     "daemonsets.apps": {"spec": {"selector": SELECTOR, "template": TEMPLATE}},
@@ -122,7 +123,7 @@ CONTENTS: dict[str, Obj] = {
     },
     "volumeattributesclasses.storage.k8s.io": {"driverName": "d.example.org", "parameters": {"a": "b"}},
 }
-NAMES = {"ipaddresses.networking.k8s.io": "10.96.0.99", CRDS: WIDGETS}
+NAMES = {"ipaddresses.networking.k8s.io": "10.96.0.99", CRDS: WIDGETS, API_SERVICES: "v1.example.org"}
 """Where the name means something."""
 
 

@@ -13,7 +13,7 @@ from core.apimachinery import customresources
 from core.apimachinery.defaults import basics, definitions, groups, pods, workloads
 from core.kube.customresources import CustomResource
 from core.kube.objects import Obj
-from core.kube.resources import CRDS, Resource
+from core.kube.resources import API_SERVICES, CRDS, Resource
 
 Defaulter = Callable[[Obj], None]
 
@@ -40,6 +40,7 @@ DEFAULTERS: dict[str, Defaulter] = {
     "persistentvolumes": basics.persistentvolume,
     "limitranges": basics.limitrange,
     "resourcequotas": basics.resourcequota,
+    API_SERVICES: definitions.api_service,
     CRDS: definitions.definition,
     "deployments.apps": workloads.deployment,
     "replicasets.apps": workloads.replicaset,

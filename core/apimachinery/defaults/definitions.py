@@ -1,4 +1,4 @@
-"""Defaults of a CustomResourceDefinition. Reference: apiextensions-apiserver `pkg/apis/apiextensions/v1/defaults.go`."""
+"""Defaults of a CRD and an APIService. Reference: apiextensions-apiserver `pkg/apis/apiextensions/v1/defaults.go`."""
 
 from core.kube.objects import Obj
 
@@ -15,4 +15,10 @@ def definition(obj: Obj) -> None:
     conversion = spec.setdefault("conversion", {"strategy": "None"})
     service = conversion.get("webhook", {}).get("clientConfig", {}).get("service")
     if service is not None:
+        service.setdefault("port", WEBHOOK_PORT)
+
+
+def api_service(obj: Obj) -> None:
+    """Set the port of the Service."""
+    if (service := obj.setdefault("spec", {}).get("service")) is not None:
         service.setdefault("port", WEBHOOK_PORT)

@@ -20,6 +20,7 @@ from core.apimachinery.validation import (
     addresses,
     admission,
     admissionpolicies,
+    apiservices,
     autoscaling,
     certificates,
     claims,
@@ -48,7 +49,7 @@ from core.apimachinery.validation import (
 from core.apimachinery.validation.pods import changes
 from core.kube.customresources import CustomResource
 from core.kube.objects import Obj
-from core.kube.resources import ADMISSION, CRDS, Resource
+from core.kube.resources import ADMISSION, API_SERVICES, CRDS, Resource
 
 __all__ = ["Cause", "invalid", "validate_create", "validate_stored", "validate_update"]
 
@@ -62,6 +63,7 @@ def _none(obj: Obj) -> Iterator[Cause]:
 
 NAMES: dict[str, common.Check] = {
     "namespaces": formats.dns_label,
+    API_SERVICES: formats.path_segment,
     "events": formats.path_segment,
     "poddisruptionbudgets.policy": formats.path_segment,
     "services": formats.dns_label,
@@ -98,6 +100,7 @@ RULES: dict[str, Rules] = {
     "validatingadmissionpolicies.admissionregistration.k8s.io": admissionpolicies.validating,
     "validatingadmissionpolicybindings.admissionregistration.k8s.io": admissionpolicies.validating_binding,
     "validatingwebhookconfigurations.admissionregistration.k8s.io": admission.validating,
+    API_SERVICES: apiservices.api_service,
     CRDS: definitions.definition,
     "controllerrevisions.apps": workloads.revision,
     "daemonsets.apps": workloads.daemonset,

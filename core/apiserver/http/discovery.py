@@ -13,6 +13,7 @@ import orjson
 
 from core.apimachinery.conversion import stored_row
 from core.kube.addons import METRICS_SERVER
+from core.kube.apiservices import GroupVersion
 from core.kube.consumption import METRICS
 from core.kube.customresources import TERMINATING_VERBS, CustomResource, priority
 from core.kube.objects import Obj
@@ -68,12 +69,14 @@ def api_versions(address: str) -> Obj:
     }
 
 
-def group_list(without: Collection[str] = (), registry: Registry = BUILT_IN) -> Obj:
+def group_list(
+    without: Collection[str] = (), registry: Registry = BUILT_IN, stale: Collection[GroupVersion] = ()
+) -> Obj:
     """The answer to `/apis`."""
     return {
         "kind": "APIGroupList",
         "apiVersion": "v1",
-        "groups": [_group(group, registry) for group in groups(without, registry)],
+        "groups": [_group(*each) for each in _listed(without, registry, stale).items()],
     }
 
 
@@ -81,11 +84,19 @@ def group(name: str, registry: Registry = BUILT_IN) -> Obj | None:
     """The answer to `/apis/GROUP`; None for a group that nobody knows."""
     if name not in groups((), registry):
         return None
-    return {"kind": "APIGroup", "apiVersion": "v1", **_group(name, registry)}
+    return {"kind": "APIGroup", "apiVersion": "v1", **_group(name, versions(name, registry))}
 
 
-def _group(name: str, registry: Registry) -> Obj:
-    found = [{"groupVersion": f"{name}/{version}", "version": version} for version in versions(name, registry)]
+def _listed(without: Collection[str], registry: Registry, stale: Collection[GroupVersion]) -> dict[str, list[str]]:
+    """Return the versions of each named group. They include the `stale` ones, whose APIService is not available."""
+    found = {name: versions(name, registry) for name in groups(without, registry)}
+    for name, version in stale:
+        found[name] = sorted({*found.get(name, ()), version}, key=priority)
+    return found
+
+
+def _group(name: str, listed: Iterable[str]) -> Obj:
+    found = [{"groupVersion": f"{name}/{version}", "version": version} for version in listed]
     return {"name": name, "versions": found, "preferredVersion": found[0]}
 
 
@@ -158,18 +169,27 @@ def storage_version_hash(row: Resource) -> str:
     return base64.b64encode(digest[:8]).decode()
 
 
-def aggregated(core: bool, without: tuple[str, ...] = (), registry: Registry = BUILT_IN) -> tuple[bytes, str]:
+def aggregated(
+    core: bool, without: tuple[str, ...] = (), registry: Registry = BUILT_IN, stale: Collection[GroupVersion] = ()
+) -> tuple[bytes, str]:
     """The aggregated discovery document of `/api` or `/apis`, and its ETag."""
+    if stale and not core:
+        return _aggregated(core, without, registry, stale)
     documents = _documents.setdefault(registry, {})
     if (core, without) not in documents:
         documents[core, without] = _aggregated(core, without, registry)
     return documents[core, without]
 
 
-def _aggregated(core: bool, without: tuple[str, ...], registry: Registry) -> tuple[bytes, str]:
+def _aggregated(
+    core: bool, without: tuple[str, ...], registry: Registry, stale: Collection[GroupVersion] = ()
+) -> tuple[bytes, str]:
     items: list[Obj] = []
-    for name in [""] if core else groups(without, registry):
-        found = [_version(name, version, registry) for version in versions(name, registry)]
+    for name, listed in ({"": versions("")} if core else _listed(without, registry, stale)).items():
+        found = [
+            {"version": each, "freshness": "Stale"} if (name, each) in stale else _version(name, each, registry)
+            for each in listed
+        ]
         items.append({"metadata": {"name": name} if name else {}, "versions": found})
     document = {"kind": "APIGroupDiscoveryList", "apiVersion": "apidiscovery.k8s.io/v2", "metadata": {}, "items": items}
     body = orjson.dumps(document) + b"\n"

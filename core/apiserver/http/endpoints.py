@@ -16,6 +16,7 @@ from core.apiserver.http.directory import Entry
 from core.apiserver.http.incoming import Incoming
 from core.apiserver.http.negotiation import DISCOVERY_VIEW, JSON, Form, negotiate
 from core.apiserver.http.responses import TEXT, Answer, Header, Response, of_object, page_not_found
+from core.apiserver.store import aggregation
 from core.kube import definitions
 from core.kube.controlplane import APISERVER
 from core.kube.errors import MethodNotAllowed, NotAcceptable
@@ -94,10 +95,15 @@ def api(visit: Visit) -> Answer | None:
 
 def apis(visit: Visit) -> Answer | None:
     """The named groups."""
-    without = visit.entry.cluster.missing_addons
+    cache = visit.entry.server.cache
+    without = aggregation.missing_addons(visit.entry.cluster, cache)
+    if len(visit.rest) == 2:
+        aggregation.check_served(cache, *visit.rest)
     match visit.rest:
         case ():
-            return aggregated(visit, core=False) or visit.shown(discovery.group_list(without, visit.registry))
+            return aggregated(visit, core=False) or visit.shown(
+                discovery.group_list(without, visit.registry, aggregation.stale(cache))
+            )
         case (group, *_) if group not in discovery.groups(without, visit.registry):
             return None
         case (group,):
@@ -113,7 +119,9 @@ def aggregated(visit: Visit, *, core: bool) -> Answer | None:
     form = negotiate(visit.incoming.header(b"accept"))
     if form.view != DISCOVERY_VIEW:
         return None
-    body, etag = discovery.aggregated(core, visit.entry.cluster.missing_addons, visit.registry)
+    cache = visit.entry.server.cache
+    without = aggregation.missing_addons(visit.entry.cluster, cache)
+    body, etag = discovery.aggregated(core, without, visit.registry, aggregation.stale(cache))
     kind = f"{JSON};g=apidiscovery.k8s.io;v=v2;as={DISCOVERY_VIEW}"
     return cached(visit, body, etag, kind, [PUBLIC])
 

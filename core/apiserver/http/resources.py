@@ -21,6 +21,7 @@ from core.apiserver.http.watching import WatchStream, check_room
 from core.apiserver.section.batcher import Submission
 from core.apiserver.section.trace import Stage
 from core.apiserver.server import ApiServer
+from core.apiserver.store import aggregation
 from core.journal.actors import STUDENT, TEACHER
 from core.kube.consumption import KUBELET_PATHS
 from core.kube.customresources import CustomResource
@@ -141,6 +142,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         row = None
     if row is None:
         authorize(asked.entry.server.authorizer, user, attributes(verb, path))
+        aggregation.check_served(asked.entry.server.cache, path.group, path.version)
         if not is_known_version(path):
             return page_not_found()
         raise NotFound

@@ -18,7 +18,7 @@ from core.apiserver.section.batch import Batch
 from core.apiserver.section.deferred import Deferred
 from core.apiserver.section.trace import Stage
 from core.apiserver.store.listing import ReadSource
-from core.apiserver.verbs import computed, deleting, measuring, reading, repeated, writing
+from core.apiserver.verbs import apiservices, computed, deleting, measuring, reading, repeated, writing
 from core.apiserver.verbs.customresources import check_request
 from core.apiserver.verbs.reviews import REVIEWS
 from core.apiserver.verbs.subresources import SUBRESOURCES, create_binding
@@ -26,7 +26,7 @@ from core.kube.customresources import CustomResource
 from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotFound
 from core.kube.objects import Obj
 from core.kube.requests import ANONYMOUS, CREATED, OK, Credential, Request
-from core.kube.resources import MEASURED, REGISTRY, Resource
+from core.kube.resources import API_SERVICES, MEASURED, REGISTRY, Resource
 from core.language import noted
 
 logger = logging.getLogger(__name__)
@@ -94,6 +94,8 @@ def handler_of(row: Resource, request: Request) -> Handler:
         handler = SUBRESOURCES.get((request.subresource, request.verb))
     elif row.name in REVIEWS:
         handler = REVIEWS[row.name] if request.verb == "create" else None
+    elif row.name == API_SERVICES:
+        handler = apiservices.HANDLERS.get(request.verb)
     elif row.name == "bindings":
         handler = create_binding if request.verb == "create" else None
     else:

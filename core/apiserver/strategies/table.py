@@ -11,7 +11,7 @@ from core.apiserver.strategies.namespaces import NamespaceStrategy
 from core.apiserver.strategies.pods import PodStrategy
 from core.apiserver.strategies.services import ServiceStrategy
 from core.kube.objects import Obj
-from core.kube.resources import CRDS
+from core.kube.resources import API_SERVICES, CRDS
 
 
 class ReturnsDeleted(Strategy):
@@ -105,6 +105,7 @@ STRATEGIES: dict[str, Strategy] = {
     "persistentvolumes": BeginsPending(),
     "persistentvolumeclaims": BeginsPending(),
     "replicationcontrollers": ReplicationControllerStrategy(has_generation=True),
+    API_SERVICES: NeedsVersion(),
     CRDS: DefinitionStrategy(has_generation=True),
     "deployments.apps": KeepsLabels(has_generation=True),
     "replicasets.apps": Strategy(has_generation=True),

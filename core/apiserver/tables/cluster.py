@@ -19,7 +19,7 @@ from core.apiserver.tables.columns import (
 from core.apiserver.tables.durations import human, since
 from core.kube.events import about, first_seen, last_seen, times_seen
 from core.kube.nodes import status_of
-from core.kube.objects import Obj, labels_of
+from core.kube.objects import Obj, condition, labels_of
 
 ROLE_LABEL = "node-role.kubernetes.io/"
 OLD_ROLE_LABEL = "kubernetes.io/role"
@@ -199,6 +199,17 @@ def _health(obj: Obj, now: float) -> str:
     return "Healthy" if obj["conditions"][0]["status"] == "True" else "Unhealthy"
 
 
+def _backing_service(obj: Obj, now: float) -> str:
+    service = (obj.get("spec") or {}).get("service")
+    return f"{service['namespace']}/{service['name']}" if service else "Local"
+
+
+def _availability(obj: Obj, now: float) -> str:
+    found = condition(obj, "Available") or {}
+    status: str = found.get("status", "Unknown")
+    return f"{status} ({found['reason']})" if status != "True" and found.get("reason") else status
+
+
 COMPONENT_STATUSES = (
     NAME,
     Column("Status", _health, description="The result of the health check."),
@@ -207,9 +218,7 @@ COMPONENT_STATUSES = (
 )
 API_SERVICES = (
     NAME,
-    text("Service", "spec", "service", "name", default="Local", description="The Service that serves this API."),
-    Column(
-        "Available", lambda obj, now: obj["status"]["conditions"][0]["status"], description="Whether it is available."
-    ),
+    Column("Service", _backing_service, description="The Service that serves this API."),
+    Column("Available", _availability, description="Whether it is available."),
     AGE,
 )

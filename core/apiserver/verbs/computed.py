@@ -1,4 +1,4 @@
-"""get and list of ComponentStatuses and APIServices, which the API server computes for each request and never stores.
+"""get and list of ComponentStatuses and APIServices. The API server computes all but the APIServices that you create.
 
 Reference: `pkg/registry/core/componentstatus` and `pkg/controlplane/apiserver/aggregator.go` in Kubernetes.
 """
@@ -10,6 +10,7 @@ from core.apiserver.store import listing
 from core.apiserver.store.listing import ReadSource
 from core.etcd import group_status
 from core.kube.addons import METRICS_SERVER
+from core.kube.apiservices import LOCAL
 from core.kube.conditions import new_condition
 from core.kube.consumption import METRICS
 from core.kube.controlplane import APISERVER, CONTROLLER_MANAGER, SCHEDULER, node_of, target_on
@@ -28,7 +29,6 @@ PROBE_ERRORS: dict[str, str] = {
 NO_QUORUM = "error getting data from etcd: context deadline exceeded"
 
 AUTOMANAGED = "kube-aggregator.kubernetes.io/automanaged"
-LOCAL = ("Local", "Local APIServices are always available")
 GROUP_PRIORITIES = {
     "": 18000,
     "apps": 17800,
@@ -87,6 +87,12 @@ def component_statuses(row: Resource, view: ReadSource) -> Iterator[Obj]:
 
 
 def api_services(row: Resource, view: ReadSource) -> Iterator[Obj]:
+    """Yield the stored and the local APIServices by name. A stored one replaces a local one."""
+    found = {obj["metadata"]["name"]: obj for obj in (*_local_api_services(row, view), *view.all(row.name))}
+    return (found[name] for name in sorted(found))
+
+
+def _local_api_services(row: Resource, view: ReadSource) -> Iterator[Obj]:
     """Yield a local APIService for each served group version. It is as old as the cluster, or as its oldest definition."""
     has_metrics = METRICS_SERVER not in Cluster.read(view.cache.cluster_id).missing_addons
     served = {

@@ -8,11 +8,12 @@ Components are not told: only requests with a user agent come from somebody who 
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from core.kube.apiservices import METRICS_SERVICE, NOT_PROXIED
 from core.kube.ingress_annotations import invalid_names
 from core.kube.ingresses import ANNOTATION_PREFIX, ANNOTATIONS, INGRESS_CLASSES, INGRESSES
 from core.kube.objects import Obj, annotations_of
 from core.kube.pods import TEMPLATES
-from core.kube.resources import CRDS
+from core.kube.resources import API_SERVICES, CRDS
 from core.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.language import noted
 
@@ -102,6 +103,7 @@ STORAGE = (
 
 OTHERS = (
     Silent(CRDS, ("spec", "conversion", "webhook"), noted("a request that needs a conversion webhook is refused")),
+    Silent(API_SERVICES, ("spec", "caBundle"), noted("the certificate of an extension API server is not verified")),
     Silent(INGRESS_CLASSES, ("spec", "parameters"), noted("the simulated ingress controller has no parameters")),
     Silent(
         "services",
@@ -150,6 +152,8 @@ def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
             sentences.append(FIELD.format(path=shown(row.path), why=row.why))
     if resource in WEBHOOK_CONFIGURATIONS and _has_ca_bundle(new) and not _has_ca_bundle(old):
         sentences.append(SIMULATED_TLS)
+    if resource == API_SERVICES and new["metadata"].get("name") != METRICS_SERVICE and old is None:
+        sentences += [NOT_PROXIED for _ in _found(new, ("spec", "service"))]
     if resource == INGRESSES:
         sentences += [BAD_ANNOTATION.format(name=ANNOTATION_PREFIX + name) for name in invalid_names(new)]
     return sentences

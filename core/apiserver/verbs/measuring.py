@@ -9,15 +9,16 @@ Reference: metrics-server `pkg/api/pod.go`, `pkg/api/node.go`.
 from collections.abc import Iterable, Iterator
 from decimal import Decimal
 
-from core.apiserver.store import listing
+from core.apiserver.store import aggregation, listing
 from core.apiserver.store.listing import ReadSource
-from core.kube.consumption import WINDOW, Used
+from core.kube.apiservices import METRICS_SERVICE
+from core.kube.consumption import METRICS, WINDOW, Used
 from core.kube.errors import NotFound, not_found
 from core.kube.objects import Obj, labels_of
 from core.kube.pods import lasting_containers, node_of, phase_of, runtime_uid
 from core.kube.quantities import write, write_size
 from core.kube.requests import Request
-from core.kube.resources import REGISTRY, Resource
+from core.kube.resources import API_SERVICES, REGISTRY, Resource
 from core.kube.times import timestamp
 
 
@@ -45,7 +46,9 @@ def list_metrics(row: Resource, request: Request, view: ReadSource) -> Obj:
 
 
 def _check_served(view: ReadSource) -> None:
-    if view.kubelets is not None and not view.kubelets.has_metrics_server():
+    if view.find(API_SERVICES, "", METRICS_SERVICE) is not None:
+        aggregation.check_served(view.cache, METRICS, "v1beta1")
+    elif view.kubelets is not None and not view.kubelets.has_metrics_server():
         raise NotFound
 
 

@@ -131,13 +131,14 @@ def update(row: Resource, request: Request, batch: Batch) -> Obj:
     new = decoded(row, request, batch)
     is_new = is_unversioned(new) and "uid" not in new["metadata"]
     if is_new and row.name in CREATED_BY_UPDATE and batch.find(row.name, request.namespace, request.name) is None:
-        return _create_by_update(row, request, batch, new)
+        return create_by_update(row, request, batch, new)
     old = find(row, request, batch)
     check_preconditions(row, request, new, old)
     return replace(row, request, batch, old, new)
 
 
-def _create_by_update(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
+def create_by_update(row: Resource, request: Request, batch: Batch, obj: Obj) -> Obj:
+    """Create the object that an update names, if the user may also create it."""
     _check_name(request, obj)
     authorize(batch.authorizer, request.user, attributes_of(request)._replace(verb="create"))
     _warn(row, request, batch, obj, None)

@@ -15,11 +15,13 @@ from core.client import Informer, Reconciler, Result, again
 from core.client.discovery import discover
 from core.client.reconciler import by_namespace
 from core.client.transport import WatchEvent
+from core.kube.apiservices import discovery_error, stale_versions
 from core.kube.conditions import new_condition, with_condition
 from core.kube.errors import ApiError, NotFound
 from core.kube.objects import Obj, is_deleting
 from core.kube.pods import is_finished
 from core.kube.requests import Request, service_account
+from core.kube.resources import API_SERVICES
 from core.kube.times import parse_timestamp, timestamp
 from core.kube.wellknown import KUBERNETES
 from core.language import noted, noted_n
@@ -54,6 +56,7 @@ CONDITIONS: dict[str, tuple[str, str, str]] = {
 }
 REMAINING = "Some resources are remaining: {what}"
 FINALIZERS = "Some content in the namespace has finalizers remaining: {what}"
+UNDISCOVERED = "Discovery failed for some groups, {count} failing: {why}"
 FAILED = "Failed to delete all resource types, {count} remaining: {why}"
 
 
@@ -67,6 +70,7 @@ class NamespaceController(Reconciler):
         """Watch every kind that a namespace can hold."""
         self.namespaces = self.watch("namespaces", self.on_namespace)
         self.watched: dict[str, Informer] = {}
+        self.api_services = self.informers(API_SERVICES)
         self._contents()
 
     def _contents(self) -> dict[str, Informer]:
@@ -111,7 +115,8 @@ class NamespaceController(Reconciler):
         self.compare(key, (noted("remaining objects"), sum(map(len, left.values())), 0))
         errors = await self._delete_contents(key, left)
         conditions = self._conditions(namespace, left, errors)
-        if left and conditions != (namespace.get("status") or {}).get("conditions"):
+        undiscovered = self._discovery_failure()
+        if (left or undiscovered) and conditions != (namespace.get("status") or {}).get("conditions"):
             status = namespace["status"] | {"conditions": conditions}
             await self.client.update_status("namespaces", {**namespace, "status": status})
         if errors:
@@ -119,12 +124,19 @@ class NamespaceController(Reconciler):
         if left:
             wait = self._estimate(namespace, left) / 2 + 1
             return again(wait, noted_n("one object remains", "{count} objects remain", sum(map(len, left.values()))))
+        if undiscovered:
+            return again(FINALIZER_ESTIMATE, noted("an APIService is not available"))
         finalizers = [entry for entry in namespace["spec"]["finalizers"] if entry != KUBERNETES]
         try:
             await self.client.update("namespaces", {**namespace, "spec": {"finalizers": finalizers}}, "finalize")
         except NotFound:
             return None
         return Result(note=noted("finalized the empty namespace"))
+
+    def _discovery_failure(self) -> str:
+        """An unavailable APIService could still have objects in the namespace."""
+        stale = stale_versions(self.api_services)
+        return UNDISCOVERED.format(count=len(stale), why=discovery_error(stale)) if stale else ""
 
     async def _sweep_events(self, namespace: str) -> list[Obj]:
         """Delete the Events of a namespace; answers those that stay, which somebody's finalizers hold."""
@@ -163,6 +175,7 @@ class NamespaceController(Reconciler):
             name for objects in left.values() for obj in objects for name in obj["metadata"].get("finalizers") or ()
         )
         messages = {
+            "NamespaceDeletionDiscoveryFailure": self._discovery_failure(),
             "NamespaceContentRemaining": REMAINING.format(
                 what=", ".join(
                     f"{_dotted(name)} has {len(found)} resource instances" for name, found in sorted(left.items())

@@ -40,6 +40,7 @@ from core.engine.loop.slow_writes import SlowWrites
 from core.engine.loop.transport import InProcess
 from core.engine.loop.units import Units
 from core.engine.nodes.account_files import AccountFiles
+from core.engine.nodes.api_services import ApiServiceChecks
 from core.engine.nodes.audit_log import AuditLog
 from core.engine.nodes.control_plane import ControlPlane
 from core.engine.nodes.deleted_volumes import delete_files
@@ -128,6 +129,7 @@ class Host:
         self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
         self.network.servers.tasks = self.tasks.kernel.tasks
         self.traffic = Traffic(cluster_id, self.informers, self.tasks.kernel, self.agenda, self.now)
+        self.api_services = ApiServiceChecks(self.network, self.tasks.kernel, self.agenda, self.now, self.outbox.send)
         self.authority = ClusterAuthority(settings.DATA_DIR, cluster_id, clock.wall)
         self.lapses = DroppedEvents(cluster_id, self.informers, self.notes)
         self.failures = Failures(cluster_id, roles)
@@ -324,6 +326,7 @@ class Host:
         if NODES in self.roles:
             self._deliver()
             self.traffic.follow()
+            self.api_services.follow()
             running = {node: disk for node, disk in self.disks.items() if _is_up(components.get(f"node/{node}"))}
             node_pressure.carry_out(
                 self.cluster_id,

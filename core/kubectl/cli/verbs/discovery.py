@@ -5,7 +5,9 @@ from collections.abc import Callable
 from core.apimachinery.templates.govalues import go_json
 from core.apiserver.http import discovery
 from core.apiserver.http.endpoints import VERSION, version_of
+from core.apiserver.store import aggregation
 from core.engine.lifecycle.addresses import api_url
+from core.kube.apiservices import discovery_error
 from core.kube.resources import Resource, resource
 from core.kube.wellknown import DISPLAY_NAME
 from core.kubeadm.versions import NOTICE
@@ -35,7 +37,7 @@ def api_resources(call: Invocation) -> Output:
         raise Failed(BAD_OUTPUT.format(output=output))
     if order not in ORDERS:
         raise Failed(BAD_ORDER)
-    served = [row for pair in _group_versions(call) for row in discovery.rows_of(*pair, call.client.registry)]
+    served = [row for pair in group_versions(call) for row in discovery.rows_of(*pair, call.client.registry)]
     rows = [
         row
         for row in sorted({row.title: row for row in reversed(served)}.values(), key=ORDERS[order])
@@ -46,13 +48,19 @@ def api_resources(call: Invocation) -> Output:
     ]
     if output == "name":
         yield "".join(f"{row.title}\n" for row in rows)
-        return
-    lines = [HEADER] * (not command.has("no-headers")) + [cells_of(row) for row in rows]
-    yield Printer().lines(line if output == "wide" else line[:5] for line in lines)
+    else:
+        lines = [HEADER] * (not command.has("no-headers")) + [cells_of(row) for row in rows]
+        yield Printer().lines(line if output == "wide" else line[:5] for line in lines)
+    if stale := aggregation.stale(call.client.entry.server.cache):
+        raise Failed(f"error: {discovery_error(stale)}")
 
 
-def _group_versions(call: Invocation) -> list[tuple[str, str]]:
-    return discovery.group_versions(call.client.entry.cluster.missing_addons, call.client.registry)
+def group_versions(call: Invocation) -> list[tuple[str, str]]:
+    """Return the group versions that discovery finds."""
+    entry = call.client.entry
+    without = aggregation.missing_addons(entry.cluster, entry.server.cache)
+    stale = aggregation.stale(entry.server.cache)
+    return [each for each in discovery.group_versions(without, call.client.registry) if each not in stale]
 
 
 def cells_of(row: Resource) -> list[str]:
@@ -63,7 +71,7 @@ def cells_of(row: Resource) -> list[str]:
 
 def api_versions(call: Invocation) -> Output:
     """List the served versions as `group/version`."""
-    yield "".join(sorted(f"{group}/{version}\n".removeprefix("/") for group, version in _group_versions(call)))
+    yield "".join(sorted(f"{group}/{version}\n".removeprefix("/") for group, version in group_versions(call)))
 
 
 def version(call: Invocation) -> Output:

@@ -2,13 +2,13 @@
 
 from typing import NamedTuple
 
-from core.kube.addons import METRICS_SERVER
 from core.kube.consumption import METRICS
 from core.kube.objects import Obj, key_of
 from core.kube.quantities import milli, whole
 from core.kube.resources import resource
 from core.kubectl.cli.invocation import Failed, Invocation, Output
 from core.kubectl.cli.tables import Printer
+from core.kubectl.cli.verbs.discovery import group_versions
 from core.kubectl.target import Target
 
 NOT_YET = "error: metrics not available yet"
@@ -71,7 +71,7 @@ def measure(call: Invocation, kind: str) -> list[tuple[Obj, Usage]]:
     row, order = resource(f"{kind}.{METRICS}"), call.command.value("sort-by")
     if order not in ("", *Usage._fields):
         raise Failed(BAD_ORDER)
-    if METRICS_SERVER in call.client.entry.cluster.missing_addons:
+    if (row.group, row.version) not in group_versions(call):
         raise Failed(NO_API)
     for name in call.command.names:
         call.get(Target(resource(kind), call.namespace_of(row), name))
