@@ -5,13 +5,16 @@ authorization decisions and the number of its answers. `execute` decides request
 lock; `read` answers gets and lists without it. What a single request goes through is in `pipeline`.
 """
 
+import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext
+from functools import partial
 from typing import Any
 
 from django.db import connection
 from django.db.models import Q, QuerySet
 
+from core.apimachinery.customversions import NeedsWebhook, converting, uses_webhook
 from core.apiserver.access.authentication import authenticate, by_certificate
 from core.apiserver.access.authorization import Authorizer
 from core.apiserver.audit.queue import AuditQueue
@@ -22,12 +25,13 @@ from core.apiserver.section import pipeline
 from core.apiserver.section.admitted import AdmissionCache
 from core.apiserver.section.asides import Asides
 from core.apiserver.section.batch import Batch
+from core.apiserver.section.conversion_webhooks import convert_with
 from core.apiserver.section.decisions import Decision, decide_all, settle, want_newest, withdraw_reads
 from core.apiserver.section.deferred import BATCH_STEPS
 from core.apiserver.section.in_flight import Awaited, InFlight, WebhookWait, track
 from core.apiserver.section.trace import Stage, Stopwatch, Trace, standing
 from core.apiserver.section.waits import Waits, conclude
-from core.apiserver.section.webhook_calls import Dispatcher, StoredDispatcher
+from core.apiserver.section.webhook_calls import Dispatcher, PendingCall, StoredDispatcher
 from core.apiserver.store.kubelets import Kubelets
 from core.apiserver.store.watch import Watch
 from core.apiserver.store.watchcache import WINDOW, WINDOW_BYTES, WatchCache
@@ -37,10 +41,12 @@ from core.etcd.group import unwatched
 from core.impairments import ETCD
 from core.journal import announce
 from core.journal.tail import Tail
+from core.kube.customresources import has_conversion_webhook
 from core.kube.errors import ApiError, StoreTimeout
 from core.kube.objects import Obj
 from core.kube.requests import Request, User
-from core.kube.webhooks import WEBHOOK_CONFIGURATIONS
+from core.kube.resources import CRDS
+from core.kube.webhooks import WEBHOOK_CONFIGURATIONS, Outcome, Post
 from core.models import NO_PREVOTE, PARTITION, Cluster, Component, State
 from core.models.prepared import prepared
 
@@ -100,6 +106,7 @@ class ApiServer:
         self.waits = Waits()
         self.asides = Asides()
         self.watches: set[Watch] = set()
+        self.converting_watch = asyncio.Lock()  # so that a hanging conversion webhook blocks only one thread
         self.authorizer = Authorizer(self.cache)
         self.configuration = ConfigurationCache(cluster_id)
         self.audit = AuditQueue(self.group, self.authorizer, self.configuration)
@@ -116,8 +123,17 @@ class ApiServer:
 
     @property
     def has_webhooks(self) -> bool:
-        """Whether the watch cache holds a webhook configuration."""
-        return any(map(self.cache.count, WEBHOOK_CONFIGURATIONS)) or bool(self.configuration.last.image_policy)
+        """Whether the watch cache holds an admission or conversion webhook."""
+        return (
+            any(map(self.cache.count, WEBHOOK_CONFIGURATIONS))
+            or self.has_conversion_webhooks
+            or bool(self.configuration.last.image_policy)
+        )
+
+    @property
+    def has_conversion_webhooks(self) -> bool:
+        """Whether even a read can wait for a webhook."""
+        return any(has_conversion_webhook(each.object) for each in list(self.cache.objects.get(CRDS, {}).values()))
 
     @property
     def revision(self) -> int:
@@ -219,6 +235,8 @@ class ApiServer:
             )
             try:
                 answer = pipeline.decide(request, glance)
+            except NeedsWebhook as error:
+                return error
             except ApiError as error:
                 answer = error
         self._answered_aside(trace, answer)
@@ -271,11 +289,19 @@ class ApiServer:
         return opened
 
     def poll(self, watch: Watch, room: int) -> list[dict[str, Any]]:
-        """As `Watch.poll`; whoever looks at the cluster is told who heard of it."""
-        before, found = watch.woken, watch.poll(room)
+        """As `Watch.poll`; whoever looks at the cluster is told who heard of it. It blocks while a webhook converts."""
+        with converting(partial(convert_with, self._call_now)) if uses_webhook(watch.row) else nullcontext():
+            before, found = watch.woken, watch.poll(room)
         if watch.woken is not None and watch.woken is not before:
             self.asides.hear(watch.request.user.name, watch.woken)
         return found
+
+    def _call_now(self, posts: Sequence[Post]) -> list[Outcome]:
+        calls = [PendingCall(post) for post in posts]
+        self.webhooks.send(calls)
+        self.webhooks.finish(calls)
+        self.webhooks.cancel(calls)
+        return [call.outcome for call in calls if call.outcome is not None]
 
     def authenticate(self, headers: Mapping[str, str], wall: float, certificate: str = "") -> User:
         """Who sends these headers, or shows this client certificate (PEM, approved of by TLS); `wall` is the wall clock's

@@ -129,3 +129,8 @@ def priority(version: str) -> tuple[int, int, int, str]:
     if found is None:
         return len(STABILITY), 0, 0, version
     return STABILITY[found[2]], -int(found[1]), -int(found[3] or 0), ""
+
+
+def has_conversion_webhook(definition: Obj) -> bool:
+    """Return whether a webhook converts between the versions of a definition."""
+    return bool(definition["spec"].get("conversion", {}).get("strategy") == "Webhook")

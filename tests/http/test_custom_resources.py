@@ -69,16 +69,6 @@ def test_every_version_serves_the_same_objects(api: Client) -> None:
     assert api.get(f"{V1}/b").json["apiVersion"] == "example.com/v1"
 
 
-def test_a_conversion_that_needs_a_webhook_is_refused(api: Client) -> None:
-    webhook = {"conversionReviewVersions": ["v1"], "clientConfig": {"service": {"namespace": "default", "name": "x"}}}
-    patch = {"spec": {"conversion": {"strategy": "Webhook", "webhook": webhook}}}
-    headers = {"content-type": "application/merge-patch+json", "user-agent": "kubectl"}
-    reply = api.request("PATCH", f"{DEFINITIONS}/{WIDGETS}", patch, headers)
-    assert "spec.conversion.webhook" in reply.header("warning")
-    assert api.get(V1).code == 200
-    assert api.get(BETA).json["message"].endswith("failed: cluster-viz does not call conversion webhooks")
-
-
 def test_only_what_is_outside_the_status_subresource_is_a_new_generation(api: Client) -> None:
     assert "status" not in api.get(f"{V1}/a").json
     patch = {"metadata": {"labels": {"a": "b"}}, "spec": {"color": "blue"}, "status": {"replicas": 2}}

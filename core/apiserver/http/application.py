@@ -204,7 +204,7 @@ class KubernetesApplication:
             return too_many_requests()
         threads = self.readers if incoming.method in READING else self.writers
         directory = self.door.directory
-        if not directory.is_prompt(name) or (incoming.method not in READING and directory.has_webhooks(name)):
+        if not directory.is_prompt(name) or directory.has_webhooks(name, for_read=incoming.method in READING):
             threads = self.patient
         if len(incoming.body) > BULKY:
             threads = self.bulky

@@ -70,10 +70,10 @@ class Directory:
         entry = self._entries.get(name)
         return entry is not None and entry.is_whole and not entry.server.has_deferred
 
-    def has_webhooks(self, name: str) -> bool:
-        """Whether its writes may have to wait for admission webhooks."""
+    def has_webhooks(self, name: str, *, for_read: bool = False) -> bool:
+        """Whether its writes, or its reads, may have to wait for a webhook."""
         entry = self._entries.get(name)
-        return entry is not None and entry.server.has_webhooks
+        return entry is not None and (entry.server.has_conversion_webhooks if for_read else entry.server.has_webhooks)
 
     def forget(self, name: str) -> None:
         """Look the cluster up anew at the next request."""

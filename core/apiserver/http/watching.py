@@ -12,6 +12,7 @@ from concurrent.futures import Executor
 from typing import Any
 
 from core.apimachinery import gojson
+from core.apimachinery.customversions import uses_webhook
 from core.apiserver.clientclock import ClockReading
 from core.apiserver.http.negotiation import Form
 from core.apiserver.http.responses import Stream
@@ -76,7 +77,7 @@ class WatchStream:
         self.server.watches.add(self.watch)
         try:
             while True:
-                for chunk in self.chunks(self.server.poll(self.watch, ROOM)):
+                for chunk in self.chunks(await self._poll()):
                     yield chunk
                     await asyncio.sleep(0)
                 now = loop.time()
@@ -93,6 +94,12 @@ class WatchStream:
         finally:
             self.server.watches.discard(self.watch)
             tail.leave(follower)
+
+    async def _poll(self) -> list[dict[str, Any]]:
+        if not uses_webhook(self.watch.row):
+            return self.server.poll(self.watch, ROOM)
+        async with self.server.converting_watch:
+            return await asyncio.get_running_loop().run_in_executor(self.readers, self.server.poll, self.watch, ROOM)
 
     def _next_bookmark(self, now: float, last_call: float) -> float:
         if not self.watch.bookmarks or now >= last_call:

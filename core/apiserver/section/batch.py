@@ -164,7 +164,11 @@ class Batch:
         if request.is_dry_run:
             return obj
         if isinstance(row, CustomResource):
-            return convert(row, self._put(row, convert(row.storage_version, obj), old, request))
+            stored = convert(row.storage_version, obj)
+            served = convert(row, stored)  # before it has its revision, so that each attempt makes the same call
+            self._put(row, stored, old, request)
+            served["metadata"]["resourceVersion"] = stored["metadata"]["resourceVersion"]
+            return served
         return self._put(row, obj, old, request)
 
     def _put(self, row: Resource, obj: Obj, old: Obj | None, request: Request) -> Obj:

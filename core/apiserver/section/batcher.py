@@ -10,6 +10,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from core.apimachinery.customversions import NeedsWebhook
 from core.apiserver.section.host_delay import BUSY_WAIT, SERVER_BUSY, HostDelay, blame_server
 from core.apiserver.section.in_flight import REQUEST_TIMEOUT, Awaited, WebhookWait
 from core.apiserver.section.trace import Stage
@@ -113,6 +114,8 @@ class Batcher:
     def read(self, request: Request) -> Obj | ApiError:
         """Answer a get or list, with the same patience."""
         answer = self._patiently(self.wall(), self.server.read(request), lambda: self.server.read(request))
+        if isinstance(answer, NeedsWebhook):
+            return self.submit(request)
         if isinstance(answer, StoreTimeout):
             self.server.tell(request, answer, Stage.ETCD)
         return answer

@@ -7,14 +7,17 @@ line in the request's trace.
 
 import logging
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from core.apimachinery.conversion import answered, stored_row
+from core.apimachinery.customversions import converting, uses_webhook
 from core.apiserver.access.attributes import attributes_of
 from core.apiserver.access.authorization import authorize
 from core.apiserver.admission.connections import admit_connection
 from core.apiserver.section import options
 from core.apiserver.section.batch import Batch
+from core.apiserver.section.conversion_webhooks import convert_with
 from core.apiserver.section.deferred import Deferred
 from core.apiserver.section.trace import Stage
 from core.apiserver.store.listing import ReadSource
@@ -57,6 +60,9 @@ def decide(request: Request, view: Batch | ReadSource) -> Obj:
     options.check(request)
     request.code, request.warnings = CREATED if request.verb == "create" else OK, []
     try:
+        if uses_webhook(row) and isinstance(view, Batch):
+            with converting(partial(convert_with, view.call_webhooks)):
+                return handler(row, request, view)
         return answered(row, handler(stored_row(row), request, view))
     except (ApiError, Deferred):
         raise

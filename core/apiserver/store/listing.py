@@ -15,7 +15,7 @@ from typing import Any, Protocol
 import orjson
 
 from core.apimachinery.conversion import spoken_row
-from core.apimachinery.customversions import from_storage
+from core.apimachinery.customversions import all_from_storage
 from core.apimachinery.fieldselectors import custom_field_selector, field_selector
 from core.apimachinery.labelselectors import label_selector
 from core.apiserver.access.authorization import Authorizer
@@ -110,7 +110,7 @@ def answer(row: Resource, request: Request, view: ReadSource) -> Obj:
         check_revision(options.get("resourceVersion"), view.revision)
         objects = view.all(row.name, request.namespace)
     if isinstance(row, CustomResource):
-        objects = [from_storage(row, obj) for obj in objects]
+        objects = all_from_storage(row, objects)
     return _page(row, request, objects, revision, start, limit, matches)
 
 

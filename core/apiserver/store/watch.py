@@ -9,7 +9,7 @@ to poll. Reference: apiserver `pkg/storage/cacher`, KEP-3157 for `sendInitialEve
 from typing import Any, Literal
 
 from core.apimachinery.conversion import from_stored, stored_row
-from core.apimachinery.customversions import from_storage
+from core.apimachinery.customversions import all_from_storage, from_storage
 from core.apiserver.store import listoptions
 from core.apiserver.store.listing import Predicate, order, parse_revision, predicate
 from core.apiserver.store.watchcache import Event, WatchCache
@@ -112,7 +112,9 @@ class Watch:
             objects = self.cache.all(self.stored.name, self.namespace)
             self.revision = max(self.cache.revision, self.revision)
         self._synthetic = False
-        objects = sorted(map(self._read, objects), key=lambda obj: order(self.row, obj))
+        if isinstance(self.row, CustomResource):
+            objects = all_from_storage(self.row, objects)
+        objects = sorted(objects, key=lambda obj: order(self.row, obj))
         found = [self._event("ADDED", obj) for obj in objects if self.matches is None or self.matches(obj)]
         if self._ends_initial:
             found.append(self._bookmark({"annotations": {INITIAL_EVENTS_END: "true"}}))

@@ -13,7 +13,7 @@ from core.kube.ingress_annotations import invalid_names
 from core.kube.ingresses import ANNOTATION_PREFIX, ANNOTATIONS, INGRESS_CLASSES, INGRESSES
 from core.kube.objects import Obj, annotations_of
 from core.kube.pods import TEMPLATES
-from core.kube.resources import API_SERVICES, CRDS
+from core.kube.resources import API_SERVICES
 from core.kube.webhooks import WEBHOOK_CONFIGURATIONS
 from core.language import noted
 
@@ -102,7 +102,6 @@ STORAGE = (
 )
 
 OTHERS = (
-    Silent(CRDS, ("spec", "conversion", "webhook"), noted("a request that needs a conversion webhook is refused")),
     Silent(API_SERVICES, ("spec", "caBundle"), noted("the certificate of an extension API server is not verified")),
     Silent(INGRESS_CLASSES, ("spec", "parameters"), noted("the simulated ingress controller has no parameters")),
     Silent(

@@ -9,6 +9,7 @@ from concurrent.futures import Executor
 from functools import partial
 from typing import cast
 
+from core.apimachinery.customversions import NeedsWebhook
 from core.apiserver.http.directory import Entry
 from core.apiserver.http.door import Door
 from core.apiserver.http.identity import Identities
@@ -116,7 +117,12 @@ class Unbatched:
     """Stands for the `Batcher`, without waiting for a leader of etcd."""
 
     def __init__(self, server: ApiServer, write: Callable[[Request], Obj | ApiError]) -> None:
-        self.read, self.submit = server.read, write
+        self.server, self.submit = server, write
+
+    def read(self, request: Request) -> Obj | ApiError:
+        """Serve a get or list."""
+        result = self.server.read(request)
+        return self.submit(request) if isinstance(result, NeedsWebhook) else result
 
 
 class TokenIdentities(Identities):

@@ -111,8 +111,8 @@ def _version(webhook: Obj) -> str:
     return f"{GROUP}/{next(known, VERSIONS[0])}"
 
 
-def _decode(outcome: Outcome) -> Obj:
-    """Return the AdmissionReview of an HTTP response. Raises ValueError."""
+def check_status(outcome: Outcome) -> None:
+    """Raise ValueError unless a webhook's response is a success with a body."""
     status, text = outcome.status, outcome.body.strip()
     if text.startswith("cluster-viz: "):  # a stand-in says that the real webhook server is not simulated
         raise ValueError(text[:TEXT_MAX].partition("\n")[0])
@@ -125,8 +125,13 @@ def _decode(outcome: Outcome) -> Obj:
         )
     if not text:
         raise ValueError(f"0-length response with status code: {status} and content type: {outcome.content_type}")
+
+
+def _decode(outcome: Outcome) -> Obj:
+    """Return the AdmissionReview of an HTTP response. Raises ValueError."""
+    check_status(outcome)
     try:
-        review = orjson.loads(text)
+        review = orjson.loads(outcome.body.strip())
     except orjson.JSONDecodeError:
         raise ValueError(NOT_JSON) from None
     if not isinstance(review, dict):

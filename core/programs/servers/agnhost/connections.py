@@ -9,7 +9,7 @@ from core.kernel.interfaces import UDP
 from core.kernel.sockets import CONNECTION_FD
 from core.programs.http import Request, Response
 from core.programs.servers import golang, static, web
-from core.programs.servers.agnhost import webhook
+from core.programs.servers.agnhost import conversion, webhook
 from core.programs.servers.lifecycle import format_time, number_of, port_of, publish, published
 
 TRIES_MAX, STORE_MAX, REPLICAS_MAX = 100, 64 << 10, 16
@@ -168,6 +168,7 @@ HANDLERS: dict[str, web.Handler] = {
     "liveness": _liveness,
     "porter": _porter,
     "nettest": _nettest,
+    "crd-conversion-webhook": conversion.serve,
     "webhook": webhook.serve,
     "guestbook": _guestbook,
     "grpc-health-checking": _grpc,

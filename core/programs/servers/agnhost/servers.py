@@ -24,6 +24,7 @@ FLAGS: dict[str, golang.Flags] = {
     "webhook": {"port": 443, "tls-cert-file": "", "tls-private-key-file": "", "sidecar-image": ""}
     | {"v/v": 0, "alsologtostderr": False, "logtostderr": True},
 }
+FLAGS["crd-conversion-webhook"] = {name: each for name, each in FLAGS["webhook"].items() if name != "sidecar-image"}
 HTTP, RAW = "agnhost/http", "agnhost/raw"
 SERVED_PORT = re.compile(r"SERVE_(|TCP_|UDP_|TLS_)PORT_([0-9]{1,5})")
 HEALTHY_SECONDS, REGISTER_ATTEMPTS = 10, 15
@@ -60,7 +61,9 @@ def liveness(system: System) -> int:
 
 
 def conversion_webhook(system: System) -> int:
-    """Nothing calls a conversion webhook in the simulator, so a stand-in keeps its Pod ready."""
+    """A process that an earlier release started as a stand-in stays one."""
+    if not is_running(system) or "flags" in system.state:
+        return main(system)
     return standin.serve(system, [port_of(standin.option(system.argv, "--port")) or 443])
 
 
@@ -75,7 +78,7 @@ def _start(system: System, name: str, flags: golang.Flags) -> None:
     elif name == "porter":
         for kind, port in (found.groups() for found in map(SERVED_PORT.fullmatch, system.env) if found):
             golang.listen(system, port, *((RAW, UDP) if kind == "UDP_" else (HTTP, TCP)), tls=kind == "TLS_")
-    elif name == "webhook":
+    elif name.endswith("webhook"):
         _listen_with_tls(system, flags)
     else:
         for port in [flags[each] for each in ("port", "http-port") if each in flags] or [8080]:
