@@ -107,6 +107,20 @@ spec:
                   items:
                     type: object
                     properties: {type: {type: string, default: IPAddress}, value: {type: string, maxLength: 253}}
+                    oneOf:
+                      - properties: {type: {enum: [IPAddress]}, value: {anyOf: [{format: ipv4}, {format: ipv6}]}}
+                      - properties: {type: {not: {enum: [IPAddress]}}}
+                    x-kubernetes-validations:
+                      - message: an address of the type Hostname must be a DNS name
+                        rule: "self.type != 'Hostname' || !has(self.value) || self.value.matches('^([*][.])?[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                allowedListeners:
+                  description: The ListenerSets that may attach. The simulated controller does not read this field.
+                  type: object
+                  properties: {namespaces: &unread {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                tls:
+                  description: Client certificates, from clients and for backends. The simulated controller does not read this field.
+                  type: object
+                  properties: {backend: *unread, frontend: *unread}
                 infrastructure:
                   description: Settings for the objects that a controller creates for the Gateway.
                   type: object
@@ -305,6 +319,12 @@ spec:
                                   rule: >-
                                     self.type == 'RegularExpression' ||
                                     !(self.value.contains('//') || self.value.contains('/./') || self.value.contains('/../') || self.value.contains('#'))
+                                - message: the path can contain only the characters of a URL, and no encoded slash
+                                  rule: >-
+                                    self.type == 'RegularExpression' || self.value.matches("^([!$&-;=@-Z_a-z~]|%[[:xdigit:]]{2})+$") &&
+                                    !self.value.contains('%2f') && !self.value.contains('%2F')
+                                - message: the path cannot end with '/.' or '/..'
+                                  rule: "self.type == 'RegularExpression' || !(self.value.endsWith('/.') || self.value.endsWith('/..'))"
                               properties:
                                 type: {type: string, enum: [Exact, PathPrefix, RegularExpression], default: PathPrefix}
                                 value: {type: string, maxLength: 1024, default: /}
@@ -332,8 +352,8 @@ spec:
                           x-kubernetes-validations:
                             - {rule: "has(self.port) || self.group != '' || self.kind != 'Service'", message: a reference to a Service must have a port}
                           properties:
-                            group: &group {type: string, maxLength: 253, default: ""}
-                            kind: &kind {type: string, maxLength: 63, default: Service}
+                            group: &group {type: string, maxLength: 253, default: "", pattern: '^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$'}
+                            kind: &kind {type: string, maxLength: 63, default: Service, pattern: '^[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?$'}
                             name: *name
                             namespace: *name
                             port: *port
@@ -345,6 +365,10 @@ spec:
                               x-kubernetes-validations:
                                 - message: you can use only one RequestRedirect or URLRewrite filter
                                   rule: size(self.filter(f, has(f.requestRedirect) || has(f.urlRewrite))) <= 1
+                                - message: you can use each header modifier and the CORS filter only once
+                                  rule: >-
+                                    size(self.filter(f, has(f.requestHeaderModifier))) <= 1 &&
+                                    size(self.filter(f, has(f.responseHeaderModifier))) <= 1 && size(self.filter(f, has(f.cors))) <= 1
                               items:
                                 type: object
                                 required: [type]
@@ -354,11 +378,21 @@ spec:
                                       has(self.requestHeaderModifier) == (self.type == 'RequestHeaderModifier') &&
                                       has(self.responseHeaderModifier) == (self.type == 'ResponseHeaderModifier') &&
                                       has(self.requestRedirect) == (self.type == 'RequestRedirect') && has(self.urlRewrite) == (self.type == 'URLRewrite') &&
-                                      has(self.requestMirror) == (self.type == 'RequestMirror') && has(self.extensionRef) == (self.type == 'ExtensionRef')
+                                      has(self.requestMirror) == (self.type == 'RequestMirror') && has(self.extensionRef) == (self.type == 'ExtensionRef') &&
+                                      has(self.cors) == (self.type == 'CORS')
                                 properties:
                                   type:
                                     type: string
-                                    enum: [RequestHeaderModifier, ResponseHeaderModifier, RequestMirror, RequestRedirect, URLRewrite, ExtensionRef]
+                                    enum: [RequestHeaderModifier, ResponseHeaderModifier, RequestMirror, RequestRedirect, URLRewrite, ExtensionRef, CORS]
+                                  cors:
+                                    type: object
+                                    properties:
+                                      allowOrigins: &words {type: array, maxItems: 64, x-kubernetes-list-type: set, items: {type: string, maxLength: 256}}
+                                      allowMethods: *words
+                                      allowHeaders: *words
+                                      exposeHeaders: *words
+                                      allowCredentials: {type: boolean}
+                                      maxAge: {type: integer, format: int32, minimum: 1, default: 5}
                                   requestHeaderModifier: &modifier
                                     type: object
                                     properties:
@@ -400,6 +434,10 @@ spec:
                                     required: [backendRef]
                                     properties:
                                       percent: {type: integer, format: int32, minimum: 0, maximum: 100}
+                                      fraction:
+                                        type: object
+                                        required: [numerator]
+                                        properties: {numerator: {type: integer, minimum: 0}, denominator: {type: integer, minimum: 1, default: 100}}
                                       backendRef:
                                         type: object
                                         required: [name]

@@ -4,6 +4,7 @@ from contextlib import closing
 
 import pytest
 
+from core.kube.errors import Invalid
 from core.kube.gateways import GATEWAY_CLASSES, GATEWAY_NAME, GATEWAYS, HTTP_ROUTES
 from core.kube.resources import CRDS
 from core.workstation.virtual_shell import VirtualShell
@@ -101,3 +102,30 @@ def test_the_status_follows_the_objects_and_the_add_on_can_be_removed(world, run
     assert world.all(CRDS) == []
     run(INSTALL)
     assert world.get(GATEWAY_CLASSES, "", "simulated")["status"]["conditions"][0]["status"] == "True"
+
+
+REMOVAL = {"type": "RequestHeaderModifier", "requestHeaderModifier": {"remove": ["a"]}}
+
+
+def gateway_with(**fields):
+    made = gateway(listener())
+    return made | {"spec": made["spec"] | fields}
+
+
+def test_malformed_values_are_rejected(world, run):
+    for resource, obj, message in (
+        (GATEWAYS, gateway_with(addresses=[{"value": "1.2.3"}]), r"addresses\[0\].value in body must be of type ipv4"),
+        (HTTP_ROUTES, route({"matches": [{"path": {"value": "/a[0]"}}]}), "only the characters of a URL"),
+        (HTTP_ROUTES, route(rule("web", filters=[REMOVAL] * 2)), "only once"),
+        (HTTP_ROUTES, route({"backendRefs": [{"name": "web", "group": "*"}]}), "group in body should match"),
+    ):
+        with pytest.raises(Invalid, match=message):
+            world.create(resource, obj)
+
+
+def test_standard_fields_without_effect_are_named_in_the_status(world, run):
+    world.create(GATEWAYS, gateway_with(tls={"backend": {"clientCertificateRef": {"name": "a"}}}))
+    world.create(HTTP_ROUTES, route(rule("web", filters=[{"type": "CORS", "cors": {"allowOrigins": ["*"]}}])))
+    world.run(2)
+    assert "spec.tls" in str(world.all(GATEWAYS)[0]["status"])
+    assert "the CORS filter" in str(world.all(HTTP_ROUTES)[0]["status"])

@@ -6,7 +6,7 @@ Reference: kube-openapi `pkg/validation/validate`, apiextensions-apiserver `pkg/
 """
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 import orjson
@@ -63,16 +63,27 @@ def _junctors(value: Any, node: Node, path: str) -> Iterator[Cause]:
         valid = sum(not causes for causes in results)
         if junctor == "anyOf" and not valid:
             yield of_schema(f"{name} must validate at least one schema (anyOf)")
-            yield from min(results, key=len)
+            yield from _closest(value, node.junctors[junctor], results, path)
         elif junctor == "oneOf" and valid != 1:
             found = f"{valid} valid alternatives" if valid else "none valid"
             yield of_schema(f"{name} must validate one and only one schema (oneOf). Found {found}")
-            yield from min(results, key=len)
+            yield from _closest(value, node.junctors[junctor], results, path)
         elif junctor == "allOf" and valid < len(results):
             yield from (cause for causes in results for cause in causes)
             yield of_schema(f"{name} must validate all the schemas (allOf){'' if valid else '. None validated'}")
         elif junctor == "not" and valid:
             yield of_schema(f"{name} must not validate the schema (not)")
+
+
+def _closest(value: Any, options: Iterable[Node], results: list[list[Cause]], path: str) -> list[Cause]:
+    """Return the errors of the alternative that accepts the most fields of `value`, and then has the fewest errors."""
+
+    def distance(option: Node, causes: list[Cause]) -> tuple[bool, int, int]:
+        fields = (name for name in option.properties if causes and isinstance(value, dict) and name in value)
+        accepted = sum(next(validate(value[name], option.properties[name], path), None) is None for name in fields)
+        return bool(causes), -accepted, len(causes)
+
+    return min(zip(options, results, strict=True), key=lambda pair: distance(*pair))[1]
 
 
 def _object(obj: Obj, node: Node, path: str, old: Obj) -> Iterator[Cause]:
