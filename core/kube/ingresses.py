@@ -30,3 +30,16 @@ def is_served(ingress: Obj, find_class: Callable[[str], Obj | None]) -> bool:
         controller = (found.get("spec") or {}).get("controller")
         return controller == CONTROLLER or (controller == NGINX_CONTROLLER and INSTALLED not in annotations_of(found))
     return name in ("", NGINX_CLASS)
+
+
+def controller_warnings(ingress: Obj, find_class: Callable[[str], Obj | None]) -> list[str]:
+    """Return a warning if an Ingress's class belongs to a controller that the simulator lacks, such as Traefik.
+
+    A controller of example.com exists on no real cluster either.
+    """
+    controller = ((find_class(class_of(ingress)) or {}).get("spec") or {}).get("controller", CONTROLLER)
+    if controller == CONTROLLER or PROXY_NAME in controller or controller.startswith("example.com/"):
+        return []
+    return [
+        f"cluster-viz: only ingress-nginx is simulated, and the class of this Ingress has the controller {controller}"
+    ]

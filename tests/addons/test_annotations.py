@@ -4,7 +4,7 @@ import pytest
 
 from core.apiserver.verbs.effectless import said
 from core.kernel.load.branches import branches
-from core.kube.ingresses import ANNOTATION_PREFIX, CONTROLLER_ADDRESS, INGRESSES
+from core.kube.ingresses import ANNOTATION_PREFIX, CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES
 from core.programs.http import Request
 from tests.addons.cluster import kubectl, with_backends
 from tests.network.test_connections import sh
@@ -148,3 +148,11 @@ def test_a_canary_gets_its_weight_and_a_session_stays_on_its_side(world):
 def test_an_invalid_value_draws_a_warning():
     warnings = said(INGRESSES, annotated("canary=true canary-weight=30%"), None)
     assert warnings == [f"annotation {ANNOTATION_PREFIX}canary-weight contains invalid value"]
+
+
+def test_the_class_of_another_controller_draws_a_warning(world):
+    world.create(
+        INGRESS_CLASSES, {"metadata": {"name": "other"}, "spec": {"controller": "traefik.io/ingress-controller"}}
+    )
+    assert "only ingress-nginx is simulated" in kubectl(world, "create ingress a --class=other --rule=a/=main:80")
+    assert "Warning" not in kubectl(world, "create ingress b --class=nginx --rule=a/=main:80")

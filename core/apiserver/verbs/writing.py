@@ -31,6 +31,7 @@ from core.apiserver.verbs.reading import find
 from core.apiserver.verbs.timerecords import update_record
 from core.kube.customresources import CustomResource
 from core.kube.errors import BadRequest, UnsupportedMediaType, already_exists, conflict
+from core.kube.ingresses import INGRESS_CLASSES, INGRESSES, controller_warnings
 from core.kube.names import generated
 from core.kube.objects import Obj, clone, take_over
 from core.kube.requests import CREATED, PatchType, Request
@@ -304,6 +305,8 @@ def _warn_as_kubernetes(row: Resource, request: Request, new: Obj, old: Obj | No
 def _warn_about_images(row: Resource, request: Request, batch: Batch, new: Obj, old: Obj | None) -> None:
     """Warn an external client of unknown images and invalid image descriptions in a valid object."""
     if request.user_agent and batch.kubelets is not None:
+        if row.name == INGRESSES:
+            request.warnings += controller_warnings(new, lambda name: batch.find(INGRESS_CLASSES, "", name))
         request.warnings += users_warnings(row.name, new)
         request.warnings += batch.kubelets.image_warnings(row.name, new, old, batch.find)
 
