@@ -41,7 +41,7 @@ def test_metrics_discovery_and_namespace_deletion_depend_on_the_pod(without):
     assert "False (MissingEndpoints)" in kubectl(world, "get apiservices")
     assert "Metrics API not available" in kubectl(world, "top nodes")
     assert "ServiceUnavailable" in kubectl(world, "get nodes.metrics.k8s.io")
-    assert "stale GroupVersion discovery: metrics.k8s.io/v1beta1" in kubectl(world, "api-resources")
+    assert "metrics.k8s.io" not in kubectl(world, "api-resources")
     assert "reason: DiscoveryFailed" in kubectl(world, "get namespace old -o yaml")
     assert f"The APIService {NAME} is not available" in str(asked(moment_of(world), "object/namespaces/old"))
 
@@ -79,4 +79,4 @@ def test_another_group_names_the_simulator_and_blocks_nothing():
     world = World(members=1, workers=1)
     assert "Warning: cluster-viz: " in run(world, "apply", MANIFEST.replace(b"metrics.k8s.io", b"example.com"))
     assert "message: 'cluster-viz: " in kubectl(world, "get apiservice v1beta1.example.com -o yaml")
-    assert "stale" not in kubectl(world, "api-resources")
+    assert "default/metrics   True" in kubectl(world, "get apiservice v1beta1.example.com")
