@@ -11,6 +11,8 @@
 - 'Something fills the disk of a node: its kubelet deletes images, then evicts pods, until there is room again.'
 - The controller manager 2 {did}
 - The scheduler 2 {did}
+- a request that needs a conversion webhook is refused
+- the simulated ingress controller reads only rewrite-target, use-regex and ssl-redirect
 - The wire between a node and the API server is cut again and again. Short cuts nobody notices; a long one makes the node NotReady.
 - - created {count} pod
   - created {count} pods

@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from core.engine.loop.host import RELIST_EVERY
 from core.dashboard.outlook import outlook_fields
 from core.engine.creation import demo
+from core.engine.loop.host import RELIST_EVERY
 from core.faults import act
 from core.kube.wellknown import ZONE
 from tests.dashboard.demo import moment_of
