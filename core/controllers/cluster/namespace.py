@@ -27,6 +27,7 @@ from core.kube.wellknown import KUBERNETES
 from core.language import noted, noted_n
 
 COALESCE = 0.5  # seconds; removals within it are looked at together
+GRACE_SECONDS = 5.0  # before a deletion starts, except in the profile `instant`
 FINALIZER_ESTIMATE = 15.0  # seconds that what has finalizers is thought to stay
 PODS, EVENTS = "pods", "events"
 
@@ -104,6 +105,10 @@ class NamespaceController(Reconciler):
         if namespace is None or not is_deleting(namespace):
             return None
         if KUBERNETES not in (namespace["spec"].get("finalizers") or ()):
+            return None
+        grace = parse_timestamp(namespace["metadata"]["deletionTimestamp"]) + GRACE_SECONDS - self.now
+        if 0 < grace <= GRACE_SECONDS and self.context.profile != "instant":
+            self.queue.add_after(key, grace, 0)
             return None
         left = {
             name: found for name, informer in self._contents().items() if (found := informer.indexed("namespace", key))

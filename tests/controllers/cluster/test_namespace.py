@@ -123,3 +123,14 @@ def test_other_namespaces_are_left_alone(stage):
     stage.api("delete", "namespaces", name="room")
     stage.run(60)
     assert stage.get("pods", "default", "lone")
+
+
+def test_a_client_has_time_to_delete_the_objects_that_follow_a_namespace_in_its_manifest():
+    world = World(members=1, workers=0, profile="classroom")
+    make_namespace(world)
+    world.create("services", within(service()))
+    world.api("delete", "namespaces", name="room")
+    world.run(3)
+    assert len(world.all("services", "room")) == 1
+    world.run(5)
+    assert world.all("services", "room") == []
