@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from core.engine.history.clusterfile.tasks import is_valid_task
 from core.kube.errors import ApiError
 from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
 from core.kube.users import USERS
@@ -109,3 +110,12 @@ def test_a_controller_without_permissions_exits():
     kubectl(world, "delete pod -l app=edge")
     world.run(5)
     assert 'cannot get resource "services"' in kubectl(world, "logs deploy/edge")
+
+
+def test_an_imported_controller_needs_its_flags():
+    world = installed()
+    world.run()
+    (task,) = (each for each in world.host.tasks.kernel.tasks.values() if each.pod.name.startswith("default/edge"))
+    assert is_valid_task(task.state)
+    task.processes[task.state.init].state["flags"] = {"configmap": 1}
+    assert not is_valid_task(task.state)

@@ -12,6 +12,7 @@ from core.kernel.clock import SECOND
 from core.kernel.encoding import from_bytes
 from core.kernel.errors import Errno
 from core.kernel.interfaces import Certificate, Forward, Reply, Route
+from core.kernel.sockets import BUILTIN_HANDLER
 from core.kernel.state import Connection
 from core.kernel.tables import KernelTables
 from core.kernel.task import Task
@@ -177,7 +178,8 @@ class BuiltinServers:
         """Return the ingress controller of a connection, and its container if it runs in one."""
         task_id, pid, *_ = connection.accepted_by or ("", 0)
         task = self.tasks.get(task_id)
-        if task is None or pid not in task.processes:
+        listeners = task.state.listeners if task is not None else ()
+        if task is None or not any(each.pid == pid and each.handler.startswith(BUILTIN_HANDLER) for each in listeners):
             return self.proxy, None
         return self.proxy.with_flags(task.processes[pid].state["flags"]), task
 

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from core.engine.history.clusterfile.load import is_valid_load
+from core.engine.history.clusterfile.proxies import is_valid_proxy
 from core.engine.history.clusterfile.type_checks import fits
 from core.kernel import inodes
 from core.kernel.inodes import Inode
@@ -40,6 +41,7 @@ def is_valid_task(state: TaskState) -> bool:
         and (not processes or not state.stdin or state.stdin.isdecimal())
         and all(listener.pid in processes for listener in state.listeners)
         and is_valid_load(state)
+        and is_valid_proxy(state)
         and is_valid_tree(state.files)
         and are_log_lines(state.log.lines)
         and all(len(chunk) == 3 and min(chunk) >= 0 for chunk in state.log.chunks)
