@@ -64,6 +64,10 @@ def test_each_obstacle_has_its_reason():
     with pytest.raises(NotFound):
         world.api("get", API_SERVICES, name=NAME, user_agent="Helm/3.19.0")
     run(world, "create")
+    world.patch(API_SERVICES, "", NAME, {"spec": {"insecureSkipTLSVerify": False}})
+    world.run(1)
+    assert "unknown authority" in str(world.get(API_SERVICES, "", NAME)["status"])
+    world.patch(API_SERVICES, "", NAME, {"spec": {"insecureSkipTLSVerify": True}})
     world.create(POLICIES, {"metadata": {"namespace": "default", "name": "closed"}, "spec": {"podSelector": {}}})
     for service, reason in (
         ({}, "FailedDiscoveryCheck"),

@@ -102,7 +102,6 @@ STORAGE = (
 )
 
 OTHERS = (
-    Silent(API_SERVICES, ("spec", "caBundle"), noted("the certificate of an extension API server is not verified")),
     Silent(INGRESS_CLASSES, ("spec", "parameters"), noted("the simulated ingress controller has no parameters")),
     Silent(
         "services",

@@ -10,6 +10,7 @@ from math import inf
 from core.client import Agenda, Reconciler
 from core.client.transport import WatchEvent
 from core.engine.nodes.network import ClusterNetwork
+from core.engine.nodes.webhook_connection import trust_error
 from core.engine.nodes.webhook_routes import Unresolved, find_route
 from core.kernel import sockets
 from core.kernel.errors import Errno
@@ -90,15 +91,16 @@ class ApiServiceChecks:
         return PASSED, "all checks passed" if key_of(obj).name == METRICS_SERVICE else NOT_PROXIED
 
     def _connection_error(self, spec: Obj) -> str:
+        post = post_to(spec, RETRY_SECONDS, "")
         try:
-            address, route = find_route(self._network, post_to(spec, RETRY_SECONDS, ""), random.Random(0))
+            address, route = find_route(self._network, post, random.Random(0))
         except Unresolved as error:
             return str(error)
         pod = self._kernel.pods.get(route.pod) if route.error is None else None
         found = sockets.find_listener(self._kernel, pod, TCP, route.address, route.port) if pod else None
         if found is not None and found[1].tls:
-            return ""
-        if found is not None:
+            why = "" if spec.get("insecureSkipTLSVerify") else trust_error(post, *found, self._now())
+        elif found is not None:
             why = "http: server gave HTTP response to HTTPS client"
         else:
             why = (
@@ -107,4 +109,4 @@ class ApiServiceChecks:
                 else f"dial tcp {address}: connect: connection refused"
             )
         url = f"https://{address}/apis/{spec.get('group', '')}/{spec['version']}"
-        return f'failing or missing response from {url}: Get "{url}": {why}'
+        return why and f'failing or missing response from {url}: Get "{url}": {why}'

@@ -95,7 +95,7 @@ class WebhookConnection:
             found = sockets.find_listener(kernel, pod, TCP, route.address, route.port)
             tls = tls if found is not None and found[1].tls else None
             if found is not None and route.error is None:
-                self._error = _trust_error(self._post, *found, now)
+                self._error = trust_error(self._post, *found, now)
         elif route.error is None and self._post.ca_bundle is not None:  # a built-in server
             self._error = ca_bundle.trust_error(self._post.ca_bundle, "", url.hostname or "", now)
         if self._error:
@@ -106,7 +106,7 @@ class WebhookConnection:
         self._stream.write(request.encode())
 
 
-def _trust_error(post: Post, task: Task, listener: Listener, now: float) -> str:
+def trust_error(post: Post, task: Task, listener: Listener, now: float) -> str:
     """A stand-in fails the call in any case, and its response names the simulator as the reason."""
     if post.ca_bundle is None or listener.handler == STAND_IN:
         return ""

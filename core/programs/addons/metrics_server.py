@@ -5,11 +5,18 @@ from core.kernel.errors import HostCallError
 from core.programs.addons import startup
 from core.programs.control_plane.formats import ERROR
 from core.programs.http import Request, Response
-from core.programs.servers import golang, web
+from core.programs.servers import certificates, golang, web
 from core.programs.servers.lifecycle import is_running, log, next_signal, publish, published, start_running
 
 RESOLUTION_MIN = 10  # seconds
-ACTING: golang.Flags = {"secure-port": 443, "kubelet-insecure-tls": False, "metric-resolution": 60.0, "version": False}
+ACTING: golang.Flags = {
+    "secure-port": 443,
+    "kubelet-insecure-tls": False,
+    "metric-resolution": 60.0,
+    "tls-cert-file": "",
+    "tls-private-key-file": "",
+    "version": False,
+}
 WITHOUT_EFFECT = """
     advertise-address=S audit-log-batch-buffer-size=INT audit-log-batch-max-size=INT audit-log-batch-max-wait=DURATION
     audit-log-batch-throttle-burst=INT audit-log-batch-throttle-enable audit-log-batch-throttle-qps=S audit-log-compress
@@ -36,8 +43,8 @@ WITHOUT_EFFECT = """
     requestheader-group-headers=S requestheader-uid-headers=S requestheader-username-headers=S
     runtime-config-emulation-forward-compatible shutdown-delay-duration=DURATION shutdown-send-retry-after
     shutdown-watch-termination-grace-period=DURATION storage-initialization-timeout=DURATION
-    strict-transport-security-directives=S tls-cert-file=S tls-cipher-suites=S tls-curve-preferences=S tls-min-version=S
-    tls-private-key-file=S tls-sni-cert-key=S
+    strict-transport-security-directives=S tls-cipher-suites=S tls-curve-preferences=S tls-min-version=S
+    tls-sni-cert-key=S
 """
 
 
@@ -64,6 +71,9 @@ def _start(system: System) -> None:
     if flags["metric-resolution"] < RESOLUTION_MIN:
         startup.fatal(system, f"metric-resolution should be a time duration at least {RESOLUTION_MIN}s")
     startup.require_token(system)
+    paths = flags["tls-cert-file"], flags["tls-private-key-file"]
+    if any(paths) and (problem := certificates.load_key_pair(system, *paths)):
+        startup.fatal(system, problem)
     publish(system, flags=flags, ready=False)
     golang.listen(system, flags["secure-port"], "metrics-server/connection", tls=True)
     startup.say(system, f"Serving securely on [::]:{flags['secure-port']}")
