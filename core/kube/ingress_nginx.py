@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from core.kube.ingress_annotations import FALSE, PREFIX, TRUE, given, invalid_names, is_canary
-from core.kube.ingresses import CLASS_NAME
+from core.kube.ingresses import CLASS_NAME, controller_name
 from core.kube.objects import Obj, annotations_of, key_of
 from core.kube.wellknown import INGRESS_CLASS
 
@@ -16,7 +16,7 @@ PLAIN_PATH = re.compile(r"/[\w./-]*", re.ASCII)
 def owns_class(flags: Flags, ingress_class: Obj) -> bool:
     """Return whether an IngressClass belongs to the controller with these flags."""
     is_named = flags["ingress-class-by-name"] and key_of(ingress_class).name == flags["ingress-class"]
-    return bool(is_named or (ingress_class.get("spec") or {}).get("controller") == flags["controller-class"])
+    return bool(is_named or controller_name(ingress_class) == flags["controller-class"])
 
 
 def why_ignored(flags: Flags, ingress: Obj, find_class: Callable[[str], Obj | None]) -> str:

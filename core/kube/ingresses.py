@@ -15,7 +15,7 @@ INSTALLED = "cluster-viz.dev/installed-controller"  # on an IngressClass that a 
 PROXY_NAME = "ingress-nginx"
 ANNOTATION_PREFIX = PREFIX
 ANNOTATIONS = tuple(PREFIX + name for name in CHECKS)
-REWRITE_TARGET, USE_REGEX, SSL_REDIRECT = (PREFIX + name for name in ("rewrite-target", "use-regex", "ssl-redirect"))
+REWRITE_TARGET, USE_REGEX = (PREFIX + name for name in ("rewrite-target", "use-regex"))
 
 
 def class_of(ingress: Obj) -> str:
@@ -23,11 +23,16 @@ def class_of(ingress: Obj) -> str:
     return (ingress.get("spec") or {}).get("ingressClassName") or annotations_of(ingress).get(INGRESS_CLASS, "")
 
 
+def controller_name(ingress_class: Obj) -> str:
+    """Return the controller that an IngressClass names."""
+    return str((ingress_class.get("spec") or {}).get("controller", ""))
+
+
 def is_served(ingress: Obj, find_class: Callable[[str], Obj | None]) -> bool:
     """Return whether the simulated controller serves an Ingress. It stands in for ingress-nginx until you install that."""
     name = class_of(ingress)
     if name and (found := find_class(name)) is not None:
-        controller = (found.get("spec") or {}).get("controller")
+        controller = controller_name(found)
         return controller == CONTROLLER or (controller == NGINX_CONTROLLER and INSTALLED not in annotations_of(found))
     return name in ("", NGINX_CLASS)
 
@@ -37,7 +42,7 @@ def controller_warnings(ingress: Obj, find_class: Callable[[str], Obj | None]) -
 
     A controller of example.com exists on no real cluster either.
     """
-    controller = ((find_class(class_of(ingress)) or {}).get("spec") or {}).get("controller", CONTROLLER)
+    controller = controller_name(find_class(class_of(ingress)) or {}) or CONTROLLER
     if controller == CONTROLLER or PROXY_NAME in controller or controller.startswith("example.com/"):
         return []
     return [

@@ -1,7 +1,7 @@
 import pytest
 
 from core.apiserver.verbs.effectless import said
-from core.kube.ingresses import ANNOTATION_PREFIX, INGRESS_CLASSES, INGRESSES, REWRITE_TARGET, SSL_REDIRECT
+from core.kube.ingresses import ANNOTATION_PREFIX, INGRESS_CLASSES, INGRESSES, REWRITE_TARGET
 from core.network.ingress import Backend, Proxy
 from core.network.objects import ListedObjects
 from core.programs.http import Request
@@ -86,7 +86,9 @@ def test_rewrite_target(path, rewrite, target, expected):
 def test_a_tls_host_redirects_plain_requests_unless_that_is_turned_off():
     rule, tls = ("h", "/", "Prefix", "web"), [{"hosts": ["h"], "secretName": "s"}]
     assert [choose([ingress(rule, tls=tls)], "h", "/", is_tls=each) for each in (False, True)] == [308, "web /"]
-    assert choose([ingress(rule, tls=tls, annotations={SSL_REDIRECT: "false"})], "h", "/") == "web /"
+    assert (
+        choose([ingress(rule, tls=tls, annotations={f"{ANNOTATION_PREFIX}ssl-redirect": "false"})], "h", "/") == "web /"
+    )
 
 
 @pytest.mark.parametrize(

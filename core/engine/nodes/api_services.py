@@ -18,6 +18,7 @@ from core.kernel.interfaces import TCP
 from core.kernel.tables import KernelTables
 from core.kube.apiservices import AVAILABLE, LOCAL, METRICS_SERVICE, NOT_PROXIED
 from core.kube.conditions import new_condition, with_condition
+from core.kube.errors import NOT_TLS
 from core.kube.objects import Obj, clone, key_of
 from core.kube.requests import APISERVER, Request
 from core.kube.resources import API_SERVICES
@@ -101,7 +102,7 @@ class ApiServiceChecks:
         if found is not None and found[1].tls:
             why = "" if spec.get("insecureSkipTLSVerify") else trust_error(post, *found, self._now())
         elif found is not None:
-            why = "http: server gave HTTP response to HTTPS client"
+            why = NOT_TLS
         else:
             why = (
                 DEADLINE_EXCEEDED

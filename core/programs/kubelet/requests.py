@@ -12,12 +12,11 @@ from core.kernel.errors import Errno, SystemCallError
 from core.kernel.interfaces import TCP
 from core.kernel.task import ANY_ADDRESS, LOOPBACK
 from core.kube.definitions import RELEASE
-from core.kube.errors import CLIENT_TIMEOUT, MALFORMED_RESPONSE
+from core.kube.errors import CLIENT_TIMEOUT, MALFORMED_RESPONSE, NOT_TLS
 from core.programs.http import HttpError, Request, Response, find_header, read_response
 
 ADDRESS = re.compile(r"\d{1,3}(\.\d{1,3}){3}", re.ASCII)
 REDIRECTS, REDIRECTS_MAX = (301, 302, 303, 307, 308), 10
-NOT_TLS = "http: server gave HTTP response to HTTPS client"
 
 
 class RequestError(Exception):

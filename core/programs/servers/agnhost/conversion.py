@@ -7,6 +7,7 @@ from core.kernel.encoding import from_bytes, to_bytes
 from core.kube.objects import Obj
 from core.programs.http import Request, Response
 from core.programs.servers import golang, web
+from core.programs.servers.agnhost.webhook import UNDECODABLE
 
 V1, V2 = "stable.example.com/v1", "stable.example.com/v2"
 
@@ -20,7 +21,7 @@ def serve(system: System, request: Request) -> Response:
         response = {"uid": review["request"]["uid"], **_respond(review["request"])}
         body = orjson.dumps({"kind": "ConversionReview", "apiVersion": review["apiVersion"], "response": response})
     except (ValueError, LookupError, TypeError, AttributeError):
-        return web.text("Request could not be decoded\n", 400)
+        return web.text(UNDECODABLE, 400)
     golang.say(system, f"{request.path}: {response['result']['status']}")
     return web.text(from_bytes(body), kind="application/json")
 

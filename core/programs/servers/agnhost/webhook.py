@@ -15,6 +15,7 @@ from core.programs.servers.lifecycle import published
 Json = dict[str, Any]
 MARKER, DISALLOW, NONDELETABLE = "webhook-e2e-test", "webhook-disallow", "webhook-nondeletable"
 ALLOWED: Json = {"allowed": True}
+UNDECODABLE = "Request could not be decoded\n"
 FOREVER = 60  # seconds; longer than any webhook's timeout
 
 
@@ -31,7 +32,7 @@ def serve(system: System, request: Request) -> Response:
         body = orjson.dumps({"kind": "AdmissionReview", "apiVersion": review["apiVersion"], "response": response})
         subject = f"{asked['operation']} {asked['resource']['resource']} {asked.get('name', '')}"
     except (ValueError, LookupError, TypeError, AttributeError):
-        return web.text("Request could not be decoded\n", 400)
+        return web.text(UNDECODABLE, 400)
     golang.say(system, from_text(f"{request.path}: {subject}: allowed={str(response['allowed']).lower()}"))
     return web.text(from_bytes(body), kind="application/json")
 
