@@ -87,3 +87,10 @@ def number_option(system: System, options: Options, name: str, default: float) -
     if (value := number(options.get(name))) is None:
         fail(system, f"invalid number '{options.get(name)}'")
     return value
+
+
+def is_own_source(system: System, source: str) -> bool:
+    """Return whether a client can bind to an address or an interface. Connections always leave through eth0."""
+    if source in ("lo", "localhost") or source.startswith("127."):
+        system.not_simulated("binding a client to the loopback interface")
+    return source in ("eth0", "0.0.0.0", system.address, system.spec.hostname)

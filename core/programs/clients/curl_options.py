@@ -8,7 +8,7 @@ from urllib.parse import quote_plus
 
 from core.kernel.calls import System
 from core.kernel.limits import STRING_MAX
-from core.programs.clients.connecting import number
+from core.programs.clients.connecting import is_own_source, number
 from core.programs.clients.urls import FORM, Url, basic_authorization, merge_headers, read_input
 from core.programs.dns_messages import is_address
 from core.programs.http import Request
@@ -48,6 +48,7 @@ LONG = {
     "referer": "e:",
     "cookie": "b:",
     "dump-header": "D:",
+    "interface": "interface:",
     "upload-file": "T:",
     **{name: name for name in ("fail-with-body", "retry-connrefused", "retry-all-errors", "no-progress-meter")},
     **{name: name for name in ("http1.1", "compressed")},
@@ -119,6 +120,8 @@ def read_settings(system: System) -> Settings:
             _refuse(system, f"option {written}: expected a proper numerical parameter")
     if "=" not in options.get("b", "=") or options.get("w").startswith("@"):
         system.not_simulated("reading cookies or a format from a file with curl")
+    if "interface" in options and not is_own_source(system, options.get("interface").rpartition("!")[2]):
+        fail(system, "(45) Failed binding local connection end", 45)
     for entry in options.all("resolve"):
         if entry.count(":") != 2 or not is_address(entry.rpartition(":")[2]):
             fail(system, f"(49) Could not parse CURLOPT_RESOLVE entry '{entry}'", 49)

@@ -15,6 +15,7 @@ from core.programs.clients.connecting import (
     connect_any,
     has_network_tools,
     is_busybox,
+    is_own_source,
     look_up,
     number_option,
     port_number,
@@ -43,6 +44,17 @@ class Command(NamedTuple):
     def keeps_listening(self) -> bool:
         """Whether it accepts more than one connection."""
         return "k" in self.options or len(self.options.all("l")) > 1
+
+
+class Input(NamedTuple):
+    """How standard input is sent: whether at all, with which line ending, and after how many seconds."""
+
+    is_read: bool = True
+    newline: str = "\n"
+    interval: float = 0
+
+
+PLAIN_INPUT = Input()
 
 
 def main(system: System) -> int:
@@ -106,17 +118,21 @@ def telnet(system: System) -> int:
     return 1
 
 
-def relay(system: System, fd: int, *, shuts_down: bool, idle: float | None, linger: float | None) -> None:
+def relay(
+    system: System, fd: int, *, shuts_down: bool, idle: float | None, linger: float | None, sent: Input = PLAIN_INPUT
+) -> None:
     """Copy in both directions until the peer closes or is silent for `idle` seconds, or `linger` after the input ends."""
-    has_input = system.describe(0) is not None
+    has_input = system.describe(0) is not None and sent.is_read
     for state in system.loop(fds=[0, fd] if has_input else [fd]):
         ready = system.poll(state["fds"], idle if 0 in state["fds"] else linger)
         if not ready:
             return
         if 0 in ready:
             if data := system.read(0):
+                if sent.interval:
+                    system.sleep(sent.interval * max(data.count("\n"), 1))
                 with suppress(SystemCallError):
-                    system.write(data, fd)
+                    system.write(data.replace(sent.newline, "\n").replace("\n", sent.newline), fd)
             else:
                 state["fds"] = [fd]
                 if shuts_down:
@@ -130,9 +146,11 @@ def relay(system: System, fd: int, *, shuts_down: bool, idle: float | None, ling
 def _parse(system: System) -> Command:
     words, is_openbsd = list(system.argv[1:]), has_network_tools(system)
     split = words.index("-e") if "-e" in words and not is_openbsd else len(words)
-    options = parse(system, "lkuvzn4p:w:" + "Nq:" * is_openbsd, arguments=words[:split])
+    options = parse(system, "lkuvzn4p:w:i:s:" + "CdtNq:" * is_openbsd, arguments=words[:split])
     if "p" in options and "l" not in options:
         system.not_simulated("a source port for nc")
+    if "s" in options and "l" not in options and not is_own_source(system, options.get("s")):
+        fail(system, f"bind{' failed' * is_openbsd}: {strerror(system, SystemCallError(Errno.EADDRNOTAVAIL))}")
     return Command(options, words[split + 1 :], is_openbsd, number_option(system, options, "w", 0) or None)
 
 
@@ -184,7 +202,15 @@ def _talk(system: System, command: Command, fd: int) -> None:
         return
     shuts_down = command.protocol == TCP and (not command.is_openbsd or "N" in options or "q" in options)
     linger = number_option(system, options, "q", 0) if "q" in options else command.timeout
-    relay(system, fd, shuts_down=shuts_down, idle=command.timeout if command.is_openbsd else None, linger=linger)
+    sent = Input("d" not in options, "\r\n" if "C" in options else "\n", number_option(system, options, "i", 0))
+    relay(
+        system,
+        fd,
+        shuts_down=shuts_down,
+        idle=command.timeout if command.is_openbsd else None,
+        linger=linger,
+        sent=sent,
+    )
 
 
 def _listen(system: System, command: Command) -> int:
@@ -194,7 +220,11 @@ def _listen(system: System, command: Command) -> int:
         fail(system, f"bad port '{written}'")
     if "p" not in command.options and not command.is_openbsd:
         system.not_simulated("listening on a random port, as BusyBox's nc does without -p,")
-    names = operands[:1] if command.is_openbsd and len(operands) + ("p" in command.options) > 1 else [ANY_ADDRESS]
+    names = (
+        operands[:1]
+        if command.is_openbsd and len(operands) + ("p" in command.options) > 1
+        else [command.options.get("s", ANY_ADDRESS)]
+    )
     addresses, problem = look_up(system, names[0])
     if not addresses:
         fail(system, f"getaddrinfo: {problem}")

@@ -100,3 +100,18 @@ def test_nc_listens_for_one_connection_and_prints_what_it_gets():
 )
 def test_a_pod_sees_its_interfaces_and_sockets(command, text):
     assert text in Lan().add(TOOLS, "exec nc -lk 9000").sh(command).out
+
+
+@pytest.mark.parametrize(
+    ("command", "status"),
+    [
+        *((f"nc -z {option} web 80", 0) for option in ("-t", "-d", "-C", "-i 1", "-s 10.244.1.3")),
+        ("nc -z -s 10.244.1.99 web 80", 1),
+        ("nc -l 81 >got & sleep 1; echo a | nc -NC 127.0.0.1 81; wait; exit $(wc -c <got)", 3),
+        ("nc -l 81 >got & sleep 1; echo a | nc -dw1 127.0.0.1 81; wait; exit $(wc -c <got)", 0),
+        ("curl -s --interface eth0 web", 0),
+        ("curl -s --interface eth7 web", 45),
+    ],
+)
+def test_options_for_the_source_and_the_input(command, status):
+    assert Lan(TOOLS).sh(command)[2] == status
