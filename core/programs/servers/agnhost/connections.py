@@ -3,6 +3,8 @@
 from contextlib import suppress
 from urllib.parse import urlencode
 
+import orjson
+
 from core.kernel.calls import System
 from core.kernel.errors import Signal, SystemCallError
 from core.kernel.interfaces import UDP
@@ -80,8 +82,22 @@ def _grpc(system: System, request: Request) -> Response:
 
 
 def _nettest(system: System, request: Request) -> Response:
-    pages = {"/status": "running", "/read": web.to_json({"Hostname": system.spec.hostname})}
+    received = published(system, "store")
+    if request.path == "/write":
+        return _count_write(system, request, received)
+    pages = {
+        "/status": "running",
+        "/read": web.to_json({"Hostname": system.spec.hostname, "Received": received or None}),
+    }
     return web.text(pages.get(request.path, web.NOT_FOUND), 200 if request.path in pages else 404)
+
+
+def _count_write(system: System, request: Request, received: dict[str, int]) -> Response:
+    with suppress(ValueError, LookupError, TypeError):
+        source = str(orjson.loads(request.body[:4096])["Source"])
+        if len(str(received)) < STORE_MAX:
+            publish(system, store=received | {source: received.get(source, 0) + 1})
+    return web.text(web.to_json({"Hostname": system.spec.hostname}))
 
 
 def _netexec(system: System, request: Request) -> Response:
