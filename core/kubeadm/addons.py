@@ -7,7 +7,7 @@ from core.kubeadm.config import CONTROL_PLANE_TAINT, DNS_ADDRESS, DNS_DOMAIN, EN
 from core.kubeadm.manifests import image
 
 SYSTEM, RBAC = "kube-system", "rbac.authorization.k8s.io"
-COREDNS_IMAGE = f"{REGISTRY}/coredns/coredns:v1.12.1"
+COREDNS_IMAGE = f"{REGISTRY}/coredns/coredns:v1.14.2"
 DNS_LABELS, PROXY_LABELS = {"k8s-app": "kube-dns"}, {"k8s-app": "kube-proxy"}
 DNS_PORTS = (("dns", 53, "UDP"), ("dns-tcp", 53, "TCP"), ("metrics", 9153, "TCP"))
 LINUX = {OS: "linux"}

@@ -146,7 +146,7 @@ def _profiles(machine: Machine) -> dict[str, Profile]:
         "admin.conf": client("kubernetes-admin", CLUSTER_ADMINS),
         "apiserver": Profile("kube-apiserver", (), ("server",), api_hosts),
         "apiserver-etcd-client": client("kube-apiserver-etcd-client"),
-        "apiserver-kubelet-client": client("kube-apiserver-kubelet-client", CLUSTER_ADMINS),
+        "apiserver-kubelet-client": client("kube-apiserver-kubelet-client"),
         "controller-manager.conf": client(component("kube-controller-manager").name),
         "etcd-healthcheck-client": client("kube-etcd-healthcheck-client"),
         "etcd-peer": etcd,

@@ -7,7 +7,7 @@ from core.kube.controlplane import API_ENDPOINT, ROLE_LABEL
 from core.kube.definitions import VERSION
 
 REGISTRY = "registry.k8s.io"
-ETCD_VERSION = "3.6.5-0"
+ETCD_VERSION = "3.6.8-0"
 POD_SUBNET = "10.244.0.0/16"
 DNS_DOMAIN, DNS_ADDRESS = "cluster.local", "10.96.0.10"
 API_SERVICE_ADDRESS = "10.96.0.1"

@@ -91,3 +91,7 @@ def test_version_skew(target, cluster, kubeadm, kubelet, fatal, skippable):
     found = skew.check_upgrade(*map(versions.parse, (target, cluster, kubeadm)), [versions.parse(kubelet)])
     for expected, problems in zip((fatal, skippable), found, strict=True):
         assert [expected in problem for problem in problems] == [True] * bool(expected)
+
+
+def test_the_certificate_for_kubelets_is_no_administrators():
+    assert pki.parse(FILES[f"{paths.PKI}/apiserver-kubelet-client.crt"]).profile.organizations == ()
