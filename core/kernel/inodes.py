@@ -118,6 +118,10 @@ class Layer:
         self.name = name
         self.tree = tree
 
+    def names(self, directory: str) -> list[str]:
+        """Return the names in a directory."""
+        return self.children.get(directory, [])
+
     @cached_property
     def children(self) -> dict[str, list[str]]:
         """The names in each directory."""

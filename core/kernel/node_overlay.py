@@ -37,7 +37,7 @@ class NodeOverlay(Overlay):
         own = super().names(directory)
         if self.mount_of(directory) is not self.root:
             return own
-        return sorted(set(own).union(*(layer.children.get(directory, ()) for layer in self.spec.layers)))
+        return sorted(set(own).union(*(layer.names(directory) for layer in self.spec.layers)))
 
     def put(self, path: str, inode: Inode) -> None:
         """Store an inode. Raises SystemCallError if there is no room."""

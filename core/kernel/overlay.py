@@ -89,9 +89,7 @@ class Overlay:
             self.steps += len(tree := mount.tree())
             return sorted(found.union(names_in(tree, _inside(mount, directory))))
         self.steps += len(self.upper)
-        found.update(
-            names_in(self.upper, directory), *(layer.children.get(directory, ()) for layer in self.spec.layers)
-        )
+        found.update(names_in(self.upper, directory), *(layer.names(directory) for layer in self.spec.layers))
         return sorted(name for name in found if self.get(child_of(directory, name)) is not None)
 
     def walk(self, path: str) -> Iterator[tuple[str, Inode]]:

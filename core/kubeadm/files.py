@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from core.kube.requests import NODE
 from core.kubeadm import certificates, documents, kubeconfig, manifests, packages, paths, pki, versions
 from core.kubeadm.config import DNS_ADDRESS, DNS_DOMAIN, ENDPOINT, ClusterConfig, Machine
 
@@ -69,10 +70,21 @@ def kubelet_files(authority: str, client: pki.Pair, kubelet_config: str = KUBELE
     return {
         paths.CA: authority,
         paths.KUBELET_CONF: kubeconfig.build(f"https://{ENDPOINT}", authority, "default-auth", credentials),
+        **_serving_files(client),
         paths.KUBELET_CLIENT: client.certificate + client.key,
         paths.KUBELET_CONFIG: kubelet_config,
         paths.KUBELET_FLAGS: 'KUBELET_KUBEADM_ARGS=""\n',
     }
+
+
+def _serving_files(client: pki.Pair) -> dict[str, str]:
+    """A kubelet signs its own serving certificate, which has the node's name but not its address."""
+    issued = pki.parse(client.certificate)
+    node, now = issued.profile.common_name.removeprefix(NODE), int(issued.not_before) + pki.BACKDATE
+    authority = pki.new_authority(f"{node}-ca@{now}", client.key, now)
+    pair = pki.issue(authority, pki.Profile(f"{node}@{now}", usages=("server",), hosts=(node,)), now)
+    stem = f"{paths.KUBELET_DIR}/pki/kubelet"
+    return {f"{stem}.crt": pair.certificate + authority.certificate, f"{stem}.key": pair.key}
 
 
 def credential_files(shared: Mapping[str, str], machine: Machine, now: float) -> dict[str, str]:

@@ -34,6 +34,7 @@ from core.runtime.volume_mounts import (
     PROJECTIONS,
     SERVICE_ACCOUNT,
     VolumeMount,
+    directory_of,
     is_own,
     key_of,
 )
@@ -45,7 +46,6 @@ NOT_A_DIRECTORY = (
     'error mounting "{source}" to rootfs at "{path}": mount src={source}, dst={path}, '
     "dstFd=/proc/thread-self/fd/8, flags=0x5000: not a directory"
 )
-PLUGINS = {EMPTY_DIR: "empty-dir", "downwardAPI": "downward-api", SERVICE_ACCOUNT: "projected", DISK: "csi"}
 
 
 class KubeletFile(NamedTuple):
@@ -225,4 +225,4 @@ def source_path(container: Container, mount: VolumeMount) -> str:
         return to_text(mount.folder)
     if mount.folder != "/":
         return f"{pod}/volume-subpaths/{mount.name}/{container.name}/{container.config.volume_mounts.index(mount)}"
-    return f"{pod}/volumes/kubernetes.io~{PLUGINS.get(mount.kind, mount.kind.lower())}/{mount.name}"
+    return f"{pod}/{directory_of(mount)}"

@@ -16,6 +16,7 @@ from core.runtime.devices import PRIVILEGED_LAYER
 from core.runtime.layers import base_layer, release_of
 from core.runtime.log_files import CONTAINERS, PODS, LogFiles
 from core.runtime.machine import counts_of
+from core.runtime.pod_directories import PodDirectories
 from core.runtime.procfs import Entry, ProcFiles, generated
 from core.runtime.volume_mounts import NODE
 from core.runtime.volumes import Content, Volumes
@@ -58,7 +59,7 @@ def node_spec(task: Task, volumes: Volumes, kernel: Kernel, read_only: bool = Fa
         family=DEBIAN,
         hostname=hostname,
         env={"PATH": DEFAULT_PATH, "HOME": HOME, "USER": "root", "LOGNAME": "root", "SHELL": "/bin/bash"},
-        layers=(base_layer(IMAGE, release_of(IMAGE, ())), PRIVILEGED_LAYER),
+        layers=(PodDirectories(task, volumes, kernel), base_layer(IMAGE, release_of(IMAGE, ())), PRIVILEGED_LAYER),
         mounts=(
             replace(_generated("/proc", "proc", proc.proc), write=None if read_only else proc.parameters.write),
             _generated(PODS, "logs", logs.pods),

@@ -13,6 +13,7 @@ PROJECTIONS = ("configMap", "secret", "downwardAPI", "projected")
 """The kinds of volumes whose files the kubelet writes."""
 SERVICE_ACCOUNT = "serviceAccount"
 """The projected volume that admission adds to every Pod. Its files are generated when they are read."""
+PLUGINS = {EMPTY_DIR: "empty-dir", "downwardAPI": "downward-api", SERVICE_ACCOUNT: "projected", DISK: "csi"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +48,11 @@ class VolumeMount:
 def key_of(uid: str, name: str, *, in_memory: bool = False) -> str:
     """Return the key of a Pod's own volume."""
     return f"{IN_MEMORY if in_memory else OWN}{uid}/{name}"
+
+
+def directory_of(mount: VolumeMount) -> str:
+    """Return where the kubelet keeps a volume, below its Pod's directory."""
+    return f"volumes/kubernetes.io~{PLUGINS.get(mount.kind, mount.kind.lower())}/{mount.name}"
 
 
 def is_own(key: str) -> bool:

@@ -20,7 +20,10 @@ def test_the_seed_decides_every_byte():
 
 def test_a_worker_has_no_key_but_its_kubelets():
     worker = files.worker_files(ClusterConfig(1, NOW), Machine("worker-1", "172.18.0.2"))
-    assert [path for path, text in worker.items() if "PRIVATE KEY" in text] == [paths.KUBELET_CLIENT]
+    assert [path for path, text in worker.items() if "PRIVATE KEY" in text] == [
+        f"{paths.KUBELET_DIR}/pki/kubelet.key",
+        paths.KUBELET_CLIENT,
+    ]
 
 
 def test_no_certificate_is_one_that_the_real_api_port_accepts():

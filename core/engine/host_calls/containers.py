@@ -15,7 +15,7 @@ from core.programs.kubelet.runc import exec_error
 from core.runtime import logs
 from core.runtime.built.images import built_image
 from core.runtime.cri import UNKNOWN, UNKNOWN_CODE, Runtime
-from core.runtime.images import PullError, full_name
+from core.runtime.images import PullError, full_name, resolve
 from core.runtime.latencies import PROFILES
 from core.runtime.mounts import source_path
 from core.runtime.oci import host_pid, process_fields
@@ -24,6 +24,7 @@ from core.runtime.specs import process_of
 from core.runtime.stats import usage
 from core.runtime.systemd.records import ACTIVE, CONTAINERD, UnitStates, socket_of
 
+SANDBOX_IMAGE = "registry.k8s.io/pause:3.10.1"
 CANNOT_CONNECT = 'validate service connection: validate CRI v1 runtime API for endpoint "{endpoint}": rpc error: {why}'
 UNAVAILABLE = (
     'code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix {socket}: '
@@ -54,11 +55,16 @@ def connect(call: Call, endpoint: str) -> str:
 def list_all(call: Call) -> Json:
     """Return the node's sandboxes, containers and images."""
     disk = call.disk
-    images = (each for each in disk.images if each.done_at <= call.now)
+    pause = resolve(SANDBOX_IMAGE)
+    images = {each.name: (each.id, each.size) for each in disk.images if each.done_at <= call.now}
+    images[pause.name] = pause.id, pause.size
     return {
         "pods": [_describe_sandbox(call, each) for each in disk.sandboxes if not each.is_removed],
         "containers": [_describe(call, each) for each in disk.containers if not each.is_removed],
-        "images": [{"name": each.name, "id": _digest(each.id), "size": each.size} for each in images],
+        "images": [
+            {"name": name, "id": _digest(id), "size": size, "pinned": name == pause.name}
+            for name, (id, size) in images.items()
+        ],
     }
 
 
@@ -150,6 +156,8 @@ def remove_image(call: Call, image: str) -> list[str]:
         name = full_name(image)
     except PullError:
         name = ""
+    if name == SANDBOX_IMAGE:
+        raise HostCallError("cluster-viz: removing the sandbox image is not simulated")
     wanted = image.removeprefix("sha256:")
     found = [each for each in call.disk.images if each.name == name or _digest(each.id).startswith(f"sha256:{wanted}")]
     if not wanted or len({each.id for each in found}) != 1:

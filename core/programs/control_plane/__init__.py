@@ -14,6 +14,7 @@ PROGRAMS: dict[str, str] = {
     "kube-apiserver/connection": "apiserver:connection",
     "kube-controller-manager": "controller_manager:main",
     "kube-proxy": "kube_proxy:main",
+    "kube-proxy/metrics": "kube_proxy:metrics_connection",
     "kube-scheduler": "scheduler:main",
     "component/health": "component:health_connection",
 }

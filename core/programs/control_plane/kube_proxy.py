@@ -11,9 +11,11 @@ from core.programs.control_plane.component import Condition, StartError
 from core.programs.control_plane.config_files import KUBECONFIG, read_config, unused_fields
 from core.programs.control_plane.flags import Flags
 from core.programs.control_plane.formats import ERROR, WARNING, klog, structured
+from core.programs.http import Request, Response
+from core.programs.servers import web
 from core.programs.servers.lifecycle import is_running, publish, published, report_ignored, start_running
 
-HEALTH_PORT = 10256
+HEALTH_PORT, METRICS_PORT = 10256, 10249
 KIND = "KubeProxyConfiguration"
 MODES = ("", "iptables", "ipvs", "nftables")
 
@@ -26,6 +28,15 @@ def main(system: System) -> None:
         except StartError as error:
             component.fail(system, error)
     component.supervise(system, KUBE_PROXY, lambda _: _examine(system))
+
+
+def metrics_connection(system: System) -> None:
+    """Serve a request to the metrics port."""
+    web.answer(system, _metrics_page)
+
+
+def _metrics_page(system: System, request: Request) -> Response:
+    return web.text("iptables") if request.path == "/proxyMode" else component.health(system, request, ("/proxyMode",))
 
 
 def _start(system: System) -> None:
@@ -43,6 +54,7 @@ def _start(system: System) -> None:
         component.say(system, "options.go:505", f"Using lenient decoding: {config['strict_error']}", WARNING)
     report_ignored(system, "fields", config["unused"].split())
     component.listen(system, "0.0.0.0", HEALTH_PORT, "component/health", tls=False)
+    component.listen(system, "127.0.0.1", METRICS_PORT, "kube-proxy/metrics", tls=False)
     publish(system, api=config["server"])
     start_running(system)
 

@@ -181,7 +181,7 @@ def _remove_image(system: System, parse: Parse) -> None:
     if "q" in options:
         listed = system.host_call("cri/list")
         used = {each["image_id"] for each in listed["containers"]}
-        names = list({each["id"]: None for each in listed["images"] if each["id"] not in used})
+        names = list({each["id"]: None for each in listed["images"] if each["id"] not in used and not each["pinned"]})
     elif not names:
         _fatal(system, "image name cannot be empty")
     for name in names:
