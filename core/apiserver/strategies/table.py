@@ -9,6 +9,7 @@ from core.apiserver.strategies.definitions import DefinitionStrategy
 from core.apiserver.strategies.jobs import JobStrategy
 from core.apiserver.strategies.namespaces import NamespaceStrategy
 from core.apiserver.strategies.pods import PodStrategy
+from core.apiserver.strategies.secrets import SecretStrategy
 from core.apiserver.strategies.services import ServiceStrategy
 from core.kube.objects import Obj
 from core.kube.resources import API_SERVICES, CRDS
@@ -98,7 +99,7 @@ STRATEGIES: dict[str, Strategy] = {
     "endpoints": Strategy(has_status=False),
     "events": EventStrategy(has_status=False),
     "configmaps": Strategy(has_status=False),
-    "secrets": Strategy(has_status=False),
+    "secrets": SecretStrategy(has_status=False),
     "serviceaccounts": AccountStrategy(has_status=False),
     "podtemplates": ReturnsDeleted(has_generation=True, has_status=False),
     "resourcequotas": ReturnsDeleted(),

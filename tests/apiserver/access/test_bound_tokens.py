@@ -1,5 +1,7 @@
 """A ServiceAccount token is valid only while the object that it is bound to exists."""
 
+import base64
+
 import pytest
 
 from core.kube.errors import BadRequest, Conflict, NotFound
@@ -62,3 +64,16 @@ def test_the_token_of_a_pod_names_its_node_and_needs_its_service_account(cluster
         token_for(cluster, "Pod", "a", uid="1")
     with pytest.raises(NotFound):
         token_for(cluster, "Pod", "b")
+
+
+def test_a_token_secret_gets_a_token_that_ends_with_it(cluster):
+    metadata = {"namespace": "default", "name": "a", "annotations": {"kubernetes.io/service-account.name": "default"}}
+    assert "data" not in cluster.create(
+        "secrets", {"metadata": metadata, "type": "kubernetes.io/service-account-token"}
+    )
+    data = cluster.get("secrets", "default", "a")["data"]
+    assert set(data) == {"ca.crt", "namespace", "token"}
+    token = base64.b64decode(data["token"]).decode()
+    assert review(cluster, token, ())["user"]["username"] == "system:serviceaccount:default:default"
+    cluster.api("delete", "secrets", "default", "a")
+    assert review(cluster, token, ())["error"] == INVALIDATED
