@@ -5,7 +5,7 @@ Every container gets these when it starts, so nothing here generates a file befo
 
 from collections import ChainMap
 from collections.abc import Sequence
-from functools import lru_cache, partial
+from functools import cache, lru_cache, partial
 from typing import NamedTuple, cast
 
 from core.kernel.clock import SECOND
@@ -15,7 +15,8 @@ from core.kernel.inodes import DIRECTORY, FILE, Inode, Layer, Tree
 from core.kernel.scheduler import Kernel
 from core.kernel.spec import Mount, Spec
 from core.kernel.task import Task
-from core.runtime.built.layers import BuiltLayer
+from core.runtime.built.images import find_image
+from core.runtime.built.layers import BuiltLayer, image_layers
 from core.runtime.devices import RUNTIME_LAYER
 from core.runtime.machine import counts_of
 from core.runtime.node_spec import node_spec
@@ -114,6 +115,9 @@ class MountTable:
         if mount.kind == SERVICE_ACCOUNT:
             tree, room = partial(self._account, mount), counts_of(self.node)["memory"]
             return Mount(path, name, tree, TMPFS, TMPFS, read_only=True, capacity=room, is_generated=True)
+        if mount.image is not None:
+            files = cache(partial(self._image_files, mount.image, mount.folder))
+            return Mount(path, name, files, "overlay", "overlay", read_only=True)
         if mount.kind in PROJECTIONS and mount.folder != "/":
             return self._stored(mount, path, name, snapshot_key(self.container, index), "/")
         return self._stored(mount, path, name, mount.key, mount.folder)
@@ -162,6 +166,11 @@ class MountTable:
             self._trees[name] = generated(getattr(self._proc(), name))
         return self._trees[name]
 
+    def _image_files(self, source: dict[str, str], folder: str) -> Tree:
+        layers = image_layers(find_image(**source), self.volumes.disks[self.node].registry)
+        files = {path: inode for layer in layers for path, inode in layer.tree.items()}
+        return subtree(files, real_path(files.get, folder) or folder)
+
     def _account(self, mount: VolumeMount) -> Tree:
         files = self.volumes.account_files(self.container, mount.name, self.kernel.now / SECOND)
         return files if mount.folder == "/" else subtree(files, real_path(files.get, mount.folder) or "/")
@@ -206,6 +215,8 @@ def mount_error(container: Container, spec: Spec) -> str:
     layers = tuple(layer for layer in spec.layers if layer.name != RUNTIME_LAYER.name)
     for mount in container.config.volume_mounts:
         path = mount_point(layers, mount.path)
+        if mount.image is not None and not next(each for each in spec.mounts if each.path == path).tree():
+            return f'failed to mount image volume "{mount.name}": subpath "{mount.folder[1:]}" does not exist'
         if (target := _in_image(layers, path)) is not None:
             bound = next(each for each in spec.mounts if each.path == path)
             source = bound.tree().get(bound.root)

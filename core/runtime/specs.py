@@ -10,7 +10,7 @@ from core.kernel.spec import Spec
 from core.kernel.task import Task
 from core.runtime.accounts import accounts_of
 from core.runtime.built.images import container_image
-from core.runtime.built.layers import stacked_layers
+from core.runtime.built.layers import image_layers
 from core.runtime.capabilities import DEFAULT_CAPABILITIES
 from core.runtime.descriptions.variables import with_variables
 from core.runtime.devices import PRIVILEGED_LAYER, RUNTIME_LAYER
@@ -18,7 +18,7 @@ from core.runtime.images import Image
 from core.runtime.machine import counts_of
 from core.runtime.mounts import MountTable
 from core.runtime.records import DEFAULT_SECURITY, ROOT, Config, Container, User
-from core.runtime.rootfs import fallback_program, layers_of
+from core.runtime.rootfs import fallback_program
 from core.runtime.seccomp import blocked_calls
 from core.runtime.service_links import service_variables
 from core.runtime.sysctls import Parameters
@@ -52,9 +52,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
     _, env, cwd, user, hostname = process_of(container)
     security = config.security or DEFAULT_SECURITY
     projected = [mount.path.rstrip("/") for mount in config.volume_mounts if mount.kind in PROJECTIONS]
-    layers = (
-        stacked_layers(image.manifest, volumes.disks[task.pod.node].registry) if image.manifest else layers_of(image)
-    )
+    layers = image_layers(image, volumes.disks[task.pod.node].registry)
     return Spec(
         name=container.name,
         image=image.name,

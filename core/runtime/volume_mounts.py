@@ -9,6 +9,7 @@ NODE, EXPORT = "node/", "nfs/"
 """The keys of a node's file system and of an NFS server's start with these."""
 
 EMPTY_DIR, DISK, BLOCK, HOST_PATH, LOCAL, NFS = "emptyDir", "disk", "block", "hostPath", "local", "nfs"
+IMAGE = "image"
 PROJECTIONS = ("configMap", "secret", "downwardAPI", "projected")
 """The kinds of volumes whose files the kubelet writes."""
 SERVICE_ACCOUNT = "serviceAccount"
@@ -25,6 +26,7 @@ class VolumeMount:
     group      the fsGroup that gets the files;  group_if_mismatch  only if the volume's root does not have it yet
     is_file    a missing `folder` is created as a file, not as a directory
     is_public  a missing `folder` is created with mode 0777, as a provisioner creates it
+    image      of an image volume: its `reference`, `description` and `manifest`, as `find_image` takes them
     """
 
     path: str
@@ -38,6 +40,7 @@ class VolumeMount:
     group_if_mismatch: bool = False
     is_file: bool = False
     is_public: bool = False
+    image: dict[str, str] | None = None
 
     @classmethod
     def from_row(cls, row: dict[str, Any]) -> Self:

@@ -53,7 +53,6 @@ KINDS = tuple(
 POD = tuple(
     Silent("pods", ("spec", *path.split(".")), why)
     for why, paths in (
-        (NO_FILES, ("volumes.*.image.pullPolicy",)),
         (NO_MOUNTS, ("containers.*.volumeMounts.*.mountPropagation",)),
         (NO_MOUNTS, ("containers.*.volumeMounts.*.bindMountOptions",)),
         (NO_HOST, ("securityContext.windowsOptions", "hostUsers")),

@@ -97,6 +97,8 @@ class ImageStore(Registry):
         images = Image.objects.filter(cluster_id=self.cluster_id).values_list("data", flat=True)
         containers = Container.objects.filter(cluster_id=self.cluster_id).values_list("data", flat=True)
         in_use = {each["config"].get("image_manifest", "") for each in containers}
+        mounts = (mount for each in containers for mount in each["config"].get("volume_mounts", ()))
+        in_use |= {mount["image"]["manifest"] for mount in mounts if mount.get("image")}
         return in_use | {each.get("manifest", "") for each in images}
 
     def _is_full(self) -> bool:

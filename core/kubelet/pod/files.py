@@ -17,6 +17,7 @@ from core.kube.storage import CLAIMS, DISK_DRIVER, VOLUMES, claims_of, driver_of
 from core.kubelet.environment import expand
 from core.kubelet.eviction.thresholds import allocatable
 from core.kubelet.pod.given import is_service_account, key_in, kind_of
+from core.kubelet.pod.image_volumes import image_mount
 from core.kubelet.pod.look import Look
 from core.kubelet.pod.refusals import Refused
 from core.runtime.cgroups import limits_of
@@ -29,6 +30,7 @@ from core.runtime.volume_mounts import (
     EMPTY_DIR,
     EXPORT,
     HOST_PATH,
+    IMAGE,
     LOCAL,
     NFS,
     NODE,
@@ -85,7 +87,7 @@ def mounts_of(look: Look, container: Obj, variables: Mapping[str, str]) -> tuple
 def why_unmountable(look: Look, volume: Obj) -> str:
     """Return why the node cannot provide a volume that the kubelet does not write itself, or nothing."""
     source = _source(look, volume)
-    if source is None or "emptyDir" in source or "nfs" in source or "local" in source or kind_of(source):
+    if source is None or source.keys() & {EMPTY_DIR, IMAGE, LOCAL, NFS} or kind_of(source):
         return ""
     if "hostPath" in source:
         return _check_type(_files(look, NODE + look.node), source["hostPath"])
@@ -119,6 +121,8 @@ def _mount(look: Look, volume: Obj, path: str) -> VolumeMount | None:
     name = volume["name"]
     if is_service_account(volume):
         return VolumeMount(path, name, SERVICE_ACCOUNT, read_only=True)
+    if IMAGE in volume:
+        return image_mount(look, volume, path)
     if kind := kind_of(volume):
         return VolumeMount(path, name, kind, key_in(look.uid, volume), read_only=True)
     if (source := _source(look, volume)) is None or (mount := _writable(look, source, name, path)) is None:

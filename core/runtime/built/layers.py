@@ -12,6 +12,7 @@ from core.kernel.inodes import DIRECTORY, WHITEOUT, Layer, Tree, parent_of, tree
 from core.runtime.built.images import base_of
 from core.runtime.built.manifest import Manifest
 from core.runtime.built.registry import Registry
+from core.runtime.images import Image
 from core.runtime.rootfs import layers_of
 
 NAME_MAX = 60  # characters of the instruction that names a layer
@@ -28,6 +29,11 @@ class BuiltLayer(Layer):
 
 _in_use: WeakValueDictionary[tuple[Registry, str], BuiltLayer] = WeakValueDictionary()
 """The top layer by image ID, so that replicas share their files."""
+
+
+def image_layers(image: Image, registry: Registry) -> tuple[Layer, ...]:
+    """Return the layers of any image, from the bottom up."""
+    return stacked_layers(image.manifest, registry) if image.manifest else layers_of(image)
 
 
 def stacked_layers(manifest: Manifest, registry: Registry) -> tuple[Layer, ...]:

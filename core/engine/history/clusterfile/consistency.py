@@ -69,6 +69,8 @@ from core.models import (
 from core.models.faults import ON_EACH_NODE
 from core.models.fields import dump_json, load_json
 from core.runtime import records
+from core.runtime.built.images import find_image
+from core.runtime.images import PullError
 from core.runtime.volumes import Content
 
 Row = Mapping[str, Any]
@@ -403,11 +405,21 @@ def _can_run(record: Any) -> bool:
     manifest = record.config.image_manifest if isinstance(record, records.Container) else ""
     if manifest and not is_valid_manifest(manifest):
         return False
+    mounts = record.config.volume_mounts if isinstance(record, records.Container) else ()
+    if not all(_is_valid_image(mount.image) for mount in mounts if mount.image is not None):
+        return False
     if isinstance(record, records.LogChunk):
         return are_log_lines(record.lines)
     if isinstance(record, records.NodeProcesses):
         return is_valid_task(record.task)
     return not isinstance(record, records.Container) or record.task is None or is_valid_task(record.task)
+
+
+def _is_valid_image(source: dict[str, str]) -> bool:
+    try:
+        return (not source["manifest"] or is_valid_manifest(source["manifest"])) and bool(find_image(**source))
+    except (KeyError, TypeError, PullError):
+        return False
 
 
 def _parsed_on_node(text: str) -> Any:

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from core.kubelet.backoff import next_backoff
 from core.kubelet.pod.actions import Action, CreateContainer, StartContainer, Tell, Wait
 from core.kubelet.pod.config import config_of
+from core.kubelet.pod.image_volumes import fetch_volumes
 from core.kubelet.pod.look import Look, Slot
 from core.kubelet.pod.refusals import Refused
 from core.kubelet.pod.rules.images import fetch, pulled_text
@@ -22,7 +23,7 @@ CONFIG_RETRY = 12.0  # seconds until what a container needs is looked for again:
 
 def create(look: Look, slot: Slot, why: str = WANTED) -> Iterator[Action]:
     """A new attempt of the container, as soon as there is all that it needs."""
-    fetching = list(fetch(look, slot, why))
+    fetching = list(fetch_volumes(look, slot, why)) or list(fetch(look, slot, why))
     if fetching:
         yield from fetching
         return
