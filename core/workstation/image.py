@@ -21,7 +21,7 @@ HOME = f"/home/{USER}"
 NAME_SERVER = STUB_SERVER
 SUDO = "node/sudo"
 TOOLS = names(
-    "ab column curl envsubst hexdump htpasswd jq killall less man nc openssl pgrep pkill ps telnet tree watch wget xxd"
+    "ab column curl envsubst hexdump htpasswd jq killall less man nc openssl pgrep pkill ps telnet tree watch wget xxd yq"
 )
 REPLACED_BUILTINS = names("builtin complete help history")
 CLIENT = "client/"  # starts the kernel's name of each program in `programs.py`

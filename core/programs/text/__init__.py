@@ -33,5 +33,6 @@ PROGRAMS: dict[str, str] = {
     "wc": "wc:main",
     "xxd": "dump:xxd",
     "yes": "generate:yes",
+    "yq": "yq.main:main",
     "jq": "jq.main:main",
 }

@@ -60,7 +60,7 @@ class Evaluator:
         return found
 
     def _with(self, name: str, value: Any) -> "Evaluator":
-        return Evaluator(self.values, self.functions, self.variables | {name: value})
+        return type(self)(self.values, self.functions, self.variables | {name: value})
 
     def _identity(self, item: Item) -> Items:
         yield item

@@ -34,17 +34,18 @@ class FilterSyntaxError(Exception):
     """The filter is not valid."""
 
 
-def parse_filter(source: str) -> Node:
+def parse_filter(source: str, binding: dict[str, tuple[int, str]] = BINDING) -> Node:
     """Raises FilterSyntaxError or Unsupported."""
-    parser = _Parser(source)
+    parser = _Parser(source, binding)
     node = parser.expression() if parser.peek() else IDENTITY
     parser.expect("")
     return node
 
 
 class _Parser:
-    def __init__(self, source: str) -> None:
+    def __init__(self, source: str, binding: dict[str, tuple[int, str]]) -> None:
         self.source, self.position = source, 0
+        self.binding = binding
 
     def peek(self) -> str:
         return self._match()[1]
@@ -69,8 +70,8 @@ class _Parser:
             name = self.variable()
             self.expect("|")
             return "bind", left, name, self.expression()
-        while (operator := self.peek()) in BINDING and BINDING[operator][0] >= lowest and operator != until:
-            level, kind = BINDING[self.take()]
+        while (operator := self.peek()) in self.binding and self.binding[operator][0] >= lowest and operator != until:
+            level, kind = self.binding[self.take()]
             left = kind, operator, left, self.expression(level + (kind not in ("pipe", "alternative")), until=until)
         return left
 
