@@ -20,11 +20,13 @@ from core.cloud.provisioning import (
     select_another_node,
 )
 from core.kube.errors import AlreadyExists, NotFound
-from core.kube.hostpaths import DIRECTORIES, LOCAL_PATH, refusal
+from core.kube.hostpaths import DIRECTORIES, LOCAL_CLASSES, LOCAL_PATH, refusal
 from core.kube.objects import Obj, annotations_of, key_of, labels_of
 from core.kube.storage import CLAIMS, CLASSES, PROVISIONED_BY, SELECTED_NODE, VOLUMES, class_of
 from core.kube.wellknown import HOSTNAME
 from core.language import noted
+
+CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some local clusters have from the start'
 
 
 class HostPathProvisioner(Reconciler):
@@ -40,7 +42,7 @@ class HostPathProvisioner(Reconciler):
         self.volumes = self.watch(VOLUMES, self._on_volume)
 
     def _on_claim(self, event: WatchEvent) -> None:
-        if provisioner_of(event.object) in DIRECTORIES:
+        if provisioner_of(event.object) in DIRECTORIES or class_of(event.object) in LOCAL_CLASSES:
             self.enqueue(event.key, event.revision)
 
     def _on_volume(self, event: WatchEvent) -> None:
@@ -51,6 +53,8 @@ class HostPathProvisioner(Reconciler):
         """Create a volume, or delete one."""
         if "/" in key:
             claim = self.claims.by_key(key)
+            if claim is not None and self._lacks_local_class(claim):
+                await self._create_class(claim)
             return await self._provision(claim) if claim is not None and provisioner_of(claim) in DIRECTORIES else None
         volume = self.volumes.get("", key)
         if volume is None or not _is_own(volume) or not is_to_be_deleted(volume):
@@ -58,6 +62,22 @@ class HostPathProvisioner(Reconciler):
         with suppress(NotFound):
             await self.client.delete(VOLUMES, "", key)
         return Result(note=noted("deleted {name}", name=key))
+
+    def _lacks_local_class(self, claim: Obj) -> bool:
+        """A name that only pairs claims with existing volumes needs no class."""
+        name = class_of(claim)
+        if name not in LOCAL_CLASSES or claim["spec"].get("volumeName") or self.classes.get("", name) is not None:
+            return False
+        return all(class_of(volume) != name for volume in self.volumes)
+
+    async def _create_class(self, claim: Obj) -> None:
+        """These classes do not exist earlier, because many exercises create one with the same name."""
+        name = class_of(claim)
+        provisioner, mode = LOCAL_CLASSES[name]
+        body = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": name}}
+        with suppress(AlreadyExists):
+            await self.client.create(CLASSES, body | {"provisioner": provisioner, "volumeBindingMode": mode})
+            self.events.normal(claim, "SimulatedStorageClass", CLASS_CREATED.format(name=name))
 
     async def _provision(self, claim: Obj) -> Result | None:
         name, provisioner = f"pvc-{claim['metadata']['uid']}", provisioner_of(claim)

@@ -12,6 +12,12 @@ DIRECTORIES = {
     MINIKUBE: "/tmp/hostpath-provisioner/{namespace}/{name}",
 }
 """By provisioner, where it puts the volume of a claim."""
+LOCAL_CLASSES = {
+    "local-path": (LOCAL_PATH, "WaitForFirstConsumer"),
+    "microk8s-hostpath": (LOCAL_PATH, "WaitForFirstConsumer"),
+    "hostpath": (MINIKUBE, "Immediate"),
+}
+"""The StorageClasses of k3s, MicroK8s and Docker Desktop, with a provisioner and a binding mode for each."""
 
 NO_SELECTOR = "claim.Spec.Selector is not supported"
 ONE_NODE = "NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes"

@@ -58,3 +58,13 @@ def test_a_forged_annotation_does_not_claim_another_directory():
         meta={"annotations": {PROVISIONED_BY: MINIKUBE}}, hostPath={"path": "/etc"}, claimRef=reference
     )
     assert provisioned_directory(forged) == ""
+
+
+@pytest.mark.parametrize("name", ["local-path", "hostpath"])
+def test_the_class_of_a_local_cluster_appears_when_a_claim_names_it(name):
+    world = World(members=1, workers=1)
+    world.create(CLAIMS, make_claim(storageClassName=name))
+    world.create(CLAIMS, make_claim("typo", storageClassName=f"{name}s"))
+    assert start_pod(world, "touch /data/file && ls /data") == "file\n"
+    assert world.get(CLAIMS, "default", "typo")["status"]["phase"] == "Pending"
+    assert "cluster-viz created the StorageClass" in run_kubectl(world, ["describe", "pvc", "data"]).output

@@ -36,7 +36,7 @@ CONTROLLERS: dict[str, tuple[Spec, ...]] = {
         (READ, "", "nodes"),
         (f"{READ},patch", "", "persistentvolumeclaims"),
         ("patch,update", "", "persistentvolumeclaims/status"),
-        (READ, "storage.k8s.io", "storageclasses"),
+        (f"{READ},create", "storage.k8s.io", "storageclasses"),
         (f"{READ},patch", "storage.k8s.io", "volumeattachments"),
         ("patch,update", "storage.k8s.io", "volumeattachments/status"),
     ),
