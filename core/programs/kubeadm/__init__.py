@@ -7,5 +7,6 @@ PROGRAMS: dict[str, str] = {
     "node/apt-cache": "apt:apt_cache",
     "node/apt-get": "apt:apt_get",
     "node/apt-mark": "apt:apt_mark",
+    "node/dpkg": "dpkg:main",
     "node/kubeadm": "main:main",
 }

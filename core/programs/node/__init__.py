@@ -19,8 +19,12 @@ PROGRAMS: dict[str, str] = {
     "node/journalctl": "journalctl:main",
     "node/kubelet": "daemons:kubelet",
     "node/load-image": "load_image:main",
+    "node/lsmod": "preparation:lsmod",
+    "node/modprobe": "preparation:modprobe",
     "node/power": "machine:power",
     "node/service": "systemctl:service",
     "node/sudo": "sudo:main",
+    "node/swapoff": "preparation:swapoff",
+    "node/swapon": "preparation:swapon",
     "node/systemctl": "systemctl:main",
 }
