@@ -133,7 +133,7 @@ COMMANDS = {
     "kubectl apply edit-last-applied deploy/web": NO_VERB,
     "kubectl apply - edit-last-applied deploy/web": "subcommands",
     "kubectl create --edit -f -": NO_FLAG,
-    "kubectl evil": NO_VERB,
+    "kubectl evil": "unknown command",
     "kubectl plugin list": NO_VERB,
     "kubectl create '' token default": "subcommands",
     "kubectl get 'a\0b'": "NUL",

@@ -27,6 +27,8 @@ PROGRAMS = names(
 DIGITS = " ".join(f"-{digit}" for digit in range(10))
 UNDOCUMENTED = {
     **dict.fromkeys(("diff", "fold", "grep", "gzip", "head", "nice", "tail", "uniq"), DIGITS),
+    "kubectl": "alpha convert help krew kuberc options --record",
+    "helm": "del delete dep dependencies fetch hist inspect ls un --atomic --force",
     "wget": "-n",
     "systemctl": "--no-legend",
     "date": "--rfc-822 --rfc-2822",
@@ -55,7 +57,29 @@ def entry(name, options, **more):
     return f'\n["{name}"]\n{fields}options = """\n{listed}"""\n'
 
 
+def subcommands(*command):
+    """Return the commands that a help text of kubectl or Helm lists."""
+    text = run(*command, "--help")[0]
+    lists = re.findall(r"^\w.*Commands.*:\n((?:  .*\n)+)", text, re.MULTILINE)
+    return text, re.findall(r"^  ([a-z][\w-]*) ", "".join(lists), re.MULTILINE)
+
+
+def flags_below(*command):
+    text, words = subcommands(*command)
+    listed = re.findall(r"^ +(?:(-\w), )?(--[\w-]+)", text, re.MULTILINE)
+    return {flag for pair in listed for flag in pair if flag}.union(*(flags_below(*command, word) for word in words))
+
+
+def cobra_entries(name, help_command):
+    verbs, everywhere = subcommands(name)[1], set(OPTION.findall(run(name, help_command)[0]))
+    yield entry(name, [*verbs, *everywhere, *UNDOCUMENTED[name].split()])
+    for verb in verbs:
+        yield entry(f"{name} {verb}", flags_below(name, verb) - everywhere)
+
+
 def entries():
+    yield from cobra_entries("kubectl", "options")
+    yield from cobra_entries("helm", "help")
     for name in sorted(each for each in PROGRAMS if shutil.which(each, path=PATH)):
         helps = run(name, "--help", *["all"] * (name == "curl"))[0], run("busybox", name, "--help")[0]
         options = OPTION.findall(" ".join([*helps, UNDOCUMENTED.get(name, "")]))

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from core.kubectl.cli.line import Refused
 from core.language import marked, tr
+from core.programs.manual import real_options
 
 if TYPE_CHECKING:
     from core.kubectl.credentials import Credentials
@@ -131,6 +132,8 @@ class Grammar:
                 names.append(word)
             elif word in self.verbs:
                 verb = word
+            elif word not in self.reasons and self.is_unknown("", word):
+                raise Refused(f'unknown command "{word}" for "{self.program}"')
             else:
                 raise self.refusal(word, tr(NO_VERB, program=self.program, verb=word))
         return Command(verb, tuple(names), rest=rest).with_flags(flags)
@@ -141,6 +144,8 @@ class Grammar:
         if word.startswith("--"):
             name, has_value, value = word[2:].partition("=")
             flag = flags.get(name)
+            if flag is None and verb and name not in self.reasons and self.is_unknown(verb, f"--{name}"):
+                raise Refused(f"unknown flag: --{name}\nSee '{command} --help' for usage.")
             if flag is None:
                 raise self.refusal(name, tr(NO_FLAG, command=command, flag=f"--{name}"))
             yield flag.name, value if has_value else flag.alone or next_value(left, word)
@@ -149,6 +154,10 @@ class Grammar:
         while letters:
             letter, letters = letters[0], letters[1:]
             flag = flags.get(f"-{letter}")
+            if flag is None and verb and self.is_unknown(verb, f"-{letter}"):
+                raise Refused(
+                    f"unknown shorthand flag: '{letter}' in -{letter}{letters}\nSee '{command} --help' for usage."
+                )
             if flag is None:
                 raise self.refusal(self.letters.get(letter, ""), tr(NO_FLAG, command=command, flag=f"-{letter}"))
             if flag.alone is None or letters.startswith("="):
@@ -163,6 +172,11 @@ class Grammar:
             raise self.refusal(first, tr(NO_VERB, program=self.program, verb=f"{command.verb} {first}"))
         if first not in parts and (command.names or not command.has("help")):
             raise Refused(tr(NO_PART, command=f"{self.program} {command.verb}", parts=", ".join(parts)))
+
+    def is_unknown(self, verb: str, word: str) -> bool:
+        """Report whether the real program is known to lack a verb, or a flag of `verb`."""
+        own = real_options(f"{self.program} {verb}".strip())
+        return bool(own) and word not in own + real_options(self.program)
 
     def refusal(self, name: str, message: str) -> Refused:
         """Return the error for a refused verb or flag, with the reason if there is one."""
