@@ -13,6 +13,7 @@ from core.kubectl.cli.main import builtin_kubectl, kubectl
 from core.kubectl.helm import helm
 from core.language import marked, tr
 from core.models.refusals import refusal
+from core.programs.manual import help_text
 from core.workstation import history
 from core.workstation.docker.local_clusters import kind_load
 from core.workstation.docker.main import docker
@@ -44,15 +45,18 @@ ON_CONTROL_PLANE = marked(
     "this tool is on the nodes of a cluster with the kubeadm layout. To log in, use: ssh control-plane-1"
 )
 ON_NODE = marked("this tool is on the nodes. To log in to one, use: ssh NODE")
+NO_TMUX = marked("this terminal has tabs instead. To open another shell, click New tab.")
+NO_KUBECTX = marked("use kubectl config use-context NAME, or kubectl config set-context --current --namespace=NAME")
 NO_PACKAGES = marked("you cannot install packages on the workstation. To list its tools, use: help")
 
 
 async def run_client(process: Program) -> None:
     """Run a program, and end its process with the exit status."""
+    main = (PROGRAMS if isinstance(process, ClientProcess) else FOR_NODES).get(process.name, _unknown)
+    if process.name in ("ssh", "scp", "vi", "vim", "nano") and list(process.args) == ["--help"]:
+        main = _usage
     try:
-        status = await (PROGRAMS if isinstance(process, ClientProcess) else FOR_NODES).get(process.name, _unknown)(
-            process
-        )
+        status = await main(process)
     except BrokenPipeError:
         status = SIGNALED + Signal.PIPE
     except OSError as error:
@@ -122,6 +126,11 @@ async def _help(process: ClientProcess) -> int:
     return 0
 
 
+async def _usage(process: Program) -> int:
+    await process.write(help_text(process.name).encode())
+    return 0
+
+
 async def _history(process: Program) -> int:
     tty, runner = process.attachment.tty, process.host.runner
     match process.args:
@@ -172,9 +181,11 @@ PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     "history": _history,
     **dict.fromkeys(("docker", "podman"), partial(_limited, docker)),
     **dict.fromkeys(("etcdctl", "etcdutl", "kubeadm"), partial(_explain, ON_CONTROL_PLANE)),
-    **dict.fromkeys(("crictl", "journalctl", "systemctl"), partial(_explain, ON_NODE)),
+    **dict.fromkeys(("crictl", "journalctl", "systemctl", "lsmod", "modprobe", "swapoff"), partial(_explain, ON_NODE)),
     "ssh": partial(_paced, ssh),
     "scp": partial(_paced, scp),
+    **dict.fromkeys(("tmux", "screen"), partial(_explain, NO_TMUX)),
+    **dict.fromkeys(("kubectx", "kubens"), partial(_explain, NO_KUBECTX)),
     "minikube": partial(_limited, minikube),
     "kind": partial(_limited, _kind),
     "k3d": partial(_explain, ALREADY_RUNNING),

@@ -1,4 +1,4 @@
-"""What courses for minikube and kind assume: an address, host names, sudo and storage classes."""
+"""What courses for minikube and kind assume: an address, host names and sudo."""
 
 import pytest
 
@@ -28,6 +28,8 @@ TRANSCRIPT = [
     ("curl -s shop.$(minikube ip).nip.io", PAGE, 0),
     ("getent hosts a-198-51-100-1.sslip.io", "^198.51.100.1 ", 0),
     ("kubectl exec box -- nslookup a.198.51.100.1.nip.io", "Address: 198.51.100.1", 0),
+    ("tmux", "New tab", 127),
+    ("ssh --help; man kubectl-get", "Usage: ssh .*kubectl get", 0),
     ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),
 ]
 
