@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextvars import ContextVar
 from typing import TypeVar
 
 from django.db import close_old_connections
@@ -13,10 +14,14 @@ T = TypeVar("T")
 
 THREADS_MAX = 40  # enough for the commands of a whole class at once
 POOL = ThreadPoolExecutor(THREADS_MAX, thread_name_prefix="kubectl")
+IS_INLINE = ContextVar("is_inline", default=False)
+"""Set while the engine runs kubectl for a container, without threads or an event loop."""
 
 
 async def compute(function: Callable[[], T]) -> T:
     """Call a slow function outside the event loop, in the caller's language."""
+    if IS_INLINE.get():
+        return function()
     code = language()
 
     def run() -> T:

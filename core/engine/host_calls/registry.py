@@ -47,6 +47,7 @@ FOR_ANYONE: dict[str, str] = {
     "etcd/start": "etcd_startup:start",
     "serve": "component:serve",
     "kubectl/authenticate": "ssh:authenticate",
+    "kubectl/step": "core.kubectl.in_pod.host_call:step",  # the one handler in a higher layer
     "machine/disk": "machine:disk_usage",
     "machine/listeners": "machine:listeners",
     "machine/processes": "machine:processes",
@@ -54,7 +55,9 @@ FOR_ANYONE: dict[str, str] = {
 }
 """The calls that any process may make, also in an ordinary Pod. Each handler authorizes its caller."""
 
-HANDLERS = {name: f"{__package__}.{target}" for name, target in (FOR_ROOT | FOR_ANYONE).items()}
+HANDLERS = {
+    name: target if "." in target else f"{__package__}.{target}" for name, target in (FOR_ROOT | FOR_ANYONE).items()
+}
 
 NOT_ON_NODE = "this command works only on a node; use ssh NODE, or kubectl debug node/NODE and chroot /host"
 DENIED = "permission denied (you must be root)"

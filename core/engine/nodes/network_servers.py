@@ -4,6 +4,7 @@ import base64
 import random
 from collections.abc import Callable, Mapping
 from functools import cached_property, partial
+from typing import Any
 
 from core.apiserver.server import ApiServer
 from core.engine.nodes.ingress_server import Client, IngressServer, access_log
@@ -43,6 +44,7 @@ class ApiForPods:
 
     has_written   a Pod has changed something that the informers have not seen yet
     kernel        holds the connections of the Pods whose requests wait for a webhook
+    kubectl_commands  that run in containers, by task and pid (`core.kubectl.in_pod`)
     """
 
     def __init__(
@@ -50,6 +52,7 @@ class ApiForPods:
     ) -> None:
         self.server, self.check, self.cluster, self.wall = server, check, cluster, wall
         self.has_written = False
+        self.kubectl_commands: dict[tuple[str, int], Any] = {}
         self.kernel: KernelTables | None = None
 
     def call(self, data: str, now: float) -> Reply | None:

@@ -39,6 +39,10 @@ class Backend:
         """Run a function that blocks on the database."""
         return await in_thread(function)
 
+    async def finish(self, running: "RunningVerb") -> None:
+        """Let a verb clean up, even if its command is cancelled."""
+        await asyncio.shield(self.call(running.close))
+
     async def open(self, target: Target) -> Connection:
         """Open a stream to a container. Raises ApiError."""
         return await open_stream_as(self.process.cluster, self.process.login, target)
@@ -89,7 +93,7 @@ async def run(process: Process, command: Command, backend: Backend | None = None
                     except (Failed, ApiError) as raised:
                         error = raised
     finally:
-        await asyncio.shield(backend.call(running.close))
+        await backend.finish(running)
     return status
 
 

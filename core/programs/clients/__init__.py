@@ -12,6 +12,8 @@ PROGRAMS: dict[str, str] = {
     "host": "nslookup:host",
     "ifconfig": "interfaces:ifconfig",
     "ip": "interfaces:ip",
+    "kubectl": "kubectl:main",
+    "kubectl/proxy": "kubectl:proxy_connection",
     "nc": "nc:main",
     "nc/connection": "nc:serve",
     "netcat": "nc:main",
