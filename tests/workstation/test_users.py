@@ -7,9 +7,11 @@ import pytest
 from core.apiserver.http.identity import Identities
 from core.apiserver.http.incoming import Incoming
 from core.kube.errors import Unauthorized
+from core.kubectl.cli import sandbox
 from core.kubectl.client import Client
 from core.kubectl.credentials import OWN_TOKEN
-from core.models import Cluster
+from core.models import ApiToken, Cluster
+from tests.kubectl.programs import Recorder
 from tests.nodes.shell import on_workstation
 from tests.streams.inline import with_pods
 from tests.workstation.learner import learner_at
@@ -115,3 +117,14 @@ def test_the_real_port_accepts_a_token_only_for_the_cluster_that_issued_it():
     for rejected in (token, OWN_TOKEN):
         with pytest.raises(Unauthorized):
             user_of(copy, rejected)
+
+
+def test_a_real_kubectl_gets_a_token_for_the_selected_user_and_none_of_the_flags(tmp_path, monkeypatch):
+    recorder = Recorder(tmp_path / "kubectl")
+    monkeypatch.setattr(sandbox, "revoke_token", lambda token: None)  # so that the row outlives the command
+    with learner_at(World(workers=0), kubectl=str(recorder.program)) as shell:
+        shell.run("kubectl get pods --insecure-skip-tls-verify --token $(builtin kubectl create token default)")
+        assert shell.run("kubectl get pods --token wrong").status == 1
+    assert [call.args for call in recorder.calls()] == [["get", "pods"]]
+    token = ApiToken.objects.latest("pk")
+    assert (token.username, "system:masters" in token.groups) == ("system:serviceaccount:default:default", False)

@@ -12,6 +12,7 @@ from core.classroom.kit_check.findings import COMMAND, Problem
 from core.classroom.kit_check.manifests import check_image
 from core.kernel.inodes import EXECUTABLE
 from core.kits.addresses import WEB
+from core.kubectl.cli.allowlist import CLUSTER_FLAGS, USER_FLAGS
 from core.kubectl.cli.grammar import parse_command
 from core.kubectl.cli.invocation import Failed
 from core.kubectl.cli.kustomize.loading import REMOTE
@@ -85,7 +86,7 @@ def _kubectl(course: Course, args: Sequence[str]) -> Iterator[Problem]:
     for image in (*command.listed("image"), *(each.partition("=")[2] for each in assignments)):
         yield from check_image(course, image)
     if not (settings.KUBECTL or command.verb in ("", *LOCAL) or command.has("help") or process_verb(command)):
-        check_supported(command.with_flags(dict.fromkeys(RESOLVED_FLAGS, ())))
+        check_supported(command.with_flags(dict.fromkeys((*RESOLVED_FLAGS, *CLUSTER_FLAGS, *USER_FLAGS), ())))
 
 
 def _helm(course: Course, args: Sequence[str]) -> Iterator[Problem]:
@@ -116,7 +117,7 @@ def _download(course: Course, args: Sequence[str]) -> Iterator[Problem]:
             yield from remotes.check_file(course.kit, str(url))
 
 
-RESOLVED_FLAGS = names("context from-env-file kubeconfig kustomize patch-file recursive template")
+RESOLVED_FLAGS = names("cluster context from-env-file kubeconfig kustomize patch-file recursive template user")
 """kubectl replaces these before the built-in implementation gets a command."""
 CHECKS: dict[str, Callable[[Course, Sequence[str]], Iterator[Problem]]] = {
     **dict.fromkeys(("kubectl", "k"), _kubectl),
