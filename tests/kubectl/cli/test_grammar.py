@@ -45,8 +45,8 @@ REFUSED = {
     "config set-credentials me --exec-command=x": NO_PROGRAMS,
     "rollout": "kubectl rollout requires one of these subcommands: status",
     "get pods -o": "-o requires a value",
-    "fly": "kubectl fly is not available in this terminal",
-    "get pods --fly": "kubectl get does not support --fly in this terminal",
+    "options": "kubectl options is not available in this terminal",
+    "get pods --vmodule": "kubectl get does not support --vmodule in this terminal",
 }
 
 

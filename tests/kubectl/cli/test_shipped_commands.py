@@ -85,10 +85,10 @@ def refusal(args: list[str]) -> str:
 
 
 def test_commands_are_found_in_each_form_and_judged() -> None:
-    text = "Run `kubectl get pods -A | grep web`.\n> kubectl proxy\n  command: kubectl get po --chunk-size=1\n"
+    text = "Run `kubectl get pods -A | grep web`.\n> kubectl plugin\n  command: kubectl get po --chunk-size=1\n"
     text += "kubectl is a client."
     found = list(commands_in(text))
-    assert found == [["get", "pods", "-A"], ["proxy"], ["get", "po", "--chunk-size=1"]]
+    assert found == [["get", "pods", "-A"], ["plugin"], ["get", "po", "--chunk-size=1"]]
     assert [bool(refusal(args)) for args in found] == [False, True, True]
 
 
