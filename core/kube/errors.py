@@ -36,6 +36,8 @@ class ApiError(Exception):
     reason = "InternalError"
     words = ""
     """What it says when whoever raises it says nothing more particular."""
+    warnings: tuple[str, ...] = ()
+    """For the Warning headers of the response."""
     premature = False
     """Whether the cluster itself is about to make what the request lacked: asked again in a moment, it may well succeed."""
 

@@ -16,7 +16,7 @@ from core.apiserver.http.resources import deprecation_warnings
 from core.engine.lifecycle.servers import server_by_name
 from core.journal.actors import TEACHER, author
 from core.kube.customresources import CustomResource
-from core.kube.errors import ApiError
+from core.kube.errors import ApiError, NotAuthorized
 from core.kube.objects import Obj
 from core.kube.registry import Registry
 from core.kube.requests import ADMIN, AUTHENTICATED, MASTERS, Request, User, client_cause
@@ -103,7 +103,7 @@ class Client:
         answer = batcher.read(request) if request.is_read else batcher.submit(request)
         if self.warnings is not None:
             row = self.entry.server.cache.registry.find(request.resource, request.version)
-            deprecation = deprecation_warnings(row) if row and not isinstance(answer, ApiError) else []
+            deprecation = deprecation_warnings(row) if row and not isinstance(answer, NotAuthorized) else []
             self.warnings.extend(each for each in (*request.warnings, *deprecation) if each not in self.warnings)
         if isinstance(answer, ApiError):
             raise answer

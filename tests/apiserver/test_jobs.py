@@ -2,6 +2,8 @@
 
 import pytest
 
+from core.kube.errors import Invalid
+
 TEMPLATE = {"spec": {"restartPolicy": "Never", "containers": [{"name": "c", "image": "busybox:1.36"}]}}
 
 
@@ -41,3 +43,9 @@ def test_a_manual_selector_is_left_as_it_is(world):
     spec = world.create("jobs.batch", job(template=template, manualSelector=True, selector=selector))["spec"]
     assert spec["selector"] == selector
     assert spec["template"]["metadata"]["labels"] == {"run": "me"}
+
+
+def test_a_selector_for_other_pods_needs_manual_selector(world):
+    template = TEMPLATE | {"metadata": {"labels": {"run": "me"}}}
+    with pytest.raises(Invalid, match="`selector` not auto-generated"):
+        world.create("jobs.batch", job(template=template, selector={"matchLabels": {"run": "me"}}))

@@ -4,16 +4,17 @@ Fields that have no effect:
 Features after 1.34:
   - '(stopSignal|hostnameOverride|restartPolicyRules|fileKeyRef|podCertificate|clusterTrustBundle|terminatingReplicas)'
   - '(\.tolerance|nodeAllocatableUpdatePeriodSeconds|volumes\[0\]\.image|ontainers\[0\]\.restartPolicy=)'
-  - '^StatefulSet .*rollingUpdate'
+  - '^StatefulSet .* => .*(maxUnavailable|spec\.updateStrategy\.rollingUpdate:)'
   - '^(Service|Ingress) .*a DNS-1035 label'
   - '^ServiceAccount get as a table'
 The peer's own state:
   - '^\w+ (patch|get|update|apply|delete|scale)[^>]* => \.(status|rows\[\]\.cells)'
   - 'deployment\.kubernetes\.io/revision'
   - '^CertificateSigningRequest .*=> \.spec\.uid'
-  - '^Service .*nodePort'
+  - '^Service .* => (cause|code): .*nodePort'
 A `resourceVersion` on create, an invalid one on watch, or an unknown field in an apply:
-  - 'code: peer 500 .*\| ours 400 '
+  - 'code: peer 500 (.*) \| ours 400 \1$'
+  - '^\w+ apply .* => code: peer 500 .*field not declared in schema.*\| ours 400 '
 Protobuf:
   - 'Available representations'
 Names of roles and bindings:
@@ -26,14 +27,16 @@ Go types and values in messages:
   - 'peer .*cannot unmarshal.*\| ours .*cannot unmarshal'
   - 'peer (\S+: (Invalid|Unsupported|Duplicate) value:) (\{|null|\[).*\| ours \1 '
   - 'no kind "Other" is registered'
-Malformed bodies and tokens:
-  - '^\w+ (create|update|apply) from [''"]'
-  - '^\w+ (application/(strategic-merge|json)-patch|list continue=)'
+Malformed bodies:
+  - '^\w+ (create|update|apply) from [''"].* => (\.message|code: peer 4.*\| ours 4|code: peer 400 invalid object type)'
+  - '^\w+ application/(strategic-merge|json)-patch.* => (\.message|code: peer [45].*\| ours 4)'
+  - '^\w+ delete \{"gracePeriodSeconds":"x"\} => code: peer 500 .*\| ours 400 '
 Zero values in objects:
   - '=> \.\S+ peer (null|0|\{\}|\{[^ ]*""\}) \| ours (\[\]|\{\}|\(absent\))$'
   - '=> \.details: peer \(absent\) \| ours \{\}'
 Fields that the API server sets:
-  - '^(DaemonSet|Job) .*=> \S*\.metadata\.(annotations|labels)'
+  - '^DaemonSet .*=> \S*\.metadata\.annotations.*deprecated\.daemonset\.template\.generation'
+  - '^Job .*=> \S*\.metadata\.labels.*(controller-uid|job-name)'
   - '^\w+ [^>]*=> \S*(lastPhaseTransitionTime|metadata\.generation|lastTransitionTime)'
   - '^Node .*=> \.spec\.taints'
   - '^(VolumeAttributesClass|Pod delete).*=> \S*\.metadata\.(finalizers|deletion)'
@@ -45,27 +48,36 @@ Fields that are stored without Kubernetes' checks:
   - '^(Lease|EndpointSlice) \w+ \S*(strategy|preferredHolder|deprecatedTopology|forNodes)'
   - '^Service \w+ spec\.(ipFamil|clusterIP)'
   - '^(Event|Lease) \w+ \S*(eventTime|lastObservedTime|renewTime|acquireTime)='
-Selectors that are not valid:
-  - '^(Job|DaemonSet) \w+ spec\.(selector|manualSelector)'
-  - '^Job update =>'
-  - 'invalid label selector\.'
-Warnings on errors:
-  - '=> warning: peer (v1 Endpoints is deprecated|child pods are preserved).*\| ours \(absent\)'
-Other wording:
-  - '^(CSIDriver|CSINode|CSIStorageCapacity) .*(expirationSeconds|fsGroupPolicy|topologyKeys|storageClassName|maximumVolumeSize|a table)'
-  - '^(StorageClass|VolumeAttachment|VolumeAttributesClass) .*(allowedTopologies|provisioner=|volumeBindingMode=|parameters=\{\}|VolumeName=|driverName=)'
-  - '^(RoleBinding|ClusterRoleBinding|ReplicationController) create (without (roleRef|spec)|(roleRef|spec|spec.template)=\{\})'
-  - '^(ControllerRevision \w+ data=|EndpointSlice \w+ addressType=|IngressClass \w+ spec.controller=|Namespace create spec.finalizers)'
-  - '^(LimitRange|Job|CSIDriver) \w+ (without a name|metadata.name=|spec.limits\[0\](=|.type=))'
-  - '^Pod \w+ spec\.\S*(searches|metadata.uid|preemptionPolicy|overhead|matchLabelKeys)'
-  - '^StatefulSet \w+ spec\.(template.spec.(hostname|subdomain)|revisionHistoryLimit|volumeClaimTemplates.*template.spec.volumes)'
-Empty and unusual values:
-  - '(onPodConditions\[0\]\S*|apiGroup|runtimeClassName|ingressClassName)=(''{2}|\{\}|\[\{)'
-  - '^(Cron)?Job .*onPodConditions\[\d\]\.status: Required'
-  - '^HorizontalPodAutoscaler .*(patch \S*containerResource|apiVersion must specify|policies=\[\]|minReplicas=0)'
-  - '^Pod \w+ spec\.\S*(image=.a{50}|ephemeralContainers\[0\]\S*=(\{\}|\[\]))'
-  - '^ResourceQuota .*VolumeAttributesClass'
-  - '^\w+ \w+ (fieldSelector== |application/json;as=PartialObjectMetadata;)'
+The path or wording of a rare error:
+  - '^(Cluster)?RoleBinding create (without roleRef|roleRef=\{\}) => cause: peer \(absent\) \| ours roleRef\.apiGroup:'
+  - '^ReplicationController create (without spec|(spec|spec.template)=\{\}) => cause: .*spec\.template\S* Required'
+  - '^ControllerRevision \w+ data=.wrong type. => (code: peer 422 |cause)'
+  - '^EndpointSlice \w+ addressType=.* => cause: .*must be an IPv[46] address'
+  - '^Namespace create spec\.finalizers.* => cause: .*spec\.finalizers\S* Invalid value'
+  - '^LimitRange \w+ spec\.limits\[0\]\S+ => cause: peer (\S+\.type: Invalid value:).*\| ours \1'
+  - '^Job create metadata\.name=.* => cause: peer \(absent\) \| ours metadata\.labels:'
+  - '^Pod .* => cause: peer (spec\.dnsConfig\.searches\S+ Invalid value:).*\| ours \1'
+  - '^Pod .* => cause: .*metadata\.u(id|ID): Forbidden: cannot be set'
+  - '^Pod create spec\.(preemptionPolicy|overhead).* => code: peer (403|422) .*\| ours (403|422) '
+  - '^Pod \w+ spec\.\S*matchLabelKeys.* => cause: '
+  - '^StatefulSet \w+ spec\.volumeClaimTemplates.* => cause: peer \(absent\) \| ours spec\.template\.spec\.volumes'
+  - '^StorageClass \w+ allowedTopologies.* => cause: peer \S+ Duplicate value'
+  - '^CSIStorageCapacity get as a table => \.(columnDefinitions|rows)'
+  - '^Job delete missing => warning: peer child pods are preserved'
+Values that only cluster-viz refuses:
+  - '^StatefulSet .* => cause: peer \(absent\) \| ours spec\.(template\.spec\.(hostname|subdomain)|revisionHistoryLimit):'
+  - '^CSIStorageCapacity .* => cause: peer \(absent\) \| ours maximumVolumeSize:'
+  - '^LimitRange create .* => cause: peer \(absent\) \| ours metadata\.name: Required'
+  - '^\w+ \w+ fieldSelector== => code: peer 200 \| ours 400 '
+Values that only Kubernetes refuses:
+  - '=> cause: peer \S*(apiGroup|runtimeClassName|ingressClassName): Invalid value: "": .*\| ours \(absent\)'
+  - '^HorizontalPodAutoscaler (patch \S*containerResource|\w+ \S*(policies=\[\]|minReplicas=0)).* => cause: .*\| ours \(absent\)'
+  - '^HorizontalPodAutoscaler .*apiVersion must specify API group \| ours \(absent\)'
+  - '^Pod \w+ spec\.ephemeralContainers\[0\]\S*=(\{\}|\[\]) => cause: .*\| ours \(absent\)'
+  - '^Pod \w+ spec\.\S*image=.a{50}.* => \S+\.imagePullPolicy:'
+  - '^ResourceQuota .*VolumeAttributesClass.*unsupported scope applied to resource \| ours \(absent\)'
+  - '^StorageClass patch parameters=\{\} => cause: .*\| ours \(absent\)'
+  - '^\w+ list application/json;as=PartialObjectMetadata;.* => code: peer 406 '
 A patch with another UID:
   - 'metadata.uid: Invalid value.*ours 409'
 Validation of a status:

@@ -320,3 +320,14 @@ def test_json_patch_that_cannot_be_done_says_no_details(api: Client) -> None:
     failing = [{"op": "test", "path": "/data/a", "value": "2"}]
     reply = api.patch(f"{MAPS}/one", failing, "application/json-patch+json")
     assert (reply.code, reply.json["reason"], reply.json["details"]) == (422, "Invalid", {})
+
+
+def test_a_failed_request_has_the_warnings_of_kubernetes_but_none_about_stored_fields(api: Client) -> None:
+    assert "v1 Endpoints is deprecated" in api.get("/api/v1/namespaces/default/endpoints/missing").header("warning")
+    reply = api.post(PODS, POD | {"spec": {"hostUsers": False}})
+    assert (reply.code, bool(reply.header("warning"))) == (422, False)
+
+
+@pytest.mark.parametrize(("token", "why"), [("x", "illegal base64 data at input byte 0"), ("e30", "encoded version ")])
+def test_a_bad_continue_token_says_what_is_wrong(api: Client, token: str, why: str) -> None:
+    assert api.get(f"{PODS}?continue={token}").json["message"].endswith(why)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from core.apimachinery import formats
 from core.apimachinery.causes import Cause, duplicate, forbidden, invalid_value, not_supported, required
-from core.apimachinery.validation.common import IMMUTABLE, NOT_NEGATIVE, checked, formatted, immutable, one_of
+from core.apimachinery.validation.common import IMMUTABLE, NOT_NEGATIVE, checked, immutable, optional_one_of
 from core.apimachinery.validation.golang import struct
 from core.apimachinery.validation.pods.volumes import TOKEN_SECONDS_MAX, TOKEN_SECONDS_MIN
 from core.apimachinery.validation.volumesources import csi_driver_name
@@ -19,8 +19,8 @@ NODE_ID_MAX = 256
 UPDATE_SECONDS_MIN = 10
 ONE_SOURCE = "must specify exactly one of inlineVolumeSpec and persistentVolumeName"
 LONG_NODE_ID = f"must be {NODE_ID_MAX} characters or less"
-SHORT_TOKEN = f"may not specify a duration less than {TOKEN_SECONDS_MIN} seconds (10 minutes)"
-LONG_TOKEN = "may not specify a duration larger than 2^32"
+SHORT_TOKEN = "may not specify a duration less than 10 minutes"
+LONG_TOKEN = "may not specify a duration larger than 2^32 seconds"
 SHORT_UPDATE = f"must be greater than or equal to {UPDATE_SECONDS_MIN} seconds"
 
 
@@ -35,7 +35,9 @@ def attachment(obj: Obj) -> Iterator[Cause]:
     if inline is not None and name is not None:
         yield forbidden("spec.source", ONE_SOURCE)
     if name is not None:
-        yield from formatted("spec.source.persistentVolumeName", name, formats.dns_subdomain)
+        if not name:
+            yield required("spec.source.persistentVolumeName", "must specify non empty persistentVolumeName")
+        yield from checked("spec.source.persistentVolumeName", name, formats.dns_subdomain)
     yield from checked("spec.nodeName", spec.get("nodeName", ""), formats.dns_subdomain)
 
 
@@ -64,10 +66,10 @@ def csinode(obj: Obj) -> Iterator[Cause]:
         keys = driver.get("topologyKeys") or []
         for number, key in enumerate(keys):
             if not key:
-                yield required(f"{path}.topologyKeys")
+                yield required(path)
             if key in keys[:number]:
-                yield duplicate(f"{path}.topologyKeys", key)
-            yield from checked(f"{path}.topologyKeys", key, formats.qualified_name)
+                yield duplicate(path, key)
+            yield from checked(path, key, formats.qualified_name)
 
 
 def csinode_update(new: Obj, old: Obj) -> Iterator[Cause]:
@@ -90,7 +92,7 @@ def csidriver(obj: Obj) -> Iterator[Cause]:
     for name in ("attachRequired", "podInfoOnMount", "storageCapacity", "requiresRepublish", "seLinuxMount"):
         if spec.get(name) is None:
             yield required(f"spec.{'attachedRequired' if name == 'attachRequired' else name}")
-    yield from one_of("spec.fsGroupPolicy", spec.get("fsGroupPolicy"), GROUP_POLICIES)
+    yield from optional_one_of("spec.fsGroupPolicy", spec.get("fsGroupPolicy"), GROUP_POLICIES)
     yield from _token_requests(spec.get("tokenRequests") or [], "spec.tokenRequests")
     for mode in spec.get("volumeLifecycleModes") or ():
         if mode not in LIFECYCLES:

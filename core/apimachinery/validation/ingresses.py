@@ -6,7 +6,7 @@ Reference: kubernetes `pkg/apis/networking/validation`.
 from collections.abc import Iterator
 
 from core.apimachinery import formats
-from core.apimachinery.causes import Cause, forbidden, invalid_value, not_supported, required
+from core.apimachinery.causes import Cause, forbidden, invalid_value, not_supported, required, too_long
 from core.apimachinery.validation.common import ABSOLUTE_PATH, NAME_NOT_IP, checked, domain_path, immutable
 from core.apimachinery.validation.services import load_balancer
 from core.kube.objects import Obj
@@ -140,9 +140,8 @@ def ingressclass(obj: Obj) -> Iterator[Cause]:
     spec: Obj = obj.get("spec") or {}
     controller = spec.get("controller", "")
     if len(controller) > CONTROLLER_MAX:
-        yield invalid_value("spec.controller", controller, formats.TOO_LONG.format(most=CONTROLLER_MAX))
-    else:
-        yield from domain_path("spec.controller", controller)
+        yield too_long("spec.controller", CONTROLLER_MAX)
+    yield from domain_path("spec.controller", controller)
     if "parameters" in spec:
         yield from _class_parameters(spec["parameters"], "spec.parameters")
 

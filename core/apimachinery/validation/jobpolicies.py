@@ -68,9 +68,7 @@ def _failure_rule(rule: Obj, field: str, names: set[Any], *, has_budget: bool) -
     for index, pattern in enumerate(patterns):
         path = f"{field}.onPodConditions[{index}]"
         yield from checked(f"{path}.type", pattern.get("type", ""), formats.qualified_name)
-        if not pattern.get("status"):
-            yield required(f"{path}.status", _valid(CONDITION_STATES))
-        elif pattern["status"] not in CONDITION_STATES:
+        if pattern["status"] not in CONDITION_STATES:
             yield not_supported(f"{path}.status", pattern["status"], CONDITION_STATES)
     if codes is not None and patterns:
         yield invalid_value(field, OMITTED, TWO_CONDITIONS)

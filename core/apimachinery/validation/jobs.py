@@ -62,11 +62,10 @@ def job(obj: Obj) -> Iterator[Cause]:
     labels = ((spec.get("template") or {}).get("metadata") or {}).get("labels")
     if selector is None:
         yield required("spec.selector")
-    else:
-        faults = list(label_selector("spec.selector", selector))
-        yield from faults
-        if not faults and not object_selector(selector)(labels or {}):
-            yield invalid_value("spec.template.metadata.labels", labels, SELECTOR_MISMATCH)
+    faults = list(label_selector("spec.selector", selector or {}))
+    yield from faults
+    if not faults and not object_selector(selector)(labels or {}):
+        yield invalid_value("spec.template.metadata.labels", labels, SELECTOR_MISMATCH)
     if spec.get("completionMode") == "Indexed" and spec.get("completions", 0) > 0:
         last = f"{meta.get('name', '')}-{spec['completions'] - 1}"
         if formats.dns_label(last):

@@ -33,7 +33,9 @@ def clusterrole(obj: Obj) -> Iterator[Cause]:
         if not selectors:
             yield required("aggregationRule.clusterRoleSelectors", SELECTOR_NEEDED)
         for index, selector in enumerate(selectors):
-            yield from label_selector(f"aggregationRule.clusterRoleSelectors[{index}]", selector)
+            path = f"aggregationRule.clusterRoleSelectors[{index}]"
+            if causes := list(label_selector(path, selector)):
+                yield from (*causes, invalid_value(path, None, "invalid label selector."))
 
 
 def _rules(obj: Obj, *, is_namespaced: bool) -> Iterator[Cause]:

@@ -11,10 +11,8 @@ from core.apimachinery.causes import Cause, duplicate, forbidden, invalid_value,
 from core.apimachinery.validation.common import (
     NOT_NEGATIVE,
     checked,
-    formatted,
     immutable,
     label_selector,
-    one_of,
     optional_one_of,
     unique,
 )
@@ -37,7 +35,7 @@ def storageclass(obj: Obj) -> Iterator[Cause]:
     yield from _parameters(obj.get("parameters") or {})
     policy = obj.get("reclaimPolicy")
     yield from optional_one_of("reclaimPolicy", policy or None, ("Delete", "Retain"))
-    yield from one_of("volumeBindingMode", obj.get("volumeBindingMode"), BINDING_MODES)
+    yield from optional_one_of("volumeBindingMode", obj.get("volumeBindingMode"), BINDING_MODES)
     seen: list[Any] = []
     for index, term in enumerate(obj.get("allowedTopologies") or ()):
         path, places = f"allowedTopologies[{index}]", _places(term)
@@ -50,7 +48,7 @@ def storageclass(obj: Obj) -> Iterator[Cause]:
 def _qualified(field: str, name: str) -> Iterator[Cause]:
     fault = formats.qualified_name(name.lower()) if name else None
     if fault:
-        yield invalid_value(field, name, fault)
+        yield invalid_value(field, name.lower(), fault)
 
 
 def _parameters(parameters: dict[str, str], *, is_needed: bool = False) -> Iterator[Cause]:
@@ -112,7 +110,7 @@ def attributesclass_update(new: Obj, old: Obj) -> Iterator[Cause]:
 
 def storagecapacity(obj: Obj) -> Iterator[Cause]:
     """An amount that is left, for a class, at nodes that a selector names."""
-    yield from formatted("storageClassName", obj.get("storageClassName"), formats.dns_subdomain)
+    yield from checked("storageClassName", obj.get("storageClassName", ""), formats.dns_subdomain)
     for name in ("capacity", "maximumVolumeSize"):
         if name in obj and parse(obj[name]) < 0:
             yield invalid_value(name, str(obj[name]), NOT_NEGATIVE)

@@ -197,7 +197,8 @@ def _template(spec: Obj, kind: str, *, claimed: Sequence[Obj] = ()) -> Iterator[
     selector, template = spec.get("selector"), spec.get("template") or {}
     labels = (template.get("metadata") or {}).get("labels")
     if selector is not None and any(label_selector("", selector)):
-        yield invalid_value("spec.selector", shown_selector(selector), BAD_SELECTOR)
+        if kind != "DaemonSet":
+            yield invalid_value("spec.selector", shown_selector(selector), BAD_SELECTOR)
         return
     if not object_selector(selector)(labels or {}):
         yield invalid_value("spec.template.metadata.labels", labels, SELECTOR_MISMATCH)

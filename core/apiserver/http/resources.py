@@ -25,7 +25,7 @@ from core.apiserver.store import aggregation
 from core.journal.actors import STUDENT, TEACHER
 from core.kube.consumption import KUBELET_PATHS
 from core.kube.customresources import CustomResource
-from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotAcceptable, NotFound, qualified
+from core.kube.errors import ApiError, BadRequest, MethodNotAllowed, NotAcceptable, NotAuthorized, NotFound, qualified
 from core.kube.objects import Obj
 from core.kube.requests import Credential, Request, User, client_cause
 from core.kube.resources import REGISTRY, Resource, find_by_path
@@ -166,6 +166,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
         told = bodies.decode_into(request, row, asked.incoming)
     except ApiError as error:
         server.tell(request, error, Stage.DECODE)
+        error.warnings = tuple(deprecation_warnings(row))
         raise
     server.client_clock.convert_request(request, server.offset(cluster))
     if request.is_read:
@@ -176,6 +177,8 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
 def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], found: Obj | ApiError) -> Response:
     """Encode the API server's result, with the warnings `told` of decoding. Raises ApiError."""
     if isinstance(found, ApiError):
+        if not isinstance(found, NotAuthorized):
+            found.warnings = (*deprecation_warnings(row), *told, *request.warnings)
         raise found
     server = asked.entry.server
     now = server.read_clock(asked.entry.cluster)

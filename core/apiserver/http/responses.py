@@ -92,6 +92,7 @@ def of_error(error: ApiError, form: Form | None = None, *, pretty: bool = False)
         code = status.pop("code")
         status |= {"details": {}, "code": code}
     response = of_object(status, form or Form(), code=error.code, pretty=pretty)
+    response.headers += warnings(error.warnings)
     # Only on request: client-go silently retries ten times when it sees Retry-After, which hides a lasting failure.
     if error.retry_after is not None:
         response.headers.append((b"retry-after", str(int(error.retry_after)).encode()))

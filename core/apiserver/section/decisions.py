@@ -11,6 +11,7 @@ from core.apiserver.section import pipeline
 from core.apiserver.section.batch import Batch
 from core.apiserver.section.deferred import Deferred, Work
 from core.apiserver.section.trace import Trace
+from core.apiserver.verbs import effectless
 from core.apiserver.verbs.writing import is_unversioned
 from core.etcd import Change, Failure, Op, Outcome
 from core.kube.errors import ApiError, StoreTimeout, already_exists, conflict
@@ -73,6 +74,7 @@ def _decide(trace: Trace, batch: Batch, position: int) -> Decision:
         answer = pipeline.decide(request, batch)
     except ApiError as error:
         batch.roll_back(staged)
+        request.warnings = effectless.for_failed_request(request.warnings)
         answer = error
     except Deferred:
         batch.roll_back(staged)

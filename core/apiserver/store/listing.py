@@ -7,6 +7,7 @@ is answered with 410, and the client starts over. Reference: apiserver `pkg/stor
 
 import base64
 import binascii
+import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from functools import partial
@@ -35,10 +36,7 @@ from core.kube.requests import Request
 from core.kube.resources import Resource
 from core.models import Cluster, Revision
 
-BAD_REVISION = (
-    'invalid resource version: resourceVersion: Invalid value: "{text}":'
-    ' strconv.ParseUint: parsing "{text}": invalid syntax'
-)
+BAD_REVISION = 'resourceVersion: Invalid value: "{text}": strconv.ParseUint: parsing "{text}": invalid syntax'
 BAD_NUMBER = 'strconv.ParseInt: parsing "{text}": invalid syntax'
 WITH_CONTINUE = "specifying resource version is not allowed when using continue"
 TOO_OLD = "The resourceVersion for the provided list is too old."
@@ -49,7 +47,7 @@ CONTINUE_TOO_OLD = (
     " the time the first chunk was returned and now may show up in the list."
 )
 TOKEN_INVALID = "invalid continue token: continue key is not valid: {why}"
-TOO_LARGE_REVISION = "Too large resource version: {wanted}, current: {current}"
+TOO_LARGE_REVISION = "Timeout: Too large resource version: {wanted}, current: {current}"
 
 REVISION_MAX = 2**63 - 1
 TOKEN_MAX = 4096
@@ -134,19 +132,19 @@ def predicate(row: Resource, request: Request) -> Predicate | None:
     return tests[0] if len(tests) == 1 else lambda obj: all(test(obj) for test in tests)
 
 
-def parse_revision(text: Any) -> int | None:
+def parse_revision(text: Any, prefix: str = "invalid resource version: ") -> int | None:
     """A resourceVersion option; None when it is not given. Raises BadRequest."""
     if text is None or text == "":
         return None
     text = str(text)
     if not (text.isascii() and text.isdigit() and len(text) < 20):
-        raise BadRequest(BAD_REVISION.format(text=text))
+        raise BadRequest(prefix + BAD_REVISION.format(text=text))
     return min(int(text), REVISION_MAX)
 
 
 def check_revision(text: Any, current: int) -> None:
     """A plain resourceVersion means: not older than that. Raises ServerTimeout when the store is not there yet."""
-    wanted = parse_revision(text)
+    wanted = parse_revision(text, prefix="")
     if wanted is not None and wanted > current:
         raise ServerTimeout(
             TOO_LARGE_REVISION.format(wanted=wanted, current=current),
@@ -259,12 +257,18 @@ def _parse_token(token: Any) -> tuple[int, str]:
     """(revision, key to start from, relative to the list) of a continue token. Raises BadRequest."""
     if not isinstance(token, str) or len(token) > TOKEN_MAX:
         raise BadRequest(TOKEN_INVALID.format(why="the token was not issued by this server"))
+    illegal = re.search("[^-_A-Za-z0-9]", token)
+    if illegal or len(token) % 4 == 1:
+        position = illegal.start() if illegal else len(token) - 1
+        raise BadRequest(TOKEN_INVALID.format(why=f"illegal base64 data at input byte {position}"))
     try:
         data = nesting.loads(base64.b64decode(token + "=" * (-len(token) % 4), altchars=b"-_", validate=True))
-        version, revision, start = data["v"], data["rv"], data["start"]
-    except (ValueError, binascii.Error, KeyError, TypeError):
+        version, revision, start = data.get("v", ""), data.get("rv"), data.get("start")
+    except (ValueError, binascii.Error, AttributeError):
         raise BadRequest(TOKEN_INVALID.format(why="the token was not issued by this server")) from None
-    if version != "meta.k8s.io/v1" or not isinstance(start, str) or type(revision) is not int or revision == 0:
+    if version != "meta.k8s.io/v1":
+        raise BadRequest(TOKEN_INVALID.format(why=f"server does not recognize this encoded version {version}"))
+    if not isinstance(start, str) or type(revision) is not int or revision == 0:
         raise BadRequest(TOKEN_INVALID.format(why="incorrect encoded start resourceVersion (version meta.k8s.io/v1)"))
     return revision, start.removeprefix("/")
 

@@ -46,7 +46,7 @@ class Watch:
         self.matches: Predicate | None = predicate(self.stored, request)
         initial = options.get("sendInitialEvents")
         listoptions.check(options, is_watch=True)
-        start = parse_revision(options.get("resourceVersion"))
+        start = parse_revision(options.get("resourceVersion"), prefix="")
         self._synthetic = is_set(initial) if initial is not None else not start
         self._ends_initial = self._synthetic and initial is not None and self.bookmarks
         self.revision = start or 0

@@ -31,4 +31,5 @@ class JobStrategy(Strategy):
         template_meta["labels"] = (template_meta.get("labels") or {}) | own
         if not meta.get("labels"):
             meta["labels"] = own
-        spec["selector"] = {"matchLabels": {JOB_UID[0]: uid}}
+        selector = spec.get("selector") or {}  # validation refuses one that selects other Pods
+        spec["selector"] = selector | {"matchLabels": {JOB_UID[0]: uid} | (selector.get("matchLabels") or {})}

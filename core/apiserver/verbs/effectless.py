@@ -156,6 +156,12 @@ def said(resource: str, new: Obj, old: Obj | None) -> list[str]:
     return sentences
 
 
+def for_failed_request(warnings: list[str]) -> list[str]:
+    """Return the warnings without those that say that something is stored."""
+    stored = FIELD.format(path="", why="")
+    return [each for each in warnings if stored not in each]
+
+
 def _has_ca_bundle(configuration: Obj | None) -> bool:
     return any("caBundle" in client for client in _found(configuration, ("webhooks", "*", "clientConfig")))
 

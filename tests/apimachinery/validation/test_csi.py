@@ -15,8 +15,7 @@ DRIVERS: Table = {
     ),
     "token": (
         {"spec.tokenRequests": [{"audience": "a", "expirationSeconds": 5}]},
-        "spec.tokenRequests[0].expirationSeconds: Invalid value: 5: may not specify a duration less than 600 seconds (10"
-        " minutes)",
+        "spec.tokenRequests[0].expirationSeconds: Invalid value: 5: may not specify a duration less than 10 minutes",
     ),
     "name": (
         {"metadata.name": "D" * 64},
@@ -31,7 +30,7 @@ DRIVERS: Table = {
     "token for ever": (
         {"spec.tokenRequests": [{"audience": "a", "expirationSeconds": 2**33}]},
         "spec.tokenRequests[0].expirationSeconds: Invalid value: 8589934592: may not specify a duration"
-        " larger than 2^32",
+        " larger than 2^32 seconds",
     ),
     "life": (
         {"spec.volumeLifecycleModes": ["X"]},
@@ -88,10 +87,10 @@ CSI_NODES: Table = {
     ),
     "places": (
         {"spec.drivers[0].topologyKeys": ["", "a b", "a", "a"]},
-        "spec.drivers[0].topologyKeys: Required value",
-        'spec.drivers[0].topologyKeys: Invalid value: "": name part must be non-empty',
-        f'spec.drivers[0].topologyKeys: Invalid value: "a b": {formats.QUALIFIED}',
-        'spec.drivers[0].topologyKeys: Duplicate value: "a"',
+        "spec.drivers[0]: Required value",
+        'spec.drivers[0]: Invalid value: "": name part must be non-empty',
+        f'spec.drivers[0]: Invalid value: "a b": {formats.QUALIFIED}',
+        'spec.drivers[0]: Duplicate value: "a"',
     ),
 }
 DRIVER_CHANGES: Table = {

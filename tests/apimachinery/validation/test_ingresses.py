@@ -98,7 +98,8 @@ CLASSES: Table = {
     ),
     "long": (
         {"spec.controller": "a" * 251},
-        f'spec.controller: Invalid value: "{"a" * 251}": must be no more than 250 characters',
+        "spec.controller: Too long: may not be more than 250 bytes",
+        f'spec.controller: Invalid value: "{"a" * 251}": must be a domain-prefixed path (such as "acme.io/foo")',
     ),
     "path": (
         {"spec.controller": "example.com/a b"},

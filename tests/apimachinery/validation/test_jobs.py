@@ -233,8 +233,6 @@ FAILURE_POLICIES: Table = {
     "condition of no state": (
         failing(onPodConditions=[{"type": "a b", "status": ""}]),
         f'spec.podFailurePolicy.rules[0].onPodConditions[0].type: Invalid value: "a b": {formats.QUALIFIED}',
-        'spec.podFailurePolicy.rules[0].onPodConditions[0].status: Required value: valid values: ["False"'
-        ' "True" "Unknown"]',
     ),
     "condition of some state": (
         failing(onPodConditions=[{"type": "Ready", "status": "X"}]),

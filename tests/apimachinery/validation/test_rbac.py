@@ -48,6 +48,7 @@ CLUSTER_ROLES: Table = {
     "gathered": (
         {"aggregationRule": {"clusterRoleSelectors": [{"matchLabels": {"a b": "c"}}]}},
         f'aggregationRule.clusterRoleSelectors[0].matchLabels: Invalid value: "a b": {QUALIFIED}',
+        "aggregationRule.clusterRoleSelectors[0]: Invalid value: null: invalid label selector.",
     ),
 }
 BINDING: Obj = {

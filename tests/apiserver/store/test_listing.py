@@ -167,7 +167,7 @@ def test_exact_revision_outlives_the_process_until_it_is_compacted(team, namespa
 def test_version_from_the_future_times_out(refused):
     error = refused("list", "configmaps", "default", options={"resourceVersion": "99999999"})
     assert error.code == 504
-    assert error.message.startswith("Too large resource version: 99999999, current: ")
+    assert error.message.startswith("Timeout: Too large resource version: 99999999, current: ")
 
 
 def test_read_answers_without_the_lock(team):
