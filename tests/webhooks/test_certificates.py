@@ -12,6 +12,8 @@ from core.kube.requests import ADMIN, Request
 from core.kube.webhooks import VALIDATING_WEBHOOKS
 from core.kubeadm import pki
 from core.kubeadm.ca_bundle import trust_error
+from tests.machine import ROOT
+from tests.nodes.shell import on_workstation
 from tests.webhooks.cluster import (
     AGNHOST,
     CA_BUNDLE,
@@ -24,6 +26,7 @@ from tests.webhooks.cluster import (
     submit,
     with_server,
 )
+from tests.world import World
 
 pytestmark = pytest.mark.django_db
 
@@ -115,3 +118,15 @@ def test_a_self_signed_rsa_certificate_can_be_its_own_bundle():
     pem = builder.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM).decode()
     assert pki.check_pair(pem, pki.key_pem(key)).profile.hosts == (HOST,)
     assert trust_error(encoded(pem), pem, HOST, 0) == ""
+
+
+@pytest.mark.long
+def test_the_example_in_the_manual_denies_a_labeled_config_map():
+    world = World(members=1, workers=1)
+    section = (ROOT / "docs" / "admission.md").read_text().partition("## Admission webhooks")[2]
+    assert on_workstation(world, section.split("```")[1].removeprefix("sh"))[1] == 0
+    world.run(10)
+    request = creation()
+    request.body["metadata"]["labels"] = {"checked": "yes"}
+    assert error_of(world, request).endswith("this webhook denies all requests")
+    assert "selfLink" not in on_workstation(world, "kubectl get validatingwebhookconfigurations -o yaml")[0]
