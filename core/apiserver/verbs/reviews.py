@@ -84,7 +84,7 @@ def review_token(row: Resource, request: Request, batch: Batch) -> Obj:
     spec = _spec(review)
     audiences = [str(audience) for audience in spec.get("audiences") or AUDIENCES]
     token = str(spec.get("token") or "")
-    # A static token's expiry is in wall time, which nothing in here reads: it is judged at the door alone.
+    # A static token's expiry is in wall time, which nothing in here reads: only the HTTPS listener checks it.
     result = authentication.review(Credentials(batch.section.cluster, batch.cache, token, batch.now, 0.0, audiences))
     status: Obj = {"user": {}, "error": result.error}
     if result.user is not None:
