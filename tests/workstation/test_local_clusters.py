@@ -9,6 +9,12 @@ from tests.workstation.transcript import check
 pytestmark = pytest.mark.django_db(transaction=True)
 
 PAGE = "Welcome to nginx"
+HOST = "192.168.49.2.nip.io"
+HTTPS = f"curl -sS https://a.{HOST}"
+TLS_INGRESS = f"""openssl req -x509 -nodes -newkey rsa:2048 -keyout ca.key -out ca.crt -subj /CN=ca
+openssl req -CA ca.crt -CAkey ca.key -nodes -keyout a.key -out a.crt -subj /CN=a -addext subjectAltName=DNS:a.{HOST}
+kubectl create secret tls a --key a.key --cert a.crt
+kubectl create ingress tls --rule={{a,b}}.{HOST}/=public:80,tls=a"""
 TRANSCRIPT = [
     ("minikube start --cpus=4", "already running.*no effect: --cpus=4", 0),
     ("curl -s $(minikube service public --url)", PAGE, 0),
@@ -28,6 +34,9 @@ TRANSCRIPT = [
     ("curl -s shop.$(minikube ip).nip.io", PAGE, 0),
     ("getent hosts a-198-51-100-1.sslip.io", "^198.51.100.1 ", 0),
     ("kubectl exec box -- nslookup a.198.51.100.1.nip.io", "Address: 198.51.100.1", 0),
+    (f"{HTTPS} --cacert ca.crt", PAGE, 0),
+    (HTTPS, "unable to get local issuer", 60),
+    (f"{HTTPS.replace('//a', '//b')} --cacert ca.crt", "no alternative certificate subject name", 60),
     ("tmux", "New tab", 127),
     ("ssh --help; man kubectl-get", "Usage: ssh .*kubectl get", 0),
     ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),
@@ -39,5 +48,6 @@ def test_commands_for_local_clusters():
     with learner_at(world) as shell:
         shell.run("kubectl expose pod web --name=public --type=NodePort --port=80")
         shell.run("kubectl create ingress shop --rule={shop.test,shop.192.168.49.2.nip.io}/=public:80")
+        shell.run(TLS_INGRESS)
         world.run(30)
         check(shell, TRANSCRIPT)

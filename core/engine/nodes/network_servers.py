@@ -21,6 +21,7 @@ from core.kube.errors import ApiError
 from core.kube.ingresses import CONTROLLER_ADDRESS
 from core.kube.objects import Obj, key_of
 from core.kube.requests import Request
+from core.kubeadm.pki import CERTIFICATE_BLOCK
 from core.models import Cluster
 from core.network import dns, gateway, ingress
 from core.network.gateway_filters import response_changes
@@ -237,7 +238,8 @@ def _certificate_in(secret: Obj | None, host: str) -> Certificate:
     if "tls.crt" not in data:
         return Certificate([""], is_self_signed=True)
     issuers = [from_bytes(base64.b64decode(data[key]))[:HEAD_MAX] for key in ("tls.crt", "ca.crt") if key in data]
-    return Certificate(issuers, [host], is_self_signed="ca.crt" not in data)
+    chain = issuers[0] if CERTIFICATE_BLOCK.search(issuers[0]) else ""
+    return Certificate(issuers, [host], is_self_signed="ca.crt" not in data, chain=chain)
 
 
 def _ingress_client(connection: Connection) -> Client:
