@@ -53,7 +53,7 @@ NO_PACKAGES = marked("you cannot install packages on the workstation. To list it
 async def run_client(process: Program) -> None:
     """Run a program, and end its process with the exit status."""
     main = (PROGRAMS if isinstance(process, ClientProcess) else FOR_NODES).get(process.name, _unknown)
-    if process.name in ("ssh", "scp", "vi", "vim", "nano") and list(process.args) == ["--help"]:
+    if process.name in ("ssh", "scp", "vi", "vim", "nano", "history") and list(process.args) == ["--help"]:
         main = _usage
     try:
         status = await main(process)

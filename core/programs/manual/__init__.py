@@ -14,6 +14,7 @@ from textwrap import fill
 from typing import Any
 
 PROGRAMS: dict[str, str] = {"man": "man:main"}
+WITHOUT_HELP = ("echo", "test", "[", "true", "false")  # for these, --help is an ordinary argument
 
 
 @cache

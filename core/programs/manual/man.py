@@ -1,11 +1,11 @@
 """man, which shows a program's help in place of its manual page."""
 
 from core.kernel.calls import System
-from core.programs.manual import help_text, pages
+from core.programs.manual import WITHOUT_HELP, help_text
 from core.programs.options import parse
 
 NO_ENTRY = 16  # the exit status
-WITHOUT_HELP = ("echo", "printf", "test", "[", "true", "false", "kill", "pwd")  # also builtins of the shell
+BUILTINS = (*WITHOUT_HELP, "kill", "printf", "pwd")
 ONLY_HELP = "cluster-viz: manual pages are not installed; this is the program's help"
 
 
@@ -23,7 +23,7 @@ def main(system: System) -> int:
         system.print(f"No manual entry for {name}", 2)
         return NO_ENTRY
     system.print(ONLY_HELP, 2)
-    if name in WITHOUT_HELP and name in pages():
+    if name in BUILTINS:
         system.write(help_text(name))
         return 0
     system.exec([*command, "--help"])

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from core.kernel.errors import SystemCallError
 from core.kernel.processes import DEFAULT_PATH
+from core.programs.manual import WITHOUT_HELP, help_text, pages
 from core.programs.shell import assignments, children, control, expansion, prompts, redirection, variables
 from core.programs.shell.builtins.table import TABLE
 from core.programs.shell.flavors import (
@@ -112,6 +113,8 @@ def _run_builtin(shell: Shell, argv: list[str], is_special: bool) -> None:
     """A builtin returns its status, or None if it has set the status itself or pushed frames that will."""
     if (builtin := TABLE.get(argv[0])) is None:
         raise NotSimulatedError(f"the shell builtin {argv[0]}")
+    if argv[1:] == ["--help"] and shell.flavor == BASH and argv[0] in pages() and argv[0] not in WITHOUT_HELP:
+        builtin = _print_help
     shell.builtin = argv[0]
     try:
         status = builtin(shell, argv[1:])
@@ -124,3 +127,8 @@ def _run_builtin(shell: Shell, argv: list[str], is_special: bool) -> None:
     shell.builtin = ""
     if status is not None:
         control.finish(shell, status)
+
+
+def _print_help(shell: Shell, arguments: list[str]) -> int:
+    shell.write(help_text(shell.builtin))
+    return 2

@@ -4,7 +4,7 @@ import pytest
 
 from core.kernel.inodes import EXECUTABLE
 from core.programs.manual import pages
-from core.programs.manual.man import WITHOUT_HELP
+from core.programs.manual.man import BUILTINS
 from core.programs.registry import PROGRAMS
 from tests.programs.tools.container import BUSYBOX, GNU, container
 
@@ -12,7 +12,7 @@ from tests.programs.tools.container import BUSYBOX, GNU, container
 @pytest.mark.parametrize("image", [BUSYBOX, GNU])
 def test_every_program_with_a_page_prints_it(image):
     box, wrong = container(image), {}
-    for name in sorted(pages().keys() & PROGRAMS.keys() - set(WITHOUT_HELP)):
+    for name in sorted(pages().keys() & PROGRAMS.keys() - set(BUILTINS)):
         box.write(f"/tmp/{name}", EXECUTABLE + name, 0o755)
         result = box.sh(f"/tmp/{name} --help </dev/null 2>&1 | head -1")
         if not result.out.startswith(f"Usage: {name}"):
@@ -32,6 +32,7 @@ def test_every_program_with_a_page_prints_it(image):
         (GNU, "ls --auth", "is not simulated", 125),
         (GNU, "mkdir --par /tmp/a/b && ls /tmp/a", "b\n", 0),
         (GNU, "man grep", "  -i, --ignore-case\n", 0),
+        (GNU, "bash -c 'echo --help; cd --help'", "--help\nUsage: cd", 2),
         (GNU, "man gerp", "No manual entry for gerp", 16),
         (GNU, r"printf 'a,bb,c\n\nlong,,d\n' | column -ts,", "a     bb  c\nlong      d\n", 0),
     ],
