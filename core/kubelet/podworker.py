@@ -26,8 +26,8 @@ from core.kube.storage import CLAIMS, attached_to, claims_of, is_bound, mounted_
 from core.kube.times import parse_timestamp
 from core.kubelet.addresses import Addresses
 from core.kubelet.admission import REJECTED, Demand, Occupancy, Rejection, admit, demand_of, refuse_under_pressure
-from core.kubelet.eviction.manager import EVERY, EvictionManager
-from core.kubelet.eviction.thresholds import allocatable
+from core.kubelet.eviction.manager import EvictionManager
+from core.kubelet.eviction.thresholds import EVERY, allocatable
 from core.kubelet.node import BY_NAME, NETWORK_DOWN, by_name, gets_range, node_capacity, node_reference, pressures_of
 from core.kubelet.pod.actions import Action, StartContainer, UpdateContainer, Wait
 from core.kubelet.pod.given import refers_to
