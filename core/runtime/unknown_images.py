@@ -17,7 +17,8 @@ from core.runtime.references import Reference
 UNKNOWN_BASE, UNKNOWN_ENTRYPOINT = "stand-in", "/.entrypoint"
 ARCHITECTURE = re.compile(r"-(?:amd64|arm64|arm|ppc64le|s390x)$")
 IMPOSSIBLE_VERSION = re.compile(r"v?9{2,}(?:\.\d+)*")
-PRIVATE = re.compile(r"(?<![a-z])private(?![a-z])|\.dkr\.ecr\.")
+PRIVATE_HOST = re.compile(r"(?<![a-z])private(?![a-z])|\.dkr\.ecr\.")
+ORDINARY_WORDS = re.compile(r"invalid|missing|wrong|typo", re.IGNORECASE)  # that real names also contain
 
 
 @cache
@@ -54,7 +55,7 @@ def may_have_command(command: str, program: str) -> bool:
 
 def may_have_tag(tag: str) -> bool:
     """Return False for a tag that is visibly wrong."""
-    return not (is_deliberately_wrong(tag) or IMPOSSIBLE_VERSION.fullmatch(tag))
+    return not (_is_placeholder(tag) or IMPOSSIBLE_VERSION.fullmatch(tag))
 
 
 def may_exist(repository: str, known: Iterable[str]) -> bool:
@@ -63,9 +64,23 @@ def may_exist(repository: str, known: Iterable[str]) -> bool:
     neighbors = [each.rpartition("/")[2] for each in known if each.rpartition("/")[0] == parent]
     if (listed := _lists()["top_level_names"].get(parent)) is not None:
         return name in (*listed, *neighbors)
-    return name in neighbors or not (is_deliberately_wrong(repository) or is_misspelled(name, neighbors))
+    return name in neighbors or not (_is_placeholder(repository) or is_misspelled(name, neighbors))
 
 
 def is_private(repository: str) -> bool:
     """Return whether a repository's name says that a pull needs credentials."""
-    return PRIVATE.search(repository) is not None
+    host, *parts = repository.split("/")
+    return PRIVATE_HOST.search(host) is not None or "private" in map(_last_word, parts)
+
+
+def _is_placeholder(name: str) -> bool:
+    """`missing-image` and `nginx-missing` say that they do not exist, but `missing-container-metrics` names a product."""
+    if is_deliberately_wrong(ORDINARY_WORDS.sub("word", name)):
+        return True
+    return any(is_deliberately_wrong(_last_word(part)) for part in name.split("/"))
+
+
+def _last_word(part: str) -> str:
+    """Return the last word of a name that is neither generic nor a version."""
+    words = reversed(re.split(r"[._:-]+", part.lower()))
+    return next((each for each in words if each not in _lists()["generic_words"] and each.strip("v0123456789")), "")

@@ -144,3 +144,19 @@ def test_classroom_pull_takes_about_two_and_a_half_seconds() -> None:
 
 def test_instant_pull_takes_no_time() -> None:
     assert runtime("instant").pull_image("nginx:1.27", 7.0).done_at == 7.0
+
+
+@pytest.mark.parametrize(
+    ("real", "placeholder"),
+    [
+        ("dmilhdef/missing-container-metrics", "acme/missing-image"),
+        ("zylonai/private-gpt", "acme/private-app"),
+        ("acme/aws-private-ca-issuer", "example.com/private/ledger"),
+        ("acme/ledger:fix-missing-header", "acme/ledger:v2-missing"),
+        ("acme/typo-checker", "acme/no-such-checker"),
+    ],
+)
+def test_a_word_within_a_real_name_does_not_fail_the_pull(real: str, placeholder: str) -> None:
+    assert real in pull(real).name
+    with pytest.raises(PullError, match="assumes"):
+        pull(placeholder)
