@@ -5,6 +5,7 @@ from functools import lru_cache
 
 from core.kernel.inodes import Layer
 from core.kernel.processes import DEFAULT_PATH
+from core.kernel.spec import BUSYBOX
 from core.programs.accounts import GROUP, PASSWD
 from core.programs.registry import PROGRAMS
 from core.programs.servers import ENTRYPOINT, INTERPRETERS, OWN_BINARY, OWN_TOOL, STAND_IN_ENTRYPOINT, WITH_OWN_FILES
@@ -80,8 +81,11 @@ def _default_command(image: Image, present: set[str]) -> Description:
 def _accounts(image: Image, base: Layer) -> dict[str, str]:
     """Return /etc/passwd and /etc/group if the image adds users."""
     files: dict[str, str] = {}
-    for name, uid, gid, home in (row.split(":") for row in image.application.get("users", ())):
-        for path, row in ((PASSWD, f"{name}:x:{uid}:{gid}:{name}:{home}:/bin/false"), (GROUP, f"{name}:x:{gid}:")):
+    for name, uid, gid, home, *listed in (row.split(":") for row in image.application.get("users", ())):
+        shell = listed[0] if listed else "/bin/false"
+        if image.family == BUSYBOX:
+            shell = shell.replace("bash", "sh")
+        for path, row in ((PASSWD, f"{name}:x:{uid}:{gid}:{name}:{home}:{shell}"), (GROUP, f"{name}:x:{gid}:")):
             text = files.get(path) or base.tree[path].data
             files[path] = text if f"\n{name}:" in text else f"{text}{row}\n"
     return files

@@ -28,6 +28,11 @@ ADD_OPTIONS = {
     "create-home": "m",
     "no-create-home": "M",
     "disabled-password": NO_PASSWORD,
+    "disabled-login": NO_PASSWORD,
+    "groups": "G:",
+    "group": "group",
+    "user-group": "U",  # the default
+    "no-log-init": "l",  # there is no lastlog
 }
 BUSYBOX_LETTERS = {"G": "g", "g": "c", "h": "d", "S": "r", "H": "M"}
 """The options of BusyBox's adduser → those of useradd."""
@@ -86,9 +91,12 @@ def gosu(tool: Tool, system: System) -> None:
 def adduser(tool: Tool, system: System) -> None:
     """Add a user, with a group of the same name unless one is given."""
     is_applet = tool.is_busybox and system.name == "adduser"
-    options = parse(system, "DSHh:g:s:G:u:" if is_applet else "mMrd:c:s:g:u:", ADD_OPTIONS)
+    options = parse(system, "DSHh:g:s:G:u:" if is_applet else "lmMrUd:c:s:g:G:u:", ADD_OPTIONS)
     if is_applet:
         options.given = [(BUSYBOX_LETTERS.get(name, name), value) for name, value in options.given]
+    if len(options.operands) == 2 and system.name == "adduser":
+        _join_group(tool, *options.operands)
+        return
     name, accounts = _new_name(tool, options, "user"), read_accounts(system)
     if accounts.user(name):
         tool.fail(f"user '{name}' in use", f"user '{name}' already exists", tool.choose(1, IN_USE))
@@ -99,6 +107,8 @@ def adduser(tool: Tool, system: System) -> None:
         tool.fail("invalid field")
     gid = _primary_group(tool, options, accounts, name, uid)
     _append(tool, PASSWD, ":".join([name, "x", str(uid), str(gid), *fields]))
+    for group in filter(None, options.get("G").split(",")):
+        _join_group(tool, name, group)
     wants_home = "M" not in options and ("m" in options or system.name == "adduser")
     if wants_home and not system.kind_of(home) and make_parents(tool, home):
         system.chown(home, uid, gid)
@@ -108,16 +118,28 @@ def adduser(tool: Tool, system: System) -> None:
 def addgroup(tool: Tool, system: System) -> None:
     """Add a group."""
     options = parse(system, "rSg:", {"gid": "g:", "system": "r"})
+    if len(options.operands) == 2 and system.name == "addgroup":
+        _join_group(tool, *options.operands)
+        return
     name, accounts = _new_name(tool, options, "group"), read_accounts(system)
     if accounts.group(name):
         tool.fail(f"group '{name}' in use", f"group '{name}' already exists", tool.choose(1, IN_USE))
     _append(tool, GROUP, f"{name}:x:{_new_id(tool, options, 'g', [group.gid for group in accounts.groups])}:")
 
 
+def _join_group(tool: Tool, user: str, name: str) -> None:
+    accounts = read_accounts(tool.system)
+    if accounts.user(user) is None:
+        tool.fail(f"unknown user {user}", f"The user `{user}' does not exist.")
+    if (group := accounts.group(name if (number := id_of(name)) is None else number)) is None:
+        tool.fail(f"unknown group {name}", f"group '{name}' does not exist", tool.choose(1, 6))
+    changed = f"{group.name}:x:{group.gid}:{','.join(dict.fromkeys([*group.members, user]))}"
+    lines = tool.system.read_file(GROUP).split("\n")
+    tool.system.write_file(GROUP, "\n".join(changed if line.startswith(f"{group.name}:") else line for line in lines))
+
+
 def _new_name(tool: Tool, options: Options, kind: str) -> str:
-    if len(options.operands) > 1:
-        tool.system.not_simulated("adding a user to a further group")
-    if not options.operands:
+    if len(options.operands) != 1:
         tool.usage(f"[OPTIONS] {kind.upper()}", status=2)
     if tool.system.identity()[0]:
         tool.fail(NOT_ROOT, "Permission denied.")
@@ -147,6 +169,8 @@ def _primary_group(tool: Tool, options: Options, accounts: Accounts, name: str, 
         number = id_of(text := options.get("g"))
         if (group := accounts.group(text if number is None else number)) is None:
             tool.fail(f"unknown group {text}", f"group '{text}' does not exist", tool.choose(1, 6))
+        return group.gid
+    if "group" in options and (group := accounts.group(name)):
         return group.gid
     if accounts.group(name):
         tool.fail(f"group '{name}' in use", f"group {name} exists", tool.choose(1, IN_USE))
