@@ -9,8 +9,8 @@ DESCRIBE_INSTEAD = (
     "describe it (see Describing an image in the manual)"
 )
 LANGUAGE_TOOLS = frozenset(
-    "bun bundle cargo cc clang composer deno dotnet flask g++ gcc gem go gradle gunicorn java javac make mvn node "  # noqa: SIM905
-    "nodejs nodemon npm npx perl php pip pnpm poetry python rails ruby rustc uv uvicorn yarn".split()
+    "bun bundle cargo cc clang composer deno dotnet flask g++ gcc gem go gradle gunicorn irb java javac jshell "  # noqa: SIM905
+    "make mvn node nodejs nodemon npm npx perl php pip pnpm poetry python rails ruby rustc uv uvicorn yarn".split()
 )
 LAUNCHERS = frozenset({"--", "-c", "bash", "docker-entrypoint.sh", "dumb-init", "env", "exec", "sh", "tini"})
 

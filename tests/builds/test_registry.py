@@ -58,9 +58,10 @@ def test_the_kubelet_uses_the_user_of_the_image(shell):
 
 def test_a_description_replaces_only_an_image_whose_code_cannot_run(shell):
     assert "Describing an image" in shell.build('FROM node\nCMD ["node", "app.js"]', "--push -t acme/app:node")
+    shell.build("FROM python\nCMD ./start.sh", "--push -t acme/app:py")
     shell.build("FROM alpine\nCMD echo built", "--push -t acme/app:sh")
     shell.ok("""kubectl create configmap image.app --from-literal=image.toml='script = "echo described"'""")
-    for tag, expected in (("node", "described\n"), ("sh", "built\n")):
+    for tag, expected in (("node", "described\n"), ("py", "described\n"), ("sh", "built\n")):
         shell.start_pod(tag, f"acme/app:{tag}", "--restart=Never")
         assert shell.ok(f"sleep 9; kubectl logs {tag}") == shell.ok(f"docker run acme/app:{tag}") == expected
 

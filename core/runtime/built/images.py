@@ -22,9 +22,10 @@ def find_image(reference: str, description: str, manifest: str) -> Image:
 
 def effective_manifest(manifest: str, description: str) -> str:
     """Return nothing if a description replaces the built image, because the simulator cannot run the image's code."""
-    if manifest and description and language_of(Manifest.from_text(manifest)):
-        return ""
-    return manifest
+    if not (manifest and description):
+        return manifest
+    parsed = Manifest.from_text(manifest)
+    return "" if language_of(parsed) or language_in(base_of(parsed).cmd) else manifest
 
 
 def language_of(manifest: Manifest) -> str:
