@@ -47,7 +47,6 @@ ON_CONTROL_PLANE = marked(
 ON_NODE = marked("this tool is on the nodes. To log in to one, use: ssh NODE")
 NO_TMUX = marked("this terminal has tabs instead. To open another shell, click New tab.")
 NO_KUBECTX = marked("use kubectl config use-context NAME, or kubectl config set-context --current --namespace=NAME")
-NO_PACKAGES = marked("you cannot install packages on the workstation. To list its tools, use: help")
 
 
 async def run_client(process: Program) -> None:
@@ -189,7 +188,6 @@ PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     "minikube": partial(_limited, minikube),
     "kind": partial(_limited, _kind),
     "k3d": partial(_explain, ALREADY_RUNNING),
-    **dict.fromkeys(("apt", "apt-get"), partial(_explain, NO_PACKAGES)),
 }
 FOR_NODES: dict[str, Callable[[Any], Awaitable[int]]] = {
     **dict.fromkeys(("kubectl", "k"), partial(_limited, node_kubectl)),

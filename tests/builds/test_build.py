@@ -137,3 +137,12 @@ def test_a_container_serves_on_a_published_port(shell):
     shell.ok("docker start web && sleep 1 && curl -s localhost:8080 && docker rm -f web")
     assert shell.run("echo 'exit 7' | docker run -i --rm nginx sh").status == 7
     assert shell.ok("docker ps -aq") == ""
+
+
+def test_packages_in_a_build_and_on_the_workstation(shell):
+    shell.build("FROM debian\nRUN apt-get update && apt-get install -y jq && rm -rf /var/lib/apt/lists/*")
+    assert shell.ok("docker run --rm app jq -n 1+1") == "2\n"
+    assert "Permission denied" in shell.fails("apt update")
+    assert "docker.io is already" in shell.ok(
+        "! which dig && sudo apt update && sudo apt install dnsutils docker.io && which dig"
+    )

@@ -6,9 +6,6 @@ Start with: `table.py`.
 PROGRAMS: dict[str, str] = {
     "addgroup": "users:addgroup",
     "adduser": "users:adduser",
-    "apk": "unavailable:package_manager",
-    "apt": "unavailable:package_manager",
-    "apt-get": "unavailable:package_manager",
     "arch": "host:arch",
     "busybox": "launchers:busybox",
     "chroot": "launchers:chroot",

@@ -5,15 +5,13 @@ from typing import NoReturn
 from core.kernel.calls import System
 from core.kernel.calls.processes import NOT_SIMULATED
 from core.programs.assumptions import report
+from core.programs.languages import DESCRIBE_INSTEAD, is_language_tool
 
 
 def package_manager(system: System) -> None:
     """Refuse to install anything."""
-    _refuse(
-        system,
-        f"{system.name} is not simulated: Pods have no internet access and cannot install packages. "
-        "Use an image that has the tools, such as busybox or nicolaka/netshoot.",
-    )
+    advice = DESCRIBE_INSTEAD if is_language_tool(system.name) else "use an image that has apt or apk"
+    _refuse(system, f"{system.name} is not simulated: {advice}")
 
 
 def _refuse(system: System, message: str) -> NoReturn:

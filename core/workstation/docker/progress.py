@@ -43,6 +43,7 @@ class Progress:
             await self.note("CACHED\n" if is_cached else f"DONE {self._client.now - self._started:.1f}s\n")
         elif digest:
             await self.note(f"--> {'Using cache ' * is_cached}{digest[7:19]}")
+        self.hidden = ""
 
     async def _write(self, *lines: str) -> None:
         if self._is_quiet:

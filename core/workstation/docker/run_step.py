@@ -1,5 +1,6 @@
 """RUN: a command runs in a temporary container, whose writable layer becomes a layer of the image."""
 
+import re
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -26,7 +27,7 @@ HOSTNAME = "buildkitsandbox"
 MOUNTS_MAX = 8
 MOUNT_ALIASES = {"src": "source", "dst": "target", "destination": "target"}
 MOUNT_OPTIONS = {"type", "source", "target", "from", "id", "sharing", "required"}
-REFUSAL = " is not simulated"
+REFUSAL = re.compile(r" is not simulated(?::|$)")
 
 
 def run(context: StepContext, instruction: Instruction) -> Operation:
@@ -114,6 +115,6 @@ async def _execute(context: StepContext, command: list[str], mounts: list[Mount]
     if container.status:
         quoted = orjson.dumps(" ".join(command)).decode()
         raise BuildError(f"process {quoted} did not complete successfully: exit code: {container.status}")
-    if refusals := [notice for notice in container.task.state.notices if notice.endswith(REFUSAL)]:
+    if refusals := [notice for notice in container.task.state.notices if REFUSAL.search(notice)]:
         raise BuildError(f"cluster-viz: {refusals[0]}, so the layer would be incomplete")
     return await client.call(container.changes)

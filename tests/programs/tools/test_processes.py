@@ -114,7 +114,7 @@ def test_id_shows_the_numbers_of_a_security_context():
 
 @pytest.mark.parametrize(
     ("command", "advice"),
-    [("apt-get install curl", "nicolaka/netshoot"), ("pip install x", "no internet"), ("nano f", "sed -i")],
+    [("pip install x", "Describing an image"), ("nano f", "sed -i")],
 )
 def test_package_managers_and_editors_say_what_to_use(command, advice):
     box = container(GNU)

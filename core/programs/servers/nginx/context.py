@@ -14,6 +14,7 @@ from core.programs.servers.nginx.config import Block, Config, names_of
 from core.programs.servers.nginx.loading import PREFIX, Loaded
 from core.programs.servers.nginx.main import write_error_log
 from core.programs.servers.nginx.variables import VARIABLE
+from core.programs.servers.nginx.version import version_of
 from core.programs.servers.web import LOG_TIME
 
 EXPANDED_MAX = 256 << 10
@@ -151,7 +152,7 @@ class Context:
             "host": request.header("Host").partition(":")[0].lower() or names_of(self.server)[0],
             "hostname": system.spec.hostname,
             "server_name": names_of(self.server)[0],
-            "nginx_version": str(system.spec.application["version"]),
+            "nginx_version": version_of(system),
             "request": request.line,
             "request_uri": request.target,
             "request_method": request.method,

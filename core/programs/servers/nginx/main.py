@@ -22,6 +22,7 @@ from core.programs.servers.nginx.config import Block, Config
 from core.programs.servers.nginx.directives import is_usual
 from core.programs.servers.nginx.loading import ERROR_LOG, PREFIX, TO_FILE, Loaded, failed
 from core.programs.servers.nginx.syntax import ConfigError
+from core.programs.servers.nginx.version import version_of
 
 MAIN_FILE = f"{PREFIX}/nginx.conf"
 SIGNALS = {"stop": Signal.TERM, "quit": Signal.QUIT, "reload": Signal.HUP, "reopen": Signal.USR1}
@@ -43,7 +44,7 @@ def main(system: System) -> int:
             )
             return 1
         if "v" in options or "V" in options:
-            log(system, f"nginx version: nginx/{system.spec.application['version']}")
+            log(system, f"nginx version: nginx/{version_of(system)}")
             return 0
         if (status := _run(system, options)) is not None:
             return status
@@ -138,7 +139,7 @@ def _start(system: System, loaded: Loaded, config: Config) -> int | None:
         call = f"setuid({worker[0]})" if "CAP_SETGID" in capabilities else f"setgid({worker[1]})"
         write_error_log(system, loaded, config.main, "emerg", [f"{call} failed (1: Operation not permitted)"])
         system.stop_listening()
-    started = [f"nginx/{system.spec.application['version']}", "start worker processes"]
+    started = [f"nginx/{version_of(system)}", "start worker processes"]
     write_error_log(system, loaded, config.main, "notice", started)
     system.set_title(f"nginx: master process {' '.join(system.argv)}")
     start_running(system, CAUGHT)
