@@ -9,6 +9,7 @@ from core.kubelet.inspection import Inspection, inspect
 from core.language import tr
 from core.readmodel.cluster_view import ClusterView, NothingThere
 from core.runtime import records
+from core.runtime.built.images import container_image
 from core.runtime.logs import logs
 
 LINES_SHOWN = 12  # of the log
@@ -21,6 +22,7 @@ class Layer:
     digest: str
     size: int
     fetched: float
+    instruction: str = ""  # of the Dockerfile, in a built image
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,7 +102,7 @@ def read(moment: ClusterView, namespace: str, pod_name: str, name: str) -> Conta
         age=age,
         ended=ended,
         usage=(0.0, 0) if is_off else (found.usage.cpu_millis, found.usage.memory_bytes),
-        layers=tuple(Layer(layer.digest, layer.size, fetched) for layer, fetched in found.layers),
+        layers=_layers(found),
         namespaces=tuple(Namespace(row["type"], row.get("path", "")) for row in found.config["linux"]["namespaces"]),
         log=tuple(logs(disk, made.id, moment.now, tail=LINES_SHOWN).splitlines()),
         inside=found,
@@ -112,3 +114,11 @@ def past(made: records.Container, now: float) -> tuple[float, tuple[int, str] | 
     if made.exits_at is not None and made.exits_at <= now:
         return now - made.exits_at, (made.code or 0, made.reason)
     return max(now - made.started_at, 0.0) if made.started_at is not None else 0.0, None
+
+
+def _layers(found: Inspection) -> tuple[Layer, ...]:
+    manifest = container_image(found.made.config).manifest
+    built = [step.instruction for step in manifest.layers] if manifest else []
+    instructions = [""] * (len(found.layers) - len(built)) + built
+    pairs = zip(found.layers, instructions, strict=False)
+    return tuple(Layer(layer.digest, layer.size, fetched, instruction) for (layer, fetched), instruction in pairs)

@@ -57,7 +57,12 @@ def container(moment: ClusterView, subject: str) -> Panel:
             "mounts": [(one.path, one.name, words.lying(one)) for one in inside.mounts],
             "namespaces": [(one.kind, words.whose(one)) for one in found.namespaces],
             "layers": [
-                (one.digest.removeprefix("sha256:")[:12], decimal(f"{one.size / MIB:.1f} Mi"), words.fetched(one))
+                (
+                    one.digest.removeprefix("sha256:")[:12],
+                    decimal(f"{one.size / MIB:.1f} Mi"),
+                    words.fetched(one),
+                    one.instruction,
+                )
                 for one in found.layers
             ],
             "config": highlighted(inside.config),

@@ -98,7 +98,7 @@ def _entry(found: Observed, path: str, inode: Inode) -> Entry:
         owner=shown(f"{accounts.user_name(inode.uid)}:{accounts.group_name(inode.gid)}"),
         size=inode.size,
         target=shown(inode.data) if inode.kind == SYMLINK else "",
-        origin=origin.rpartition("/")[2] if source == LAYER else origin,  # an image without its registry
+        origin=_layer_name(origin) if source == LAYER else origin,
         source=source,
         covers=source == WRITABLE and inode.kind != DIRECTORY and overlay.get_lower(path) is not None,
     )
@@ -128,3 +128,8 @@ def _real(found: Observed, path: str) -> str:
         return found.files.resolve(path)[0]
     except SystemCallError:
         return path
+
+
+def _layer_name(name: str) -> str:
+    """Return an image's name without its registry, and a Dockerfile's instruction as it is."""
+    return name if " " in name else name.rpartition("/")[2]
