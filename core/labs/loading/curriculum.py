@@ -38,6 +38,7 @@ OPERATIONS = (
     "operations-admission",
     "operations-resources",
     "operations-cascading-failures",
+    "operations-image-builds",
 )
 PARTS = {"basics": BASICS, "internals": INTERNALS, "operations": OPERATIONS}
 ORDER = (*BASICS, *INTERNALS, *OPERATIONS)
