@@ -89,6 +89,7 @@ BUDGETS = {
     "class_rollout_s": Budget(high=30),
     "class_rss_mib": Budget(high=1536),
     "gradebook_s": Budget(high=1),
+    "build_ten_steps_s": Budget(high=2),
     "wake_s": Budget(high=1),
     "drill_open_s": Budget(high=2),
     "drill_verdict_s": Budget(high=3),

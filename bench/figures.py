@@ -10,6 +10,7 @@ from typing import Any
 from bench import (
     api,
     browser,
+    builds,
     classroom,
     containers,
     copying,
@@ -55,6 +56,7 @@ CLASS = {name for name in BUDGETS if name.startswith("class")}
 DRILLS = {name for name in BUDGETS if name.startswith("drill")}
 LAYOUTS = {"kubeadm_ready_s", "kubeadm_idle_ratio"}
 GRADEBOOK = {"gradebook_s"}
+BUILDS = {"build_ten_steps_s"}
 WAKE = {"wake_s"}
 CUSTOM = {"custom_create_ratio"}
 SHOP_CLASS = {name for name in BUDGETS if name.startswith("shop_class_")}
@@ -67,7 +69,7 @@ SHOP = {
 }
 REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
 HISTORY, RECORDING = {"history_open_s"}, {"recording_shop_mb"}
-PLAIN = (set(BUDGETS) - HISTORY - RECORDING - SHOP - SHOP_CLASS - REAL_SERVER).difference(
+PLAIN = (set(BUDGETS) - HISTORY - RECORDING - SHOP - SHOP_CLASS - BUILDS - REAL_SERVER).difference(
     SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, WAKE, CUSTOM
 )
 MANY_CLUSTERS, MANY_NODES = 40, 5
@@ -94,6 +96,7 @@ def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]
         (REAL_SERVER, ("--no-demo",), real_server.figures),
         (CLASS, ("--no-demo",), _class_figures),
         (WAKE, ("--no-demo",), _wake_figures),
+        (BUILDS, ("--no-demo",), builds.figures),
         (DRILLS, ("--no-demo",), drills.figures),
         (LAYOUTS, ("--no-demo",), layouts.figures),
         (CUSTOM, ("--no-demo",), custom_resources.figures),
