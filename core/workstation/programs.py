@@ -34,6 +34,7 @@ NOT_FOUND = 127
 TOO_MANY_CLIENTS = marked("a workstation can run kubectl and helm {count} times at once; end one with Ctrl-C or kill")
 HELP = marked("""This is a simulated bash on a workstation outside the cluster.
   kubectl, k, helm   work with the cluster
+  docker, podman     build, try and push images
   ssh, scp           log in to a node, and copy files
   nano, vi           edit a file in the page's editor
   curl, wget, nc     reach node ports, load balancers and Ingresses
