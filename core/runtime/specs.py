@@ -64,7 +64,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         read_only=config.read_only,
         writable=("/dev", *image.volumes),
         capacity=counts_of(task.pod.node)["ephemeral-storage"],
-        cwd=cwd,
+        cwd=from_text(cwd),
         uid=user.uid,
         gid=user.gid,
         groups=user.groups,

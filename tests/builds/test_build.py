@@ -43,6 +43,7 @@ REFUSED = {
     "FROM alpine\nUSER nobody\nRUN touch /a": "Permission denied",
     "FROM alpine\nUSER app\nRUN true": "unable to find user app",
     "FROM alpine AS a\nCOPY --from=a /a /": "circular dependency",
+    "FROM alpine\nUSER 5:ghosts\nRUN true": "unable to find group ghosts",
     "FROM alpin": "pull access denied",
     "FROM scratch\nRUN true": "/bin/sh: no such file",
     "FROM golang\nRUN go build": "Describing an image",
@@ -80,7 +81,9 @@ def test_stages_and_here_documents_in_a_file_from_windows(shell):
 def test_copy_and_add(shell):
     shell.ok("mkdir -p src/deep; touch src/{a.txt,b.log,keep.log,deep/c.txt}; tar czf all.tgz src/deep")
     shell.write(".dockerignore", "\ufeff**/*.log\r\n!src/keep.log\r\n")
-    shell.build("FROM alpine\nWORKDIR /x\nCOPY src .\nCOPY --chown=guest --chmod=600 src/*.txt new/\nADD all.tgz tar")
+    shell.build(
+        "FROM alpine\nWORKDIR /größe\nCOPY src .\nCOPY --chown=guest --chmod=600 src/*.txt new/\nADD all.tgz tar"
+    )
     found = shell.ok("docker run --rm app find . -type f").split()
     assert sorted(found) == ["./a.txt", "./deep/c.txt", "./keep.log", "./new/a.txt", "./tar/src/deep/c.txt"]
     assert shell.ok("docker run --rm app stat -c '%U %a' a.txt new/a.txt") == "root 644\nguest 600\n"
@@ -146,3 +149,10 @@ def test_packages_in_a_build_and_on_the_workstation(shell):
     assert "docker.io is already" in shell.ok(
         "! which dig && sudo apt update && sudo apt install dnsutils docker.io && which dig"
     )
+
+
+def test_a_typo_differs_from_what_is_not_simulated(shell):
+    assert "unknown flag: --tga" in shell.fails("docker build --tga app .")
+    assert "unknown command" in shell.fails("docker biuld .")
+    assert "not simulated" in shell.fails("docker run --network=host alpine")
+    assert "not simulated" in shell.fails("docker compose up")

@@ -23,7 +23,7 @@ from core.kube.errors import ApiError
 from core.programs.kubelet.runc import exec_error
 from core.programs.tool import CANNOT_EXECUTE, NOT_FOUND
 from core.runtime import records
-from core.runtime.accounts import user_of
+from core.runtime.accounts import accounts_of, user_of
 from core.runtime.built.images import container_image
 from core.runtime.built.manifest import digest_of
 from core.runtime.built.registry import Registry
@@ -54,6 +54,8 @@ class LocalContainer:
         self.image = container_image(config)
         if (user := user_of(self.image, {})) is None and self.image.known:
             raise DockerError(f"unable to find user {self.image.user}: no matching entries in passwd file")
+        if (group := self.image.user.partition(":")[2]) and accounts_of(self.image).gid_of(group) is None:
+            raise DockerError(f"unable to find group {group}: no matching entries in group file")
         hostname = config.hostname or self.id[:12]
         self.config = replace(
             config, user=user, hostname=hostname, resolv_conf=f"nameserver {GATEWAY}\noptions attempts:1\n"

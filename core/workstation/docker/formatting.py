@@ -28,15 +28,6 @@ def short_id(digest: str) -> str:
     return digest.removeprefix("sha256:")[:12]
 
 
-def size_text(size: float) -> str:
-    """Return a size in decimal units."""
-    for unit in ("B", "kB", "MB"):
-        if size < 999.5:
-            return f"{size:.3g}{unit}"
-        size /= 1000
-    return f"{size:.3g}GB"
-
-
 def age_text(seconds: float) -> str:
     """Return a duration in its largest unit."""
     ages = (f"{int(seconds // length)} {unit}" for unit, length in AGES if seconds >= 2 * length)

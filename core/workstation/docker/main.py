@@ -19,6 +19,14 @@ NOT_SIMULATED = names(
     "info init kube machine manifest network node pause play plugin pod port rename restart scout search secret service "
     "stack stats swarm system top trust unpause update volume wait"
 )
+NOT_SIMULATED_FLAGS = names(
+    "--add-host --build-context --builder --cache-from --cache-to --cap-add --cap-drop --compress --cpus --detach --device "
+    "--dns --env --expose --filter --force-rm --format --gpus --health-cmd --iidfile --init --ipc --label --layers --link "
+    "--log-driver --memory --mount --net --network --no-trunc --output --pid --platform --privileged --provenance --pull "
+    "--restart --sbom --security-opt --signal --since --squash --ssh --time --timestamps --tmpfs --ulimit --user --volumes "
+    "--volumes-from --workdir -a -d -e -f -l -m -o -s -u -v -w"
+)
+"""Flags that some real subcommand has. Any other is reported as a typo."""
 
 
 class Command(NamedTuple):
@@ -107,7 +115,7 @@ async def docker(process: ClientProcess) -> int:
         written = " ".join(words[:length])
         if command := COMMANDS.get(ALIASES.get(written, written)):
             return await run_command(process, f"{process.name} {written}", command, words[length:])
-    if not words or not {"help", "--help", "-h"}.isdisjoint(words[:2]):
+    if words in ([], ["image"], ["container"]) or not {"help", "--help", "-h"}.isdisjoint(words[:2]):
         await process.write(overview(process.name, COMMANDS).encode())
         return 0
     if words[0] in NOT_SIMULATED:
@@ -146,6 +154,8 @@ def _parse(title: str, command: Command, arguments: Sequence[str]) -> Options:
     try:
         parsed = flags.parse(arguments)
     except FlagError as error:
+        if isinstance(error, UnknownFlag) and error.word.partition("=")[0] in NOT_SIMULATED_FLAGS:
+            raise not_simulated(f"the option {error.word} of {title}") from None
         message = f"unknown flag: {error.word}" if isinstance(error, UnknownFlag) else error
         raise DockerError(f"{message}\n\n{_usage(title, command)}", USAGE_ERROR) from None
     options, operands = Options(flags.in_effect(parsed), parsed.operands), command.operands.split()

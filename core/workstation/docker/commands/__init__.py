@@ -1,1 +1,4 @@
-"""The subcommands of docker and podman. Each takes a `Client` and its options, and raises DockerError."""
+"""The subcommands of docker and podman. Each takes a `Client` and its options, and raises DockerError.
+
+Start with: `build.py`.
+"""

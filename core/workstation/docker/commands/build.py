@@ -7,6 +7,7 @@ from functools import partial
 from core.kernel.encoding import from_bytes, from_text
 from core.kernel.inodes import DEVICE, DIRECTORY, PLAIN_DIRECTORY, Layer, Tree, with_parents
 from core.programs.languages import DESCRIBE_INSTEAD
+from core.programs.node.crictl_output import size as size_text
 from core.programs.options import Options
 from core.runtime.built.images import language_of
 from core.runtime.built.manifest import Manifest, Step
@@ -19,7 +20,6 @@ from core.workstation.docker.configuration import pairs_text
 from core.workstation.docker.copying import view_of
 from core.workstation.docker.dockerignore import is_ignored, parse_patterns
 from core.workstation.docker.errors import BuildError, DockerError, not_simulated
-from core.workstation.docker.formatting import size_text
 from core.workstation.docker.inputs import read_input, variables_in
 from core.workstation.docker.nodes import share_with_nodes
 from core.workstation.docker.progress import Progress

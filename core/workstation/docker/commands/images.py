@@ -3,6 +3,7 @@
 from fnmatch import fnmatchcase
 
 from core.engine.nodes.image_store import Kind
+from core.programs.node.crictl_output import size as size_text
 from core.programs.options import Options
 from core.runtime.built.images import base_of, layer_blobs, repository_digest
 from core.runtime.built.manifest import Manifest, Step
@@ -11,7 +12,7 @@ from core.runtime.references import parse_reference
 from core.workstation.docker.client import ON_WORKSTATION, Client, LocalImage
 from core.workstation.docker.containers import remove_stopped
 from core.workstation.docker.errors import daemon_error, not_simulated
-from core.workstation.docker.formatting import age_text, listing, short_id, size_text, truncated
+from core.workstation.docker.formatting import age_text, listing, short_id, truncated
 from core.workstation.docker.nodes import share_with_nodes
 
 NONE = "<none>"

@@ -5,6 +5,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from itertools import count
+from posixpath import normpath
 
 from core.kernel.calls.network import FIRST_PORT
 from core.kernel.encoding import from_text
@@ -80,7 +81,7 @@ async def _config(client: Client, options: Options, manifest: Manifest, ports: d
         args=tuple(arguments),
         env=variables_in(client, [*lines, *options.all("env")]),
         hostname=options.get("hostname"),
-        cwd=options.get("workdir"),
+        cwd=normpath(options.get("workdir")) if "workdir" in options else "",
         read_only="read-only" in options,
         stdin="interactive" in options,
         stdin_once=True,
@@ -131,4 +132,4 @@ def _bind_mount(text: str, system: DirectSystem) -> Mount:
         raise not_simulated("mounting a path outside your home directory")
     if not system.kind_of(path):
         system.mkdir(path)
-    return replace(home, path=target, root=path.removeprefix(HOME) or "/", read_only=mode == "ro")
+    return replace(home, path=normpath(target), root=path.removeprefix(HOME) or "/", read_only=mode == "ro")
