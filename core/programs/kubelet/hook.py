@@ -7,9 +7,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from core.kernel.calls import System
+from core.kube.errors import NOT_TLS
 from core.programs.kubelet.checks import BAD_PORT, MESSAGE_MAX
 from core.programs.kubelet.command import ExecError, execute
-from core.programs.kubelet.requests import NOT_TLS, RequestError, get, target_of
+from core.programs.kubelet.requests import RequestError, get, target_of
 
 NO_TIMEOUT = 1e9  # seconds
 FAILED = "{way} lifecycle hook ({what}) for {where} failed - error: {error}"
