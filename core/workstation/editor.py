@@ -20,6 +20,8 @@ if TYPE_CHECKING:
     from core.workstation.process import Program
 
 VIMRC_LINES = 200
+DEFAULT_FLAGS = {"nano": ("-E", "-i", "-l", "-w"), "vim": ("-f", "-n", "-N")}
+"""The flags that ask for what the editor does anyway."""
 NO_EDITOR = "error: a script cannot use an editor; use sed -i"
 USAGE = marked("usage: {name} [+LINE] [FILE]. This opens one file in the page's editor.")
 NOT_A_FILE = marked("not a regular file")
@@ -62,7 +64,7 @@ async def _edit(process: "Program", program: str, arguments: Sequence[str]) -> i
         await process.write_error(f"{NO_EDITOR}\n".encode())
         return 1
     keys = "nano" if program == "nano" else "vim"
-    names = [each for each in arguments if not each.startswith("+")]
+    names = [each for each in arguments if not each.startswith("+") and each not in DEFAULT_FLAGS[keys]]
     name = "".join(names)
     if names[1:] or name.startswith("-"):
         usage = f"{tr(USAGE, name=program)}\n".encode()

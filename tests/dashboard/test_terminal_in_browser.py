@@ -96,7 +96,7 @@ def test_the_keys_of_vim_nano_and_less(page: Page) -> None:
     page.route("**/vendor/vim.js", lambda route: held.append(route))
     with page.expect_request("**/vendor/vim.js", timeout=PATIENCE):
         press(page, "\nvim a\n")
-    press(page, "iPod\npod\nx{Escape}dd>>:%s/pod/b/\n:wq\ns\n")
+    press(page, "{Escape}iPod\npod\nx{Escape}dd>>:%s/pod/b/\n:wq\ns\n")
     held[0].continue_()
     enter("", "Pod,____b,")
 

@@ -47,7 +47,7 @@ def test_kubectl_edit_waits_and_patches(shell):
     shell.new_tab().run("kubectl label cm a other=change")
     assert shell.save(shell.editing.text.replace("k: old", "k: new")) == ("configmap/a edited\nDONE\n", 0)
     assert shell.run("kubectl get cm a -o jsonpath='{.data.k} {.metadata.labels.other}'").out == "new change"
-    shell.run("EDITOR=vi KUBE_EDITOR=/usr/bin/nano kubectl edit cm a")
+    shell.run("EDITOR=vi KUBE_EDITOR='/usr/bin/nano -w' kubectl edit cm a")
     assert shell.editing.keys == "nano"
     assert shell.quit() == ("Edit cancelled, no changes made.\n", 0)
     both = shell.run("EDITOR='sed -i s/old/new/' kubectl edit cm a b -o json")

@@ -31,10 +31,10 @@ let state = { open: stored.open.length ? stored.open : defaults, temporary: [], 
 if (state.open.includes(defaults.at(-1))) state = opened(state, defaults.at(-1)); // a phone starts on this tab
 let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
-let isMaximized = false; // the terminal fills the window, together with the file that it edits
+let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
 const separators = new Map(); // by key
 
-const isWithTerminal = (name) => name === 'terminal' || (name === 'editor' && isEditingFile());
+const isWithTerminal = (name) => name === 'terminal' || name === 'lesson' || (name === 'editor' && isEditingFile());
 
 /** The open panes. In a frame and in presentation mode, the inspector takes space only for a panel, not for the event log. */
 function wanted() {

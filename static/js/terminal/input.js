@@ -13,8 +13,8 @@ export function acceptInsertedText(terminal) {
   field.addEventListener('keypress', () => (isFromKey = true), true);
   field.addEventListener('compositionend', () => (isFromKey = true), true);
   for (const type of ['keyup', 'blur']) field.addEventListener(type, () => (isFromKey = false), true);
-  field.addEventListener('input', (event) => {
-    const { inputType, data, isComposing } = /** @type {InputEvent} */ (event);
+  field.addEventListener('beforeinput', (event) => {
+    const { inputType, data, isComposing } = event;
     if (inputType === 'insertText' && data && !isComposing && !isFromKey) terminal.input(data);
     isFromKey = false;
   });

@@ -32,6 +32,7 @@ export class Pager {
   /** @type {string[]} */ lines = [];
   /** @type {Row[]} */ rows = [];
   /** @type {RegExp | null} */ pattern = null;
+  /** @type {number | null} the line at which a search goes on when more text arrives */ searchFrom = null;
   top = 0;
   left = 0;
   direction = 1;
@@ -72,6 +73,7 @@ export class Pager {
     this.isComplete = isComplete;
     this.isDone ||= isComplete && this.options.has('F') && !this.lastTop;
     if (this.isFollowing) this.follow();
+    if (this.searchFrom !== null) this.find(1, this.searchFrom);
   }
 
   /** Wrap the lines again, after the size or an option has changed. */
@@ -101,7 +103,7 @@ export class Pager {
   /** @param {string} key */
   press(key) {
     const { typed } = this;
-    Object.assign(this, { typed: '', message: '', isFollowing: false });
+    Object.assign(this, { typed: '', message: '', isFollowing: false, searchFrom: null });
     if (/^[/?]/.test(typed)) this.editPattern(typed, key);
     else if (typed === '-') this.toggle(key);
     else if (/^[/?-]$/.test(key)) this.typed = key;
@@ -139,9 +141,11 @@ export class Pager {
 
   /** @param {number} step */
   find(step, first = (this.rows[this.top]?.line ?? 0) + step) {
+    Object.assign(this, { message: '', searchFrom: null });
     for (let line = first; this.pattern && line >= 0 && line < this.lines.length; line += step) {
       if (this.lines[line].search(this.pattern) >= 0) return this.goToLine(line);
     }
+    if (step > 0) this.searchFrom = this.lines.length;
     this.message = this.pattern ? 'Pattern not found' : 'No previous regular expression';
   }
 

@@ -18,7 +18,7 @@ export class Shell {
     this.keys = []; // that were pressed while a command ran
     this.commands = []; // from buttons, which wait for the prompt
     this.saves = []; // the callbacks of the editor's saves that are under way
-    this.terminal = openTerminal(room, leave, () => Boolean(this.keys.length || this.line.search || this.paging?.pager.typed));
+    this.terminal = openTerminal(room, leave, () => this.needsEscape);
     this.screen = new Screen(this.terminal);
     this.terminal.registerLinkProvider(names(this.terminal, open));
     this.terminal.onData((key) => this.press(key));
@@ -35,6 +35,12 @@ export class Shell {
   /** Whether the workstation's own shell waits for a command. */
   get isIdle() {
     return this.mode === 'command' && !this.isRemote;
+  }
+
+  /** Whether Esc is meant for a search, or for a Vim that has not opened yet. */
+  get needsEscape() {
+    const startsVim = this.mode === 'busy' && /\b(vim?|edit|fg)\b/.test(this.past[0] ?? '');
+    return Boolean(startsVim || this.keys.length || this.line.search || this.paging?.pager.typed);
   }
 
   /** Whether keys have to wait. */

@@ -54,3 +54,9 @@ test('G follows text that arrives later', () => {
   pager.append('st\n', false);
   assert.equal(pager.visibleRows().at(-1), 'last');
 });
+
+test('a search goes on in text that arrives later', () => {
+  const pager = paged('/17\r', '', 'first\n');
+  pager.append(TEXT, true);
+  assert.deepEqual([withoutEscapes(pager.visibleRows()[0]), pager.message], ['Line 17', '']);
+});
