@@ -192,6 +192,7 @@ MOVED = {
     "kubelet.stopping": "kubelet.pod.rules.stop",
     "kubelet.volumes": "kubelet.pod.rules.volumes",
     "labs.activities": "labs.runs.activities",
+    "kubectl.cli.verbs.process_table": "kubectl.cli.verbs.table",
     "kubectl.printers.tabwriter": "kube.go.tabwriter",
     "labs.asking": "labs.question",
     "labs.checking": "labs.authoring.checking",

@@ -18,7 +18,6 @@ from core.kubectl.cli.invocation import Failed
 from core.kubectl.cli.kustomize.loading import REMOTE
 from core.kubectl.cli.line import Refused
 from core.kubectl.cli.main import LOCAL
-from core.kubectl.cli.verbs.process_table import process_verb
 from core.kubectl.cli.verbs.table import check_supported
 from core.kubectl.helm.main import parse_helm
 from core.kubectl.helm.references import OCI
@@ -85,7 +84,7 @@ def _kubectl(course: Course, args: Sequence[str]) -> Iterator[Problem]:
     assignments = command.names if (command.verb, *command.names[:1]) == ("set", "image") else ()
     for image in (*command.listed("image"), *(each.partition("=")[2] for each in assignments)):
         yield from check_image(course, image)
-    if not (settings.KUBECTL or command.verb in ("", *LOCAL) or command.has("help") or process_verb(command)):
+    if not (settings.KUBECTL or command.verb in ("", *LOCAL) or command.has("help")):
         check_supported(command.with_flags(dict.fromkeys((*RESOLVED_FLAGS, *CLUSTER_FLAGS, *USER_FLAGS), ())))
 
 

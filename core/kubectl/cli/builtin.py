@@ -13,8 +13,7 @@ from core.kube.errors import ApiError
 from core.kube.requests import User
 from core.kube.streams import Connection, Target
 from core.kubectl.cli.grammar import Command
-from core.kubectl.cli.invocation import ErrorNotice, Failed, Invocation, Notice, Output, Step
-from core.kubectl.cli.verbs.process_table import process_verb
+from core.kubectl.cli.invocation import ErrorNotice, Failed, Notice, Output, Step
 from core.kubectl.cli.verbs.table import perform
 from core.kubectl.client import Client
 from core.kubectl.credentials import authenticate
@@ -71,9 +70,6 @@ async def run(process: Process, command: Command, backend: Backend | None = None
         user = await backend.call(partial(authenticate, client, command.credentials))
     if user is not None:
         client = replace(client, user=replace(user, is_instructor=client.user.is_instructor))
-    if verb := process_verb(command):
-        client = replace(client, acting=command.value("as"), groups=command.flags.get("as-group", ()))
-        return await verb(process, Invocation(client, command))
     running = RunningVerb(await backend.call(partial(perform, client, command)))
     status = 0
     error: Exception | None = None

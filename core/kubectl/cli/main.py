@@ -15,7 +15,6 @@ from core.kubectl.cli.invocation import Failed
 from core.kubectl.cli.kustomize import building, loading, real
 from core.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, report_failure, within
 from core.kubectl.cli.verbs.config import configure
-from core.kubectl.cli.verbs.process_table import process_verb
 from core.kubectl.cli.verbs.table import uses_streams, verbs
 from core.kubectl.client import user_of
 from core.kubectl.process import Process
@@ -63,9 +62,7 @@ async def run(process: Process, *, is_built_in: bool) -> int:
     if command.verb in LOCAL:
         return await run_local(Files(process), command, is_built_in=is_built_in)
     command = await resolve(process, command, is_built_in=is_built_in)
-    is_built_in = (
-        is_built_in or command.verb in ALWAYS_BUILT_IN or uses_streams(command) or process_verb(command) is not None
-    )
+    is_built_in = is_built_in or command.verb in ALWAYS_BUILT_IN or uses_streams(command)
     return await execute(process, command, is_built_in=is_built_in)
 
 
