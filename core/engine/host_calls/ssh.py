@@ -11,7 +11,7 @@ from core.kubeadm import kubeconfig
 
 
 def channel(call: Call, fd: int) -> bool:
-    """Connect the caller to the client of its own SSH session. Return False if it has none."""
+    """Connect the caller to the client of its own session. Return False if it has none."""
     return call.engine.streams.opener.logins.offer_channel(call.task, call.process, fd)
 
 

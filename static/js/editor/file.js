@@ -74,7 +74,7 @@ class FileEditor {
     const isYaml = /\.ya?ml$/.test(this.path) || isManifest(this.path, this.saved);
     const command = (key, action) => ({ key, preventDefault: true, run: () => Boolean(action()) });
     return [
-      this.keys.extensions(), highlightActiveLineGutter(), history(), drawSelection(), bracketMatching(), search({ top: true }),
+      this.keys.extensions(), highlightActiveLineGutter(), history(), drawSelection(this.isVim ? { cursorBlinkRate: 0 } : {}), bracketMatching(), search({ top: true }),
       isYaml ? [yaml(), lintGutter(), autocompletion({ override: [help.complete], activateOnTyping: this.keys.completesWhileTyping }), help.explain, linter(() => this.check(), { delay: 500 })] : [],
       keymap.of([command('Mod-s', () => this.save()), command('Mod-Enter', () => this.finish()), ...completionKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': this.path || '[No Name]', tabindex: '0' }), look, phrases, pasteBlocks,

@@ -24,6 +24,7 @@ const frame = EditorView.theme({
   '.cm-panels .cm-vim-panel': { padding: '2px 10px', minHeight: '22px', alignItems: 'center' },
   '.cm-vim-panel *': { fontFamily: 'var(--mono) !important', color: 'inherit !important' }, // the library sets both on its elements
   '.cm-panels .cm-vim-panel input': { padding: '0', border: '0', borderRadius: '0', background: 'none', fontSize: 'inherit' },
+  '&.cm-focused .cm-fat-cursor': { background: 'var(--ink) !important', color: 'var(--raise) !important' },
   '&.no-matches .cm-content .cm-searchMatch': { background: 'none' },
   '.cm-diagnostic': { fontFamily: 'var(--sans)', fontSize: '12.5px', padding: '5px 10px' },
   '.cm-diagnostic-error': { borderLeftColor: 'var(--bad)' },
