@@ -19,8 +19,11 @@ const openPane = (name) => document.dispatchEvent(new CustomEvent('pane:open', {
 let current = null; // the page has one editor
 const cursors = new Map(); // of the suspended editors, by path
 
-/** Whether the server can check a text. It cannot check Helm's and Kustomize's own files. */
-const isManifest = (path, text) => /^apiVersion:/m.test(text) && !/\{\{|\$\{|^kind: *(Kustomization|Component|Config)\b/m.test(text) && !path.endsWith('/Chart.yaml');
+const COMPONENT_CONFIGURATION = /^apiVersion: *"?(\w+\.config|kubeadm|audit|apiserver)\.k8s\.io\//m;
+
+/** Whether the server can check a text. It cannot check the files of Helm, Kustomize or a component such as the kubelet. */
+const isManifest = (path, text) => /^apiVersion:/m.test(text) && !/\{\{|\$\{|^kind: *(Kustomization|Component|Config)\b/m.test(text)
+  && !COMPONENT_CONFIGURATION.test(text) && !path.endsWith('/Chart.yaml');
 
 /** Open the editor with the keys of `options.keys`, and give it those that `options.nextKey` has waiting. */
 export async function openFile(options) {
