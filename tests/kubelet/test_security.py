@@ -30,9 +30,9 @@ def cluster(db):
     return World(members=1, workers=1)
 
 
-def start(cluster, name, context=None, **more):
+def start(cluster, name, security=None, **more):
     cluster.create(
-        "pods", make_pod(name, image="busybox", command=["sleep", "999"], securityContext=context or {}, **more)
+        "pods", make_pod(name, image="busybox", command=["sleep", "999"], securityContext=security or {}, **more)
     )
     cluster.run(15)
 
@@ -51,7 +51,7 @@ def localhost(name):
 
 
 @pytest.mark.parametrize(
-    ("context", "fields"),
+    ("security", "fields"),
     [
         ({"capabilities": {"add": ["NET_ADMIN"]}}, "00000000a80435fb 0 0"),
         ({"capabilities": {"add": ["ALL"], "drop": ["chown"]}}, "000001fffffffffe 0 0"),
@@ -63,10 +63,10 @@ def localhost(name):
         ({"allowPrivilegeEscalation": False}, "00000000a80425fb 1 0"),
     ],
 )
-def test_proc_shows_the_privileges(cluster, context, fields):
-    start(cluster, "client", context)
+def test_proc_shows_the_privileges(cluster, security, fields):
+    start(cluster, "client", security)
     assert sh(cluster, "echo $(grep -E 'CapEff|NoNewPrivs|Seccomp:' /proc/1/status | cut -f2)") == fields
-    assert ("vda1" in sh(cluster, "ls /dev")) == ("privileged" in context)
+    assert ("vda1" in sh(cluster, "ls /dev")) == ("privileged" in security)
 
 
 def test_network_tools_need_effective_capabilities(cluster):
