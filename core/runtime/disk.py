@@ -24,6 +24,7 @@ from core.runtime.records import (
     Sandbox,
     Servers,
     StoredImage,
+    Sysctls,
     Taken,
 )
 from core.runtime.systemd.records import DEFAULT_SETTINGS, Journal, Settings, UnitStates
@@ -60,6 +61,7 @@ N = TypeVar(
     Portals,
     Pressures,
     RemovedCpuTime,
+    Sysctls,
     Taken,
 )
 LOGS = "logs"
