@@ -11,6 +11,7 @@ from core.kubelet import prober
 from core.kubelet.pod.look import Look, Slot
 from core.kubelet.pod.rules.attachment import attach
 from core.kubelet.pod.rules.probes import health
+from core.kubelet.pod.rules.sandbox import sandbox_error
 from core.kubelet.pod.rules.volumes import missing_volume
 from core.kubelet.prober import READINESS, STARTUP
 from core.language import marked, retold, tr, trc
@@ -148,6 +149,9 @@ def gated(pod: Thing, symptom: Symptom) -> Answer | None:
 
 def made(pod: Thing, look: Look, symptom: Symptom) -> Answer:
     """Its kubelet is at it: what it waits for, or that something cannot be made."""
+    if error := sandbox_error(look):
+        text = tr("The container runtime cannot create the Pod's sandbox: {reason}", reason=quoted(error))
+        return answer(symptom, fails(text, pod.address, "spec"))
     pending = waits_of(look)
     refused = next((wait for wait in pending if wait.reason), None)
     if refused is not None:

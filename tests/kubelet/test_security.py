@@ -10,9 +10,11 @@ from core.kubeadm import containerd, files, paths
 from core.models import Container
 from core.runtime.nodefs import CONTAINERD_CONFIG
 from tests.configuration.test_kubelet import start as start_kubelet
+from tests.dashboard.demo import moment_of
 from tests.kubelet.pods import container, make_pod, messages, ready, status
 from tests.network.test_connections import sh
 from tests.nodes.shell import on_node
+from tests.why.asked import asked
 from tests.world import World
 
 NODE = "worker-1"
@@ -154,6 +156,8 @@ def test_a_runtime_handler_has_to_be_configured(cluster):
     start(cluster, "web", spec={"runtimeClassName": "gvisor"})
     assert container(cluster)["state"]["waiting"]["reason"] == "ContainerCreating"
     assert messages(cluster)[-1].endswith('no runtime for "runsc" is configured')
+    cluster.cluster.reread()
+    assert 'no runtime for "runsc"' in asked(moment_of(cluster), "pod/default/web")[0]
     table = (
         '[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runsc]\nruntime_type = "io.containerd.runsc.v1"'
     )

@@ -21,7 +21,7 @@ CHANGED = "Pod sandbox changed, it will be killed and re-created."
 def prepare(look: Look) -> Iterator[Action]:
     """Nothing when containers can be made."""
     sandbox = look.sandbox
-    if (sandbox is None or sandbox.stopped_at is not None) and (error := _creation_error(look)):
+    if error := sandbox_error(look):
         yield _report(look, f"Failed to create pod sandbox: {error}")
     elif sandbox is None:
         yield CreateSandbox(noted("the Pod needs a sandbox to hold its namespaces and IP address"))
@@ -32,7 +32,10 @@ def prepare(look: Look) -> Iterator[Action]:
         yield Wait(sandbox.ready_at, noted("the sandbox network is being set up"))
 
 
-def _creation_error(look: Look) -> str:
+def sandbox_error(look: Look) -> str:
+    """Return why a Pod that needs a new sandbox cannot get one, or an empty string."""
+    if look.sandbox is not None and look.sandbox.stopped_at is None:
+        return ""
     if (handler := runtime_handler(look)) is None:
         return f'runtimeclass.node.k8s.io "{look.pod["spec"]["runtimeClassName"]}" not found'
     if handler != "runc" and handler not in look.settings.runtimes:
