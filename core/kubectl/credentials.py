@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from core.engine.clock import WallClock
-from core.engine.nodes.client_certificates import certificate_user, instance_authority
+from core.engine.nodes.client_certificates import NOT_LOGGED_IN, certificate_user, instance_authority
 from core.engine.nodes.volume_contents import stored_node_files
 from core.kube.controlplane import node_name
 from core.kube.errors import NotConnected, Unauthorized
@@ -14,7 +14,6 @@ from core.kubectl.client import Client
 
 OWN_TOKEN = "simulated-terminal-login"
 """Stands for the person at the terminal. It is not a secret, and the API server does not know it."""
-UNAUTHORIZED = "error: You must be logged in to the server (Unauthorized)"
 UNTRUSTED = f"Unable to connect to the server: tls: failed to verify certificate: {pki.UNKNOWN_AUTHORITY}"
 
 
@@ -55,5 +54,5 @@ def authenticate(client: Client, credentials: Credentials) -> User:
         else:
             user = client.entry.server.authenticate({"Authorization": f"Bearer {credentials.token}"}, wall)
     except Unauthorized:
-        raise NotConnected(UNAUTHORIZED, UNAUTHORIZED) from None
+        raise NotConnected(NOT_LOGGED_IN, NOT_LOGGED_IN) from None
     return replace(user, is_instructor=client.user.is_instructor)

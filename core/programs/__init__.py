@@ -3,5 +3,5 @@
 A program is a function that makes system calls (`core.kernel.calls`). Each subpackage lists its programs in a table
 `PROGRAMS`, and a module is imported when a container first runs it.
 
-May import: `kernel`, `kube`, `kubeadm`, `metrics`. Start with: `registry.py`.
+May import: `apimachinery`, `kernel`, `kube`, `kubeadm`, `metrics`. Start with: `registry.py`.
 """

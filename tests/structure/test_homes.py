@@ -68,6 +68,7 @@ RULES = {
         (r"'binary'",),
         "gibibytes came out as bytes where somebody asked for the suffix in another way",
         "def family(text):\n    return 'binary' if text.endswith('i') else 'decimal'",
+        besides=("core/programs/openssl/encodings.py",),  # the option -binary of openssl dgst
     ),
     "what has ended": Rule(
         "core/kube/pods.py",

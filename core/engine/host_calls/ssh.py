@@ -4,6 +4,7 @@ import orjson
 
 from core.engine.host_calls.call import Call
 from core.engine.nodes.api_connection import connect
+from core.engine.nodes.client_certificates import NOT_LOGGED_IN
 from core.kernel.errors import HostCallError
 from core.kernel.state import Json
 from core.kube.errors import ApiError
@@ -27,5 +28,5 @@ def authenticate(call: Call, credentials: str) -> Json:
     except ConnectionError as error:
         return {"unreachable": str(error)}
     except ApiError:
-        raise HostCallError("error: You must be logged in to the server (Unauthorized)") from None
+        raise HostCallError(NOT_LOGGED_IN) from None
     return {"name": user.name, "groups": list(user.groups)}

@@ -14,6 +14,8 @@ from core.kube.errors import Unauthorized
 from core.kube.requests import AUTHENTICATED, User
 from core.kubeadm import pki
 
+NOT_LOGGED_IN = "error: You must be logged in to the server (Unauthorized)"  # as kubectl reports it
+
 
 def instance_authority() -> str:
     """Return the certificate of the instance's authority."""

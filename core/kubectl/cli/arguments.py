@@ -7,14 +7,12 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from core.kubectl.cli.line import Refused
+from core.kubectl.credentials import Credentials
 from core.language import marked, tr
 from core.programs.manual import real_options
-
-if TYPE_CHECKING:
-    from core.kubectl.credentials import Credentials
 
 FLAG = re.compile(r"([a-z-]+)(?:/(\w))?(?:(=)|\?(\w+))?")
 UNPASSABLE = re.compile("[\0\ud800-\udfff]")
@@ -60,7 +58,7 @@ class Command:
     manifests: tuple[Manifest, ...] = ()
     data: tuple[tuple[str, bytes], ...] = ()
     default_namespace: str = "default"
-    credentials: "Credentials | None" = None
+    credentials: Credentials | None = None
 
     @property
     def words(self) -> tuple[str, ...]:

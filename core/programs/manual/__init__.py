@@ -3,7 +3,7 @@
 `pages.toml` has a synopsis and a summary of each program. `real.toml` has the names of the real programs' options, so
 that a typo can be told from an option that is not simulated. `python -m tests.programs.record_options` writes it.
 
-Start with: `core/programs/options.py`.
+`core.programs.options` uses both. Start with: `man.py`.
 """
 
 import tomllib

@@ -4,6 +4,7 @@ The modules that Kubernetes needs are loaded, and there is no swap space.
 """
 
 from core.kernel.calls import System
+from core.kernel.errors import Errno, SystemCallError
 from core.programs.options import fail, parse
 from core.programs.shell.flavors import names
 
@@ -34,7 +35,7 @@ def swapoff(system: System) -> None:
     """Succeed with `-a`, because there is nothing to turn off."""
     options = parse(system, "av", {"all": "a", "verbose": "v"})
     if options.operands:
-        why = "Invalid argument" if system.kind_of(options.operands[0]) else "No such file or directory"
+        why = SystemCallError(Errno.EINVAL if system.kind_of(options.operands[0]) else Errno.ENOENT)
         fail(system, f"{options.operands[0]}: swapoff failed: {why}", 4)
     if "a" not in options:
         fail(system, "bad usage\nTry 'swapoff --help' for more information.", 16)
