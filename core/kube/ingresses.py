@@ -25,7 +25,7 @@ def class_of(ingress: Obj) -> str:
 
 def controller_name(ingress_class: Obj) -> str:
     """Return the controller that an IngressClass names."""
-    return str((ingress_class.get("spec") or {}).get("controller", ""))
+    return str((ingress_class.get("spec") or {}).get("controller") or "")
 
 
 def is_served(ingress: Obj, find_class: Callable[[str], Obj | None]) -> bool:

@@ -7,6 +7,7 @@ import pytest
 from core.engine.history.clusterfile.tasks import is_valid_task
 from core.kube.errors import ApiError
 from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
+from core.kube.streams import PortForward
 from core.kube.users import USERS
 from core.network.objects import POLICIES
 from tests.addons.cluster import kubectl, with_backends
@@ -119,3 +120,13 @@ def test_an_imported_controller_needs_its_flags():
     assert is_valid_task(task.state)
     task.processes[task.state.init].state["flags"] = {"configmap": 1}
     assert not is_valid_task(task.state)
+
+
+def test_a_forwarded_port_reaches_the_proxy():
+    world = installed()
+    world.run()
+    (pod,) = (each["metadata"] for each in world.all("pods") if each["metadata"]["name"].startswith("edge"))
+    stream = world.host.streams.open(PortForward("default", pod["name"], pod["uid"], "worker-1", 80))
+    stream.write(b"GET / HTTP/1.1\r\nHost: shop.test:8080\r\n\r\n")
+    world.host.streams.exchange()
+    assert "X-Real-IP: 127.0.0.1" in str(stream.read())
