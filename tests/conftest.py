@@ -69,7 +69,8 @@ def django_db_setup(django_db_setup: None) -> None:
 def instance() -> Iterator[Machine]:
     """One running instance for each test worker. Tests use it through `machine` or `empty_machine`."""
     embedding_site = {EMBED_ORIGINS: f"http://localhost:{free_port()}"}  # tests/dashboard/test_embedding.py serves it
-    with Machine("--no-demo", environment=embedding_site) as started:
+    fetching = {"CLUSTER_VIZ_FETCH": f"https://files.test/=http://127.0.0.1:{free_port()}/"}
+    with Machine("--no-demo", environment=embedding_site | fetching) as started:
         yield started
 
 

@@ -29,7 +29,7 @@ POLICY = "; ".join(
         "style-src 'self'",
         "img-src 'self' data:",
         "font-src 'self'",
-        "connect-src 'self'",
+        " ".join(["connect-src 'self'", *sorted(set(settings.FETCH.values()))]),
         "form-action 'self'",
         "base-uri 'none'",
         "frame-ancestors 'none'",

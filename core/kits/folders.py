@@ -69,11 +69,11 @@ class Folder:
 
 def read_zip(file: IO[bytes]) -> Folder:
     """Raises BadFiles."""
-    _check_size(0, file.seek(0, os.SEEK_END), ENTRIES_MAX, ZIP_MAX)
+    check_size(0, file.seek(0, os.SEEK_END), ENTRIES_MAX, ZIP_MAX)
     file.seek(0)
     # zipfile would create an object for each of millions of records before they could be counted.
     records = sum(piece.count(DIRECTORY_RECORD) for piece in iter(lambda: file.read(MIB), b""))
-    _check_size(records // 2, 0, ENTRIES_MAX, ZIP_MAX)  # directories and nested archives have records too
+    check_size(records // 2, 0, ENTRIES_MAX, ZIP_MAX)  # directories and nested archives have records too
     try:
         with zipfile.ZipFile(file) as archive:
             return read_entries(zip_entries(archive))
@@ -86,13 +86,13 @@ def read_zip(file: IO[bytes]) -> Folder:
 def read_entries(found: Iterable[Entry]) -> Folder:
     """A link to a file in the folder becomes a copy of that file. Raises BadFiles."""
     listed = list(islice(found, ENTRIES_MAX + 1))
-    _check_size(len(listed), sum(entry.size for entry in listed), ENTRIES_MAX, UNPACKED_MAX)
+    check_size(len(listed), sum(entry.size for entry in listed), ENTRIES_MAX, UNPACKED_MAX)
     entries = [entry for entry in listed if not is_ignored(entry.path)]
     check_paths([entry.path for entry in entries])
     regular = {entry.path: entry for entry in entries if not stat.S_ISLNK(entry.mode)}
     sources = {entry.path: regular.get(entry.path) or regular.get(_link_target(entry)) for entry in entries}
     kept = {path: entry for path, entry in sources.items() if entry is not None and _is_kept(entry)}
-    _check_size(len(kept), sum(entry.size for entry in kept.values()), FILES_MAX, BYTES_MAX)
+    check_size(len(kept), sum(entry.size for entry in kept.values()), FILES_MAX, BYTES_MAX)
     folder = Folder(left_out=sorted(sources.keys() - kept.keys()), origin=_origin(listed))
     for path, entry in sorted(kept.items()):
         content = folder.files[path] = _with_unix_lines(path, entry.read(entry.size))
@@ -113,7 +113,7 @@ def check_paths(paths: list[str]) -> None:
         if not _is_valid(path):
             raise BadFiles(tr(BAD_PATH, path=repr(path[:200])))
     taken = {parent for path in paths for parent in parents_of(path)}
-    _check_size(len(taken), 0, FILES_MAX, BYTES_MAX)
+    check_size(len(taken), 0, FILES_MAX, BYTES_MAX)
     for path in paths:
         if path in taken:
             raise BadFiles(tr(DUPLICATE, path=path))
@@ -127,7 +127,8 @@ def _is_valid(path: str) -> bool:
     return all(name not in ("", ".", "..") and len(name.encode()) <= NAME_MAX for name in names)
 
 
-def _check_size(count: int, size: int, count_max: int, size_max: int) -> None:
+def check_size(count: int, size: int, count_max: int, size_max: int) -> None:
+    """Raise BadFiles if there are too many files or bytes."""
     if count > count_max or size > size_max:
         raise BadFiles(tr(TOO_LARGE, size=size_max // MIB, count=count_max))
 

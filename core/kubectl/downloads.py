@@ -3,10 +3,10 @@
 The server opens no socket.
 """
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from functools import partial
 from http import HTTPStatus
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from core.kits.allowlist import allowed_hosts, allowed_target
 from core.kits.attachment import current_kit
@@ -30,8 +30,14 @@ class Download(NamedTuple):
     content: bytes
 
 
-Browser = Callable[[str], Awaitable[Download]]
-"""Fetches an allowed URL. Raises Refused."""
+class Browser(Protocol):
+    """The page of one terminal tab."""
+
+    async def fetch(self, url: str) -> Download:
+        """Fetch an allowed URL. Raises Refused."""
+
+    async def save(self, pack: Callable[[], tuple[str, bytes]]) -> None:
+        """Save a file on the learner's computer. `pack` is slow, and returns its name and content."""
 
 
 class Downloads:
@@ -61,7 +67,7 @@ class Downloads:
         if kit is not None and path is not None and path in kit.files:
             return Download(HTTPStatus.OK, kit.files[path])
         if self.browsers and (target := allowed_target(url)):
-            return await self.browsers[-1](target)
+            return await self.browsers[-1].fetch(target)
         raise Refused(tr(NO_FILE, url=url, path=path)) if path else self.refusal(url)
 
     def refusal(self, url: str) -> Refused:

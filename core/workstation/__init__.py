@@ -7,6 +7,7 @@ It uses the kernel and the programs of the containers, but runs in the web proce
 - `process.py` lets Python coroutines such as kubectl act as processes. `programs.py` lists them.
 - `network.py` relays connections to the cluster. `home.py` stores the home directory.
 - `kit_files.py` mounts the course kit, `git` clones it, and `web_hosts.py` serves its URLs to curl and wget.
+- `uploads.py` and `download.py` move files between the home directory and the learner's computer.
 - `virtual_shell.py` runs the commands of scripts without a terminal, in the virtual time of `virtual_loop.py`.
 
 May import: `apiserver`, `engine`, `kernel`, `kits`, `kube`, `kubectl`, `kubelet`, `language`, `models`, `network`,

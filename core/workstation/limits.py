@@ -3,6 +3,7 @@
 HOME_BYTES = 2 << 20  # of the files in a home directory, in blocks of 4 KiB
 HOME_FILES = 500  # files, directories and links in it
 CLONED_FILES = 50_000  # unchanged files of course kits in it, which count against neither limit
+DOWNLOAD_BYTES = 16 << 20  # of the files in one download
 EDITED_BYTES = 512 << 10  # of a file that the editor opens
 PAGED_BYTES = 1 << 20  # of a text that the pager shows
 PASTED_MAX = 2 << 20  # characters that wait for a shell

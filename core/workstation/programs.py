@@ -17,6 +17,7 @@ from core.programs.manual import help_text
 from core.workstation import history
 from core.workstation.docker.local_clusters import kind_load
 from core.workstation.docker.main import docker
+from core.workstation.download import download
 from core.workstation.editor import edit
 from core.workstation.git.main import git
 from core.workstation.limits import CLIENT_WAIT_SECONDS, CLIENTS_MAX, CLIENTS_PER_SECOND, HOME_BYTES, HOME_FILES
@@ -32,6 +33,7 @@ logger = logging.getLogger(__name__)
 
 NOT_FOUND = 127
 TOO_MANY_CLIENTS = marked("a workstation can run kubectl and helm {count} times at once; end one with Ctrl-C or kill")
+FILES_HELP = marked("Drop files here to upload them, and save them with download PATH. git clones a course kit.")
 HELP = marked("""This is a simulated bash on a workstation outside the cluster.
   kubectl, k, helm   work with the cluster
   docker, podman     build, try and push images
@@ -123,6 +125,7 @@ async def _complete(process: ClientProcess) -> int:
 
 async def _help(process: ClientProcess) -> int:
     await process.write(tr(HELP, size=HOME_BYTES >> 20, count=HOME_FILES).encode())
+    await process.write(f"{tr(FILES_HELP)}\n".encode())
     return 0
 
 
@@ -172,6 +175,7 @@ async def _explain(message: str, process: ClientProcess) -> int:
 PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     **dict.fromkeys(("kubectl", "k"), partial(_limited, kubectl)),
     "helm": partial(_limited, helm),
+    "download": partial(_limited, download),
     "git": partial(_paced, git),
     **dict.fromkeys(("vi", "vim", "nano"), edit),
     **dict.fromkeys(("less", "more"), page),

@@ -9,6 +9,7 @@ from typing import Self, TypeVar
 
 from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import SystemCallError
+from core.kernel.filesystem import FileSystem
 from core.kubectl.cli.completion import Completion
 from core.language import marked, tr
 from core.models import Cluster
@@ -108,6 +109,12 @@ class Terminal:
         # An editor outlives a lost connection, and can then still save a file of the workstation.
         error = None if name or ":/" in path else await self._with_current_files(write)
         return tr(CLOSED) if error is None else error
+
+    async def with_files(self, function: Callable[[FileSystem], T]) -> T:
+        """Call a function with the files as the shell sees them. Raises what it raises, or Stopped."""
+        if (result := await self._with_current_files(lambda: [function(self._tty.files)])) is None:
+            raise Stopped
+        return result[0]
 
     def close_editor(self, status: int = 0) -> None:
         """Let the command of the editor or the pager end. The status `jobs.STOPPED` suspends an editor."""

@@ -610,6 +610,9 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} weitere Verbindung ist nicht gezeichnet. Wähle einen Service, um seine zu sehen.",
 "{count} weitere Verbindungen sind nicht gezeichnet. Wähle einen Service, um seine zu sehen."
 ],
+"Replace the existing files ({count})?": "Die vorhandenen Dateien ersetzen ({count})?",
+"The course kit {name} is in /kit. To get your own copy, enter: git clone /kit": "Das Kurs-Kit {name} liegt in /kit. Eine eigene Kopie erhältst du mit: git clone /kit",
+"You can upload {count} files at a time.": "Du kannst {count} Dateien auf einmal hochladen.",
 "of a process\u0004absent": "fehlt",
 "of a process\u0004failed": "gestört",
 "of a process\u0004starting": "startet",

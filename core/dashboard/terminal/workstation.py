@@ -6,7 +6,9 @@ from typing import Any
 
 from django.conf import settings
 
+from core.dashboard.access.visitor import Visitor
 from core.dashboard.terminal.base import ShellConsumer
+from core.dashboard.terminal.transfers import Transfers
 from core.kubectl.client import user_of
 from core.workstation.buckets import TokenBucket
 from core.workstation.events import (
@@ -30,15 +32,31 @@ MESSAGE_BYTES = 1024  # that a message counts for at least
 class WorkstationConsumer(ShellConsumer):
     """`/ws/clusters/NAME/workstation/`"""
 
+    transfers: Transfers | None = None
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        """Serve the socket, and drop an unfinished upload however the socket ends."""
+        try:
+            await super().__call__(scope, receive, send)
+        finally:
+            if self.transfers is not None:
+                self.transfers.close()
+
     async def greet(self, terminal: Terminal) -> None:
         """Say who the learner is, which kubectl is in use, and what was typed before."""
         self.window, self.budget = asyncio.BoundedSemaphore(WINDOW), TokenBucket(BYTES_BURST)
         user, history = user_of(terminal.workstation.login).name, await terminal.history()
         home = terminal.workstation.home_id
-        await self.send_json(t="hello", user=user, builtin=not settings.KUBECTL, home=home, history=history)
+        kit = terminal.workstation.downloads.kit
+        self.transfers = Transfers(terminal, self.send_json, self.scope.get("visitor", Visitor()))
+        await self.send_json(
+            t="hello", user=user, builtin=not settings.KUBECTL, home=home, history=history, kit=kit and kit.name
+        )
 
     async def handle_message(self, terminal: Terminal, message: dict[str, Any]) -> None:
         """Act on a message from the page."""
+        if self.transfers is not None:
+            await self.transfers.handle_message(message)
         match message:
             case {"t": "line", "text": str(text)}:
                 await terminal.enter(text)

@@ -1,6 +1,7 @@
 // A shell on the workstation, with its sessions on nodes and in Pods. The page edits each line, so a key echoes at once. The server says
 // when a line is wanted.
 import { tr } from '../language.js';
+import { Transfers } from '../transfers/transfers.js';
 import { Connection } from './connection.js';
 import { completed, EMPTY, inColumns, press, remembered } from './line.js';
 import { names } from './names.js';
@@ -23,6 +24,7 @@ export class Shell {
     this.terminal.registerLinkProvider(names(this.terminal, open));
     this.terminal.onData((key) => this.press(key));
     this.connection = new Connection(address, (message) => this.receive(message), (problem) => this.disconnected(problem));
+    this.transfers = new Transfers(this.connection, (text) => this.above(() => this.screen.note(text)));
   }
 
   /** What the tab's header says. */
@@ -63,6 +65,7 @@ export class Shell {
 
   close() {
     this.connection.close();
+    this.transfers.disconnected();
     this.editor?.then((editor) => editor.close());
   }
 
@@ -81,6 +84,7 @@ export class Shell {
       exit: () => message.status !== KILLED && this.exited(),
     };
     handlers[message.t]?.();
+    this.transfers.receive(message);
   }
 
   greet(hello) {
@@ -93,6 +97,7 @@ export class Shell {
 
   /** The line stays, and you can go on editing it. */
   disconnected(problem) {
+    this.transfers.disconnected();
     for (const resolve of this.saves.splice(0)) resolve(tr('there is no connection to the server'));
     this.paging?.close();
     this.isCompleting = false;

@@ -1,5 +1,6 @@
 // The tabs of the terminal pane. Each is a shell on the workstation, and runs until you close it.
 import { tr } from '../language.js';
+import { addTransferControls } from '../transfers/controls.js';
 import { Shell } from './shell.js';
 
 export class Tabs {
@@ -7,6 +8,7 @@ export class Tabs {
   constructor(pane, closePane) {
     Object.assign(this, { pane, closePane, tabs: [], current: null });
     pane.querySelector('[data-new-tab]').addEventListener('click', () => this.addShell().shell.terminal.focus());
+    addTransferControls(pane, () => this.ensure().shell.transfers);
     pane.querySelector('[data-interrupt]').addEventListener('click', () => this.current?.shell.terminal.input('\x03'));
   }
 
