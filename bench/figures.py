@@ -18,6 +18,7 @@ from bench import (
     drills,
     gradebook,
     history,
+    kits,
     layouts,
     looking,
     pods,
@@ -57,6 +58,7 @@ DRILLS = {name for name in BUDGETS if name.startswith("drill")}
 LAYOUTS = {"kubeadm_ready_s", "kubeadm_idle_ratio"}
 GRADEBOOK = {"gradebook_s"}
 BUILDS = {"build_ten_steps_s"}
+KITS = {name for name in BUDGETS if name.startswith("kit_")}
 WAKE = {"wake_s"}
 CUSTOM = {"custom_create_ratio"}
 SHOP_CLASS = {name for name in BUDGETS if name.startswith("shop_class_")}
@@ -70,7 +72,7 @@ SHOP = {
 REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
 HISTORY, RECORDING = {"history_open_s"}, {"recording_shop_mb"}
 PLAIN = (set(BUDGETS) - HISTORY - RECORDING - SHOP - SHOP_CLASS - BUILDS - REAL_SERVER).difference(
-    SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, WAKE, CUSTOM
+    SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, KITS, WAKE, CUSTOM
 )
 MANY_CLUSTERS, MANY_NODES = 40, 5
 NAPS = 3  # times that a cluster is put to sleep and woken
@@ -101,6 +103,7 @@ def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]
         (LAYOUTS, ("--no-demo",), layouts.figures),
         (CUSTOM, ("--no-demo",), custom_resources.figures),
         (GRADEBOOK, ("--no-demo",), gradebook.figures),
+        (KITS, ("--no-demo",), kits.figures),
     ]
     for names, options, figures in benchmarks:
         if not wanted or wanted & names:
