@@ -30,6 +30,9 @@ IP=$(gcloud compute addresses list) # command
 for i in 1 2; do curl http://web.default:80/ http://shop.example.com/ $IP/a; done
 curl -fsSL https://example.org/install.sh | sudo bash # url
 sudo crictl ps
+docker build -t acme/built:1 . && docker run -d -p 80:80 acme/built:1
+docker swarm init # command
+curl $(minikube ip); minikube dashboard # command
 alias kgp='kubectl get pods'
 kgp -A
 frobnicate --all # command
@@ -84,6 +87,7 @@ apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 """
 MARKED = {
+    "Dockerfile": "FROM node:22\nRUN echo npm\nRUN cd /app && npm ci # command\n",
     "README.md": PAGE,
     "app.yaml": MANIFEST,
     "overlay/kustomization.yaml": "resources:\n- ../base\n- https://example.org/a.yaml # url\n",

@@ -7,6 +7,7 @@ from functools import cache
 from django.conf import settings
 
 from core.classroom.kit_check import remotes
+from core.classroom.kit_check.builds import check_docker
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.findings import COMMAND, Problem
 from core.classroom.kit_check.manifests import check_image
@@ -25,18 +26,21 @@ from core.kubectl.helm.repositories import constraint_of
 from core.language import marked, tr
 from core.programs import registry
 from core.programs.clients.urls import Url
+from core.programs.languages import is_language_tool
 from core.programs.shell.builtins.table import TABLE
 from core.programs.shell.flavors import names
 from core.runtime.layers import base_layer, release_of
+from core.workstation.docker.errors import DockerError
 from core.workstation.git.main import GIT
 from core.workstation.home import HomeDirectory
 from core.workstation.image import spec_of
+from core.workstation.minikube.main import ALREADY_RUNNING, NOT_SIMULATED, SUBCOMMANDS
 from core.workstation.programs import PROGRAMS, is_simulated
 
 PROGRAM_NAME = re.compile(r"[a-z][a-z0-9_-]+")
 COMMON_TOOLS = names(
-    "ansible argocd aws az brew cfssl choco docker docker-compose doctl eksctl flux gcloud istioctl k3d k9s kind kops "
-    "kubectx kubens kubeseal kustomize linkerd microk8s minikube mvn npm oc pip pip3 podman python python3 skaffold "
+    "ansible argocd aws az brew cfssl choco docker-compose doctl eksctl flux gcloud istioctl k3d k9s kops "
+    "kubectx kubens kubeseal kustomize linkerd microk8s mvn npm oc pip pip3 python python3 skaffold "
     "stern terraform trivy vagrant velero yum"
 )
 """A line that starts with one of these is a command, even in a block that could be output."""
@@ -58,8 +62,10 @@ def check_command(course: Course, words: tuple[str, ...], is_certain: bool) -> l
     problems: list[Problem] = []
     try:
         problems.extend(CHECKS[name](course, args))
-    except (Refused, Failed) as error:
-        problems.append(Problem(COMMAND, name, str(error).removeprefix("error: ").partition("\n")[0]))
+    except (Refused, Failed, DockerError) as error:
+        problems.append(
+            Problem(COMMAND, name, str(error).removeprefix("error: ").removeprefix("cluster-viz: ").partition("\n")[0])
+        )
     return problems
 
 
@@ -72,7 +78,7 @@ def simulated_programs() -> frozenset[str]:
         target = registry.PROGRAMS.get(inode.data.removeprefix(EXECUTABLE).strip())
         if target and ".unavailable:" not in target:
             found.add(path.rpartition("/")[2])
-    return frozenset(found)
+    return frozenset(name for name in found if not is_language_tool(name))
 
 
 def _kubectl(course: Course, args: Sequence[str]) -> Iterator[Problem]:
@@ -97,7 +103,7 @@ def _helm(course: Course, args: Sequence[str]) -> Iterator[Problem]:
     name, _, tag = tagged.partition(":")
     if WEB.match(reference):
         yield from (remotes.check_chart if command.verb == "repo" else remotes.check_file)(course.kit, reference)
-    elif url := command.value("repo") or (prefix if prefix.startswith(OCI) else course.repositories.get(prefix)):
+    elif url := command.value("repo") or (prefix if prefix.startswith(OCI) else course.repositories.get(prefix, "")):
         yield from remotes.check_chart(course.kit, url, name, tag or constraint_of(command))
 
 
@@ -105,6 +111,16 @@ def _git(course: Course, args: Sequence[str]) -> Iterator[Problem]:
     command = GIT.parse(args)
     if command.verb == "clone" and command.names:
         yield from remotes.check_remote(course.kit, command.names[0], command.value("branch"))
+
+
+def _minikube(course: Course, args: Sequence[str]) -> Iterator[Problem]:
+    if SUBCOMMANDS.keys().isdisjoint(args[:3]):
+        yield Problem(COMMAND, "minikube", tr(NOT_SIMULATED, name=args[0]))
+
+
+def _kind(course: Course, args: Sequence[str]) -> Iterator[Problem]:
+    if args[0] != "load":
+        yield Problem(COMMAND, "kind", tr(ALREADY_RUNNING))
 
 
 def _download(course: Course, args: Sequence[str]) -> Iterator[Problem]:
@@ -123,4 +139,7 @@ CHECKS: dict[str, Callable[[Course, Sequence[str]], Iterator[Problem]]] = {
     **dict.fromkeys(("curl", "wget"), _download),
     "helm": _helm,
     "git": _git,
+    **dict.fromkeys(("docker", "podman"), check_docker),
+    "minikube": _minikube,
+    "kind": _kind,
 }

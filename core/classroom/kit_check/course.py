@@ -18,12 +18,15 @@ class Course:
     """It defines `commands`, and runs `programs`. `repositories` has the URL of each name from `helm repo add`."""
 
     kit: Kit
-    api_groups: set[str] = field(default_factory=lambda: set(_addon_groups()))
+    api_groups: set[str] = field(default_factory=set)
     hosts: set[str] = field(default_factory=set)
     commands: set[str] = field(default_factory=set)
     programs: set[str] = field(default_factory=set)
     built_images: set[str] = field(default_factory=set)
     repositories: dict[str, str] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self.api_groups.update(_addon_groups())
 
     def note_text(self, text: str) -> None:
         """Record what a file defines."""

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from django.conf import settings
 
+from core.classroom.kit_check.builds import check_dockerfile
 from core.classroom.kit_check.commands import check_command
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.draft import draft_config
@@ -19,6 +20,7 @@ from core.language import marked, retold, tr
 
 MARKDOWN = (".md", ".markdown", ".mdx")
 MANIFESTS = (".yaml", ".yml", ".json", "kustomization")
+DOCKERFILES = ("dockerfile", "containerfile")
 
 NO_HELM = marked("The course uses Helm, which is not installed on this computer. The server needs it.")
 
@@ -45,9 +47,7 @@ def check_kit(kit: Kit) -> Report:
     for path, block, commands in blocks:
         findings += (Finding(path, *found) for found in _check_block(course, check, block, commands))
     for path in texts.keys() - pages.keys():
-        findings += (
-            Finding(path, index + 1, problem) for index, problem in check_manifest_file(course, path, texts[path])
-        )
+        findings += (Finding(path, index + 1, problem) for index, problem in _check_file(course, path, texts[path]))
     findings = sorted(dict.fromkeys(findings), key=lambda finding: (finding.path, finding.line))
     lacks_helm = "helm" in course.programs and not settings.HELM
     notices = list(filter(None, [kit.folder.notice, tr(NO_HELM) if lacks_helm else ""]))
@@ -59,7 +59,7 @@ def check_kit(kit: Kit) -> Report:
 def _read_texts(kit: Kit) -> tuple[dict[str, str], list[Finding]]:
     """kubectl refuses a manifest in a legacy encoding, but only people read Markdown."""
     texts, findings = {}, []
-    for path in (path for path in kit.files if path.lower().endswith(MARKDOWN + MANIFESTS)):
+    for path in (path for path in kit.files if path.lower().endswith(MARKDOWN + MANIFESTS + DOCKERFILES)):
         try:
             texts[path] = decode_text(kit.files[path])
         except BadText as error:
@@ -67,6 +67,13 @@ def _read_texts(kit: Kit) -> tuple[dict[str, str], list[Finding]]:
             if path.lower().endswith(MANIFESTS) or "\0" in texts[path]:
                 findings.append(Finding(path, error.line, Problem(FILE, path, retold(str(error)))))
     return texts, findings
+
+
+def _check_file(course: Course, path: str, text: str) -> Iterator[tuple[int, Problem]]:
+    if not path.lower().endswith(DOCKERFILES):
+        yield from check_manifest_file(course, path, text)
+    elif course.built_images:  # other courses only keep the sources of their published images
+        yield from check_dockerfile(course, text)
 
 
 def _check_block(

@@ -111,10 +111,9 @@ ALIASES = {
 async def docker(process: ClientProcess) -> int:
     """Run docker or podman."""
     words = list(process.args)
-    for length in (2, 1):
-        written = " ".join(words[:length])
-        if command := COMMANDS.get(ALIASES.get(written, written)):
-            return await run_command(process, f"{process.name} {written}", command, words[length:])
+    if found := find_command(words):
+        written, command, arguments = found
+        return await run_command(process, f"{process.name} {written}", command, arguments)
     if words in ([], ["image"], ["container"]) or not {"help", "--help", "-h"}.isdisjoint(words[:2]):
         await process.write(overview(process.name, COMMANDS).encode())
         return 0
@@ -124,6 +123,15 @@ async def docker(process: ClientProcess) -> int:
         message = f"{process.name}: unknown command: {process.name} {words[0]}"
     await process.write_error(f"{message}\n\nRun '{process.name} --help' for more information\n".encode())
     return 1
+
+
+def find_command(words: Sequence[str]) -> tuple[str, Command, Sequence[str]] | None:
+    """Return a subcommand's name as it is written, the subcommand and its arguments, or None."""
+    for length in (2, 1):
+        written = " ".join(words[:length])
+        if command := COMMANDS.get(ALIASES.get(written, written)):
+            return written, command, words[length:]
+    return None
 
 
 def overview(program: str, commands: Mapping[str, Command]) -> str:
@@ -136,7 +144,7 @@ async def run_command(process: ClientProcess, title: str, command: Command, argu
     """Run a subcommand, and report its error."""
     client = Client(process)
     try:
-        options = _parse(title, command, arguments)
+        options = parse_options(title, command, arguments)
         if "help" in options:
             await client.print(_usage(title, command))
             return 0
@@ -146,7 +154,8 @@ async def run_command(process: ClientProcess, title: str, command: Command, argu
         return error.status if isinstance(error, DockerError) else 1
 
 
-def _parse(title: str, command: Command, arguments: Sequence[str]) -> Options:
+def parse_options(title: str, command: Command, arguments: Sequence[str]) -> Options:
+    """Return the flags and operands of a subcommand. Raises DockerError."""
     if len(arguments) > ARGUMENTS_MAX:
         raise not_simulated(f"a command with more than {ARGUMENTS_MAX} arguments")
     syntax = Syntax.CLI if "COMMAND" in command.operands else Syntax.PFLAG  # a container's command keeps its flags
