@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol
 from core.kits.allowlist import allowed_hosts, allowed_target
 from core.kits.attachment import current_kit
 from core.kits.kit import Kit
-from core.kubectl.cli.line import Refused
+from core.kubectl.errors import Refused
 from core.kubectl.threads import in_thread
 from core.language import marked, tr
 from core.models import Cluster

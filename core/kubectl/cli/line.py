@@ -5,6 +5,7 @@ import shlex
 from typing import NamedTuple
 
 from core.engine.files import normalize_text
+from core.kubectl.errors import Refused as Refused
 from core.language import marked, tr
 
 HEREDOC = re.compile(r"\s*<<-?\s*(['\"]?)(\w+)\1\s*$")
@@ -23,10 +24,6 @@ NO_END = marked("the text after <<{word} must end with a line that contains only
 OPEN_QUOTE = marked("a closing quotation mark is missing")
 TOO_MANY = marked("the command is too long: the limit is {most} words")
 TOO_LONG = marked("the command is too long: the limit is {most} characters")
-
-
-class Refused(ValueError):
-    """It is not done; the message says why, and what to do instead."""
 
 
 class CommandLine(NamedTuple):

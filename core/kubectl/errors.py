@@ -1,0 +1,5 @@
+"""The error with which the terminal's programs decline a command."""
+
+
+class Refused(ValueError):
+    """The command does not run. The message says why, and what to do instead."""
