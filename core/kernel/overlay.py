@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from core.kernel.errors import Errno, SystemCallError
+from core.kernel.indexed_tree import IndexedTree
 from core.kernel.inodes import (
     DIRECTORY,
     PLAIN_DIRECTORY,
@@ -86,8 +87,10 @@ class Overlay:
         """Return the sorted names in a directory."""
         found = set(names_in(self.mount_points, directory))
         if (mount := self.mount_of(directory)) is not None:
-            self.steps += len(tree := mount.tree())
-            return sorted(found.union(names_in(tree, _inside(mount, directory))))
+            tree, inside = mount.tree(), _inside(mount, directory)
+            names = tree.names(inside) if isinstance(tree, IndexedTree) else names_in(tree, inside)
+            self.steps += len(names if isinstance(tree, IndexedTree) else tree)
+            return sorted(found.union(names))
         self.steps += len(self.upper)
         found.update(names_in(self.upper, directory), *(layer.names(directory) for layer in self.spec.layers))
         return sorted(name for name in found if self.get(child_of(directory, name)) is not None)
@@ -111,8 +114,8 @@ class Overlay:
         """Return the used and total bytes of the file system that holds `path`."""
         mount = self.mount_of(path)
         tree, capacity = (mount.tree(), mount.capacity) if mount else (self.upper, self.spec.capacity)
-        self.steps += 2 * len(tree)
-        return sum(inode.disk_bytes for inode in _unshared(tree) if inode.kind != DIRECTORY), capacity
+        self.steps += 2 * len(inodes := _unshared(tree))
+        return sum(inode.disk_bytes for inode in inodes if inode.kind != DIRECTORY), capacity
 
     def put(self, path: str, inode: Inode) -> None:
         """Store an inode. A file of the image is copied up. Raises SystemCallError if there is no room."""
@@ -167,7 +170,8 @@ class Overlay:
             raise SystemCallError(Errno.ENOSPC, CLUSTER_IS_FULL)
         self.delete(target)
         tree[new] = replace(inode, opaque=True) if inode.kind == DIRECTORY and new in tree else inode
-        tree.update({new + key[len(old) :]: tree.pop(key) for key in below})
+        for key in below:
+            tree[new + key[len(old) :]] = tree.pop(key)
         self.delete(source)
 
     def _check_room(self, path: str, tree: Tree, before: Inode | None, after: Inode, when_full: str) -> None:
@@ -189,6 +193,8 @@ class Overlay:
 
 
 def _unshared(tree: Tree) -> list[Inode]:
+    if isinstance(tree, IndexedTree):
+        return list(tree.unshared.values())
     return [inode for inode in tree.values() if not isinstance(inode.data, SharedData)]
 
 

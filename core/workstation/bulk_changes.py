@@ -20,7 +20,8 @@ def change_files(files: FileSystem, directory: str, changes: Mapping[str, Inode 
     for path, inode in changes.items():
         if inode is not None:
             _check_place(path, changes.get(parent_of(path)) or overlay.get(parent_of(path)))
-    merged = {**tree, **{path[start:] or "/": inode for path, inode in changes.items()}}
+    inside = {path[start:]: inode for path, inode in changes.items()}
+    merged = {**tree, **inside}
     result = {path: inode for path, inode in merged.items() if inode is not None}
     own = [inode for inode in result.values() if not inode.is_shared]
     if len(result) - len(own) > CLONED_FILES:
@@ -29,8 +30,11 @@ def change_files(files: FileSystem, directory: str, changes: Mapping[str, Inode 
     if len(own) > (mount.inodes_max if mount else INODES_MAX) or used > overlay.usage(directory)[1]:
         raise SystemCallError(Errno.ENOSPC, mount.when_full if mount else "")
     overlay.on_change(mount)
-    tree.clear()
-    tree.update(result)
+    for path, inode in inside.items():
+        if inode is None:
+            tree.pop(path, None)
+        else:
+            tree[path] = inode
 
 
 def _check_place(path: str, parent: Inode | None) -> None:

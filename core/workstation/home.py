@@ -14,6 +14,7 @@ from django.db import transaction
 from django.db.models import F
 
 from core.kernel.encoding import from_bytes, from_text, to_bytes, to_text
+from core.kernel.indexed_tree import IndexedTree
 from core.kernel.inodes import DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Tree, child_of, parent_of
 from core.kernel.spec import Mount
 from core.kits.kit import Kit
@@ -77,8 +78,7 @@ class HomeDirectory:
     def __init__(self, home_id: int, defaults: Tree | None = None) -> None:
         """`defaults` appear where no file is stored, and are stored once they change."""
         self.id, self._defaults = home_id, defaults or {}
-        self._tree: Tree = {"/": OWN_DIRECTORY}
-        self._stored = dict(self._tree)
+        self._tree = IndexedTree({"/": OWN_DIRECTORY})
         self._revision: int | None = None
         self._kits: dict[str, Kit] = {}  # keeps them loaded, so that other copies share their inodes
         self.has_changes = False
@@ -111,7 +111,7 @@ class HomeDirectory:
         for path, inode in self._defaults.items():
             if tree[parent_of(path)].kind == DIRECTORY:
                 tree.setdefault(path, inode)
-        self._tree, self._stored, self._revision = tree, dict(tree), revision
+        self._tree, self._revision = IndexedTree(tree), revision
 
     def save(self) -> None:
         """Store the files that have changed."""
@@ -126,14 +126,15 @@ class HomeDirectory:
                 HomeFile.objects.filter(home=self.id, path__in=paths[start : start + PATHS_PER_QUERY]).delete()
             HomeFile.objects.bulk_create(self._row_of(path) for path in paths if self._needs_row(path))
         self._revision = revision if self._revision == revision - 1 else None
-        self._stored, self.has_changes = dict(self._tree), False
+        self._tree.previous.clear()
+        self.has_changes = False
 
     def _changed_paths(self) -> list[str]:
         """A change to a cloned directory also changes which of its children need rows."""
-        paths = {path for path in self._tree | self._stored if self._tree.get(path) is not self._stored.get(path)}
-        for path in list(paths):
-            for tree in (self._tree, self._stored):
-                paths.update(child_of(path, name) for name in children_of(tree.get(path)))
+        paths = set(self._tree.previous)
+        for path, previous in self._tree.previous.items():
+            for inode in (previous, self._tree.get(path)):
+                paths.update(child_of(path, name) for name in children_of(inode))
         return sorted(paths)
 
     def _needs_row(self, path: str) -> bool:
