@@ -25,6 +25,7 @@ def is_status(answer: Obj) -> bool:
 
 API_SERVER_DOWN = "the API server of this cluster is not running"
 CLIENT_TIMEOUT = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+CANNOT_SERVE = "the server is currently unable to handle the request"
 NOT_TLS = "http: server gave HTTP response to HTTPS client"
 MALFORMED_RESPONSE = "net/http: HTTP/1.x transport connection broken: malformed HTTP response"  # of Go's HTTP client
 

@@ -3,7 +3,7 @@
 from core.apiserver.store.watchcache import WatchCache
 from core.kube.addons import METRICS_SERVER
 from core.kube.apiservices import METRICS_SERVICE, NOT_PROXIED, GroupVersion, stale_versions
-from core.kube.errors import ApiError
+from core.kube.errors import CANNOT_SERVE, ApiError
 from core.kube.resources import API_SERVICES
 from core.models import Cluster
 
@@ -33,6 +33,6 @@ def check_served(cache: WatchCache, group: str, version: str) -> None:
     if found is None or not found["spec"].get("service"):
         return
     if stale_versions([found]):
-        raise ExtensionUnavailable("the server is currently unable to handle the request")
+        raise ExtensionUnavailable(CANNOT_SERVE)
     if name != METRICS_SERVICE:
         raise ExtensionUnavailable(NOT_PROXIED)

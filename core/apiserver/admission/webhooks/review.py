@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from core.apimachinery.decode import JSON_ENDS
-from core.kube.errors import ApiError, MethodNotAllowed, NotFound
+from core.kube.errors import CANNOT_SERVE, ApiError, MethodNotAllowed, NotFound
 from core.kube.objects import Obj
 from core.kube.webhooks import Outcome, Post, post_to
 from core.kubeadm.ca_bundle import NOT_PEM
@@ -28,7 +28,7 @@ STATUS_ERRORS = {
     404: NotFound.words,
     405: MethodNotAllowed.words,
     429: "the server has received too many requests and has asked us to try again later",
-    503: "the server is currently unable to handle the request",
+    503: CANNOT_SERVE,
     504: "the server was unable to return a response in the time allotted, but may still be processing the request",
 }
 FIELDS: dict[str, dict[str, tuple[type, str]]] = {
