@@ -46,12 +46,12 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
             seconds.append(cloning[0] - without[0])
             mebibytes.append(cloning[1] - without[1])
     yield "kit_start_s", statistics.median(seconds[1:])
-    yield "kit_start_mib", statistics.median(mebibytes[1:])
+    yield "kit_start_mib", statistics.mean(mebibytes[1:])  # memory grows in steps, which a median would miss
 
 
 def write_course(folder: Path) -> None:
     """Each lesson has 40 commands that no other has, so that the check cannot reuse their results."""
-    (folder / "kit.toml").write_text(f'[git]\n"{REMOTE}" = "."\n[images.shop]\nports = [8080]\n')
+    (folder / "kit.toml").write_text(f'[git]\n"{REMOTE}" = "."\n[images.shop]\nports = [8080]\n[images.guestbook]\n')
     for lesson in range(LESSONS):
         (directory := folder / f"lesson-{lesson}").mkdir()
         steps = (
