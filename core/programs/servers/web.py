@@ -96,6 +96,8 @@ def split_url(url: str) -> tuple[str, int, str, bool]:
     scheme, has_scheme, rest = url.partition("://")
     authority, slash, path = (rest if has_scheme else url).partition("/")
     host, has_port, port = authority.partition(":")
+    if host.startswith("[") and host.endswith("]"):
+        host = host[1:-1]
     is_tls = bool(has_scheme) and scheme == "https"
     return host, port_of(port) if has_port else 443 if is_tls else 80, slash + path, is_tls
 
