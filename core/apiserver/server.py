@@ -21,6 +21,7 @@ from core.apiserver.audit.queue import AuditQueue
 from core.apiserver.clientclock import ClientClock, ClockReading
 from core.apiserver.configuration import ConfigurationCache
 from core.apiserver.counting import RequestCounts
+from core.apiserver.load_balancer import LoadBalancer
 from core.apiserver.section import pipeline
 from core.apiserver.section.admitted import AdmissionCache
 from core.apiserver.section.asides import Asides
@@ -41,6 +42,7 @@ from core.etcd.group import unwatched
 from core.impairments import ETCD
 from core.journal import announce
 from core.journal.tail import Tail
+from core.kube.controlplane import ETCD_MEMBER
 from core.kube.customresources import has_conversion_webhook
 from core.kube.errors import ApiError, StoreTimeout
 from core.kube.objects import Obj
@@ -53,7 +55,9 @@ from core.models.prepared import prepared
 BROKEN = (
     f"SELECT 1 FROM core_etcdmember WHERE cluster_id = %s AND state <> '{State.RUNNING}'"
     f" UNION ALL SELECT 1 FROM core_fault WHERE cluster_id = %s AND healed IS NULL AND (kind = '{PARTITION}'"
-    f" OR (target LIKE '{ETCD}%%' OR target LIKE 'node/control-plane-%%') AND kind <> '{NO_PREVOTE}') LIMIT 1"
+    f" OR (target LIKE '{ETCD}%%' OR target LIKE 'node/control-plane-%%') AND kind <> '{NO_PREVOTE}')"
+    " UNION ALL SELECT 1 FROM core_component WHERE cluster_id = %s AND target BETWEEN 'apiserver' AND 'apiserverz'"
+    f" AND CAST(settings AS TEXT) LIKE '%%{ETCD_MEMBER}%%' LIMIT 1"
 )
 RETRIES = 5  # of a request that stated no precondition and met a change it could not see
 
@@ -104,6 +108,7 @@ class ApiServer:
         self.has_deferred = False  # whether a request has needed work outside its transaction
         self.counts = RequestCounts()
         self.waits = Waits()
+        self.load_balancer = LoadBalancer()
         self.asides = Asides()
         self.watches: set[Watch] = set()
         self.converting_watch = asyncio.Lock()  # so that a hanging conversion webhook blocks only one thread
@@ -265,14 +270,24 @@ class ApiServer:
         if not self.is_broken():
             return True
         with self.group.transaction() as section:
+            self.load_balancer.route(section)
             confirmed = section.confirm_read()
         self._publish(section)
         return confirmed
 
+    def passes_etcd_check(self) -> bool:
+        """Whether the check `etcd` of the health endpoints passes. It waits long enough for an election."""
+        if not self.is_broken():
+            return True
+        with self.group.transaction() as section:
+            passes = section.verdict().quorum and not self.load_balancer.route(section)
+        self._publish(section)
+        return passes
+
     def is_broken(self) -> bool:
-        """Whether a member does not run, a link is cut, or etcd is impaired."""
+        """Whether a member does not run, a link is cut, etcd is impaired, or an API server has lost its own member."""
         with connection.cursor() as cursor:
-            cursor.execute(BROKEN, [self.cluster_id, self.cluster_id])
+            cursor.execute(BROKEN, [self.cluster_id] * 3)
             return cursor.fetchone() is not None
 
     def watch(self, request: Request) -> Watch:
@@ -340,7 +355,7 @@ class ApiServer:
         asked = [
             (request, calls)
             for request in requests
-            if request.work is not None and (calls := request.work.take_webhook_calls())
+            if request.work is not None and (calls := request.work.take_webhook_calls(request.timeout))
         ]
         if not asked:
             return {}
@@ -368,6 +383,7 @@ class ApiServer:
             if also is not None:
                 also(section)
             must_hurry = section.is_timed and any(not (one.is_read or one.can_wait) for one in requests)
+            self.load_balancer.route(section, is_external=also is None and not must_hurry)
             with section.without_delays() if must_hurry else nullcontext():
                 decisions, stored = self._propose(section, requests, attempt, can_wait=not must_hurry)
             if not stored and want_newest(decisions) and self.is_broken() and not section.confirm_read():

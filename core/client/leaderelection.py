@@ -17,6 +17,7 @@ from math import inf
 from typing import ClassVar
 
 from core.client.reconciler import Context, Reconciler, Result, again
+from core.kube.controlplane import RENEW_DEADLINE
 from core.kube.errors import ApiError, NotFound
 from core.kube.holders import host_of
 from core.kube.objects import Obj
@@ -25,7 +26,6 @@ from core.kube.times import is_timestamp, micro_timestamp, parse_timestamp
 
 NAMESPACE = "kube-system"
 LEASE_SECONDS = 15  # --leader-elect-lease-duration
-RENEW_DEADLINE = 10.0  # seconds; --leader-elect-renew-deadline
 RETRY = 2.0  # seconds; --leader-elect-retry-period, and the renewal period of a leader with a rival
 RENEW_EVERY = 10.0  # seconds; the renewal period of a leader without a rival
 BECAME = ("LeaderElection", "{identity} became leader")
@@ -43,6 +43,7 @@ class LeaderElection(Reconciler):
     """
 
     lease_name: ClassVar[str]
+    request_timeout = RENEW_DEADLINE / 2
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
@@ -81,11 +82,12 @@ class LeaderElection(Reconciler):
 
     async def reconcile(self, key: str) -> Result | None:
         """Renew or take the Lease; run again at the next renewal, or when another holder's Lease expires."""
+        began = self.now
         try:
             left = await self._hold()
         except ApiError as error:
             self.lease = None  # it was changed or deleted, or the API is away: the next attempt reads it again
-            self._note_failure()
+            self._note_failure(began)
             return again(RETRY, error.message)
         self._failing_since, self._may_lead = None, False
         if self.leads != (left == 0):
@@ -102,10 +104,10 @@ class LeaderElection(Reconciler):
         self.leads, self._may_lead = leads, False
         self.on_turn(leads)
 
-    def _note_failure(self) -> None:
+    def _note_failure(self, began: float) -> None:
         """The renew deadline counts from the first failed attempt, so a driver that is merely late loses no Lease."""
         if self._failing_since is None:
-            self._failing_since = self.now
+            self._failing_since = max(began, self.now - self.request_timeout)
         if (self.leads or self._may_lead) and self.now >= self._failing_since + RENEW_DEADLINE:
             self._turn(False)
         if self._observed is None:

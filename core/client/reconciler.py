@@ -16,6 +16,7 @@ import random
 from collections.abc import Callable
 from dataclasses import dataclass
 from enum import StrEnum
+from math import inf
 from typing import Any, ClassVar
 
 from core.client.agenda import Agenda
@@ -89,6 +90,7 @@ class Reconciler:
     user: User
     """Its identity at the API server; a class attribute, or set in __init__ by what runs on a node."""
     in_flight_max: ClassVar[int] = 64
+    request_timeout: ClassVar[float] = inf  # virtual seconds
     """Reconciles of this loop that may stand at an `await` at the same time."""
 
     def __init__(self, context: Context, queue: Queue | None = None) -> None:

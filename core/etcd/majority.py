@@ -88,6 +88,12 @@ def verdict(members: Mapping[int, Voter]) -> QuorumState:
     )
 
 
+def in_quorum(members: Mapping[int, Voter]) -> frozenset[int]:
+    """Return the members that follow a leader with a majority, or that will after an election."""
+    running = [id for id, one in members.items() if one.hears]
+    return _side(members, running) if can_elect(members) else NOBODY
+
+
 def _side(members: Mapping[int, Voter], running: list[int]) -> frozenset[int]:
     """Those that count as being there: the leader's followers, or a possible leader's, or whoever still meets."""
     sides = [(members[id].leads, members[id].term, followers(id, members)) for id in running]

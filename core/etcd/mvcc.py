@@ -63,6 +63,7 @@ class Pending:
     index: int
     key: str
     synced: float = 0.0
+    member: str = ""  # that has to apply it before the client gets a response
 
 
 Outcome = Change | Failure | Pending

@@ -12,7 +12,7 @@ from operator import attrgetter
 
 from django.db import connection
 
-from core.etcd import growth, history, manual, transit
+from core.etcd import growth, health, history, manual, transit
 from core.etcd.impact import judge
 from core.etcd.keyspace import KeySpace
 from core.etcd.majority import QuorumState
@@ -35,7 +35,12 @@ class Section:
     """
     cluster     its row, locked; `now` is its virtual time
     watched     whether somebody looks, so that the members' messages are journaled
+    endpoint    the member that the client is connected to; empty if it finds the leader itself
+    is_unreachable   whether the client reaches no member of the quorum
     """
+
+    endpoint = ""
+    is_unreachable = False
 
     def __init__(self, cluster: Cluster, now: float, roster: Roster, *, watched: bool = False) -> None:
         self.cluster = cluster
@@ -78,7 +83,7 @@ class Section:
     def propose(self, ops: Sequence[Op]) -> list[Outcome]:
         """Have each op replicated as an entry of its own, and say what became of it."""
         leader, is_timed = leader_of(self.members), self.is_timed
-        if not ops or leader is None or leader.raft is None:
+        if not ops or leader is None or leader.raft is None or self.is_unreachable:
             return [Failure.NO_LEADER] * len(ops)
         is_full = is_timed and leader.log.last_index - leader.log.commit >= UNCOMMITTED_MAX
         if is_full or (run := leader.raft.propose(len(ops))) is None:
@@ -91,25 +96,33 @@ class Section:
         # A single member commits without a message, so only its response can wait for the disk.
         synced = leader.synced if len(leader.raft.voters) == 1 and leader.id in self.wires.conditions.fsync else 0.0
         return [
-            Pending(term, index, op.key, synced) if outcome is Failure.TIMEOUT or synced > self.now else outcome
+            Pending(term, index, op.key, synced, self.endpoint)
+            if outcome is Failure.TIMEOUT or synced > self.now or self._awaits(self.endpoint, index)
+            else outcome
             for index, (op, outcome) in enumerate(zip(ops, self._keyspace.outcomes(run), strict=True), first)
         ]
 
     def outcome(self, pending: Pending) -> Outcome:
         """Say what has become of an entry. As in etcd, one that was overwritten stays pending until it times out."""
         log = max((member.log for member in self.members), key=lambda log: log.commit)
-        if pending.index > log.commit or pending.synced > self.now:
+        if pending.index > log.commit or pending.synced > self.now or self._awaits(pending.member, pending.index):
             return pending
         change = history.applied_entry(self.cluster.pk, (pending.term, pending.index))
         if change is not None and change.key == pending.key:
             return change
         return Failure.COMPARE if log.term(pending.index) == pending.term else pending
 
+    def _awaits(self, name: str, index: int) -> bool:
+        member = self.member(name)
+        return member is not None and not health.has_applied(member, self.members, index)
+
     def confirm_read(self) -> bool:
         """ReadIndex: whether a quorum confirms the leader, so that a read of `revision` is linearizable.
 
         Simplified: a read does not wait for delayed or held heartbeats. It is enough that the leader has a majority.
         """
+        if self.is_unreachable:
+            return False
         if self.is_timed:
             return working_leader(self.members, self.wires.conditions) is not None
         leader = leader_of(self.members)

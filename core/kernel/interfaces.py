@@ -121,6 +121,7 @@ class Certificate(NamedTuple):
     is_self_signed: bool = False
     is_public: bool = False  # every client trusts its issuer
     chain: str = ""
+    has_expired: bool = False
 
 
 class Exchange(NamedTuple):

@@ -20,9 +20,12 @@ API_ADDRESS = "172.19.0.10"  # of the load balancer in front of the API servers
 API_ENDPOINT = f"{API_ADDRESS}:6443"
 
 KUBE_PROXY = "kube-proxy"
+RENEW_DEADLINE = 10.0  # seconds; --leader-elect-renew-deadline
 
 CONFIGURATION = "configuration"  # in the settings of an API server (`core.apiserver.configuration`)
 ADMISSION, CLIENT_ERROR, REJECTED_BY_KUBELETS = "admission", "client_error", "is_rejected_by_kubelets"
+CLIENT_ERROR_SINCE = "client_error_since"  # connections that were opened earlier keep working
+ETCD_MEMBER = "etcd_member"  # if it is not the member on the API server's own node; empty without a connection
 DISABLED_LOOPS = "disabled_loops"
 """Keys of the settings that the programs of the API server and of the controller manager declare."""
 UNAUTHORIZED, CURRENT_TIME = "Unauthorized", "@now@"
@@ -51,6 +54,12 @@ def is_control_plane(node: str) -> bool:
 def address_of(node: str) -> str:
     """Return the IP address of a control plane node: 172.19.0.11 for the first."""
     return f"172.19.0.{10 + number_of(node)}"
+
+
+def node_at(host: str) -> str:
+    """Return the control plane node that has this address or name, whether or not it exists, or nothing."""
+    nodes = (node_name(number) for number in range(1, 100))
+    return next((node for node in nodes if host in (node, address_of(node))), "")
 
 
 def target_on(kind: str, node: str) -> str:

@@ -4,6 +4,7 @@ in-process."""
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
+from math import inf
 from typing import Any
 
 from core.kube.resources import COMPONENT_STATUSES
@@ -126,6 +127,7 @@ class Request:
     cause       the revision that was being handled when this was sent; `client_cause` if a person sent it
     waiting     how long it may wait for an answer, when it may
     can_wait    its sender follows up on a write that takes time to commit; other writes skip etcd's delays
+    timeout     virtual seconds that its sender waits for webhooks, or for a commit
     duplicates  what was wrong with the body's text though it could be read: `duplicate field "spec.replicas"`
     field_order with duplicates, the paths of the body's fields in the order of its text
 
@@ -167,6 +169,7 @@ class Request:
     received: float | None = field(default=None, compare=False, repr=False)
     connect_options: dict[str, Any] | None = None
     query: bytes = field(default=b"", compare=False, repr=False)  # as sent over HTTP, for the audit log
+    timeout: float = inf
 
     @property
     def is_read(self) -> bool:

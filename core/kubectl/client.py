@@ -57,9 +57,9 @@ class Client:
     warnings: list[str] | None = None  # if set, collects the warnings of all responses
 
     @classmethod
-    def of(cls, cluster: Cluster, login: str = "") -> "Client":
+    def of(cls, cluster: Cluster, login: str = "", *, is_insecure: bool = False) -> "Client":
         """Raises ApiError when the API server is down."""
-        entry = _directory.find(cluster.name)
+        entry = _directory.find_insecurely(cluster.name) if is_insecure else _directory.find(cluster.name)
         if entry.cluster.pk != cluster.pk:  # deleted, and another made of that name, a moment ago
             _directory.forget(cluster.name)
             entry = _directory.find(cluster.name)

@@ -13,7 +13,7 @@ RUNTIME_EVERY, API_EVERY, POD_EVERY = 5.0, 10.0, 12.0  # seconds between two rep
 REFUSED, TIMEOUT = "connect: connection refused", "i/o timeout"
 
 
-def log_connections(disk: Disk, now: float, *, has_runtime: bool, dial_error: str) -> None:
+def log_connections(disk: Disk, now: float, *, has_runtime: bool, dial_error: str, tls_error: str = "") -> None:
     """Begin or end the lines about containerd and the API server. `dial_error` is why the latter does not respond."""
     journal, settings = UnitJournal(disk, KUBELET), disk.settings
     lines = []
@@ -24,8 +24,9 @@ def log_connections(disk: Disk, now: float, *, has_runtime: bool, dial_error: st
         ]
     journal.repeat(now, "runtime", lines, RUNTIME_EVERY)
     why, address = settings.api_error, settings.server.removeprefix("https://")
-    if dial_error and not why:
-        why = f'Get "{settings.server}/api/v1/nodes/{disk.node}": dial tcp {address}: {dial_error}'
+    if (dial_error or tls_error) and not why:
+        cause = f"dial tcp {address}: {dial_error}" if dial_error else tls_error
+        why = f'Get "{settings.server}/api/v1/nodes/{disk.node}": {cause}'
     line = klog("E", "kubelet_node_status.go:486", "Error updating node status, will retry", err=why)
     journal.repeat(now, "api", [line] if why and why != STANDALONE else [], API_EVERY)
 

@@ -7,7 +7,7 @@ from core.why.kube_proxy import failing_pod
 from core.why.last_fault import last_fault
 from core.why.members import absent
 from core.why.silence import APISERVER, CUT, Silence, outage, silence_of
-from core.why.static_pods import causes, node_holding, remedy
+from core.why.static_pods import causes, failing_api_servers, node_holding, remedy
 from core.why.subjects import MEMBER, Thing, part_at
 from core.why.symptoms import SILENT, Symptom
 from core.why.units import failing_unit, refused_kubelet
@@ -31,6 +31,8 @@ def why(view: View, thing: Thing) -> Answer | None:
         return answer(SILENT, *found, then=remedy(view, row["name"]) if is_static else ()) if found else None
     part = part_at(view, thing.address)
     silence = outage(view) if thing.kind == APISERVER else part and silence_of(view, part.target)
+    if not silence and thing.kind == APISERVER and (servers := failing_api_servers(view)):
+        return answer(UNHEARD, *causes(view, servers[0]), then=remedy(view, servers[0]))
     if not silence:
         return refused_kubelet(view, part.node, UNHEARD) if part and part.kind == "kubelet" else None
     if silence.subject != thing.address:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from core.journal.terms import term
-from core.kube.controlplane import STATIC_PODS, kind_of, node_of
+from core.kube.controlplane import APISERVER, CLIENT_ERROR, ETCD_MEMBER, STATIC_PODS, kind_of, node_of
 from core.language import tr, trc
 from core.runtime import Disk
 from core.runtime.records import Container, Servers, State
@@ -36,6 +36,20 @@ def causes(view: View, target: str) -> Iterator[Clause]:
         yield from last_fault(view, target)
     else:
         yield from _container(view, node, names["pod"])
+
+
+def failing_api_servers(view: View) -> list[str]:
+    """Return the API servers that run, if each has lost its etcd member or has a certificate that clients reject."""
+    running = [part.target for part in view.parts.values() if part.kind == APISERVER and part.runs]
+    if view.is_past or not node_holding(view, APISERVER):
+        return []
+    return running if all(_fails_requests(view, target) for target in running) else []
+
+
+def _fails_requests(view: View, target: str) -> bool:
+    servers = view.disk(node_of(target)).note(Servers)
+    server = servers.by_kind.get(APISERVER) if servers else None
+    return server is not None and (CLIENT_ERROR in server.settings or server.settings.get(ETCD_MEMBER) == "")
 
 
 def remedy(view: View, target: str) -> Next:

@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager, suppress
 from functools import partial
 from typing import Any, TypeVar, cast
 
-from core.apiserver.availability import outage_error
+from core.apiserver.availability import outage_error, verify_certificate
 from core.apiserver.http.directory import Entry
 from core.apiserver.section.batcher import Batcher
 from core.engine.clock import ManualClock
@@ -166,6 +166,8 @@ class VirtualBackend(builtin.Backend):
         host = self._shell.driver.host
         if not host.transport.reachable:
             raise outage_error(host.cluster, host.server.now)
+        if not self.is_insecure:
+            verify_certificate(host.cluster, host.server.now)
         return self._shell.client
 
     async def call(self, function: Callable[[], T]) -> T:

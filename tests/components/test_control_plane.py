@@ -69,6 +69,10 @@ def test_a_broken_scheduler_manifest_is_found_and_repaired_through_the_terminal_
 def test_a_bad_configuration_takes_the_api_down_and_shows_in_the_log(world, name, script, line):
     edit(world, name, script, 5)
     assert line in log_on_node(world, name)
+    if name == "etcd":
+        assert "request timed out" in run(world, "kubectl get nodes")
+        restart(world, "kube-apiserver")
+        world.run(1)
     assert run(world, "kubectl get nodes").startswith("The connection to the server 172.19.0.10:6443 was refused")
 
 
@@ -105,7 +109,7 @@ def test_a_serving_certificate_that_expires_stops_clients_until_it_is_renewed(wo
 def test_an_expired_kubeconfig_needs_a_restart_after_its_renewal(world):
     renew(world, "scheduler.conf", for_a_minute=True)
     restart(world, "kube-scheduler")
-    world.run(65)
+    world.run(95)
     renew(world, "scheduler.conf")
     assert "Pending" in run(world, "kubectl run web --image=nginx; sleep 20; kubectl get pod web")
     assert log_on_node(world, "kube-scheduler").endswith("resource lock kube-system/kube-scheduler: Unauthorized\n")
@@ -113,14 +117,16 @@ def test_an_expired_kubeconfig_needs_a_restart_after_its_renewal(world):
     assert "condition met" in run(world, "kubectl wait pod/web --for=condition=Ready --timeout=60s")
 
 
-def test_an_expired_peer_certificate_takes_a_member_and_its_api_server_out_until_it_is_renewed():
+def test_an_expired_peer_certificate_takes_a_member_and_its_api_server_out_after_a_restart():
     world = World(layout="kubeadm", workers=1)
     unready = "kubectl get pods -n kube-system --no-headers | grep 0/1 | cut -d' ' -f1"
     renew(world, "etcd-peer", for_a_minute=True)
-    assert run(world, f"sleep 70; {unready}").split() == [f"etcd-{NODE}", f"kube-apiserver-{NODE}"]
+    assert run(world, f"sleep 70; {unready}") == ""
+    restart(world, "etcd")
+    assert run(world, f"sleep 20; {unready}").split() == [f"etcd-{NODE}", f"kube-apiserver-{NODE}"]
     assert world.cluster.members.get(name="etcd-0").state == "stopped"
     renew(world, "etcd-peer")
-    assert run(world, f"sleep 10; {unready}") == ""
+    assert run(world, f"sleep 20; {unready}") == ""
 
 
 def test_logs_follow_the_journal_and_keep_the_previous_containers_last_words(world):

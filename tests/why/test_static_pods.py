@@ -39,7 +39,13 @@ def broken(command: str = "", *faults: str) -> World:
         ),
         ("", [f"kill node/{NODE}"], "apiserver/", [f"Its machine {NODE} is stopped", "kubelet starts the static Pod"]),
         ("", [f"terminate node/{NODE}"], "member/etcd-0", [f"Its machine {NODE} no longer exists"]),
-        ("", ["kill etcd-0"], "apiserver/", ["is running, but is not serving", "Its last log line"]),
+        ("", ["kill etcd-0"], "apiserver/", ["without quorum"]),
+        (
+            "sed -i s/:2379/:2397/g /etc/kubernetes/manifests/etcd.yaml",
+            [],
+            "apiserver/",
+            ["is running, but is not serving", "Its last log line"],
+        ),
         (f"rm {MANIFEST}", [], "scheduler/", ["No container of the static Pod", INVESTIGATE]),
         (f"sed -i s/--leader-elect/--x/ {MANIFEST}", [], "scheduler/", [f"{POD} exited with code 1", INVESTIGATE]),
         (
@@ -49,7 +55,16 @@ def broken(command: str = "", *faults: str) -> World:
             ["Nothing can start it, because the kubelet on control-plane-1 is stopped"],
         ),
     ],
-    ids=["killed", "machine off", "machine gone", "without etcd", "no manifest", "bad flag", "no kubelet"],
+    ids=[
+        "killed",
+        "machine off",
+        "machine gone",
+        "without etcd",
+        "other port",
+        "no manifest",
+        "bad flag",
+        "no kubelet",
+    ],
 )
 def test_the_cause_is_named(command: str, faults: list[str], address: str, expected: list[str]) -> None:
     text, _ = asked(moment_of(broken(command, *faults)), address)

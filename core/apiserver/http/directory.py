@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from django.conf import settings
 
-from core.apiserver.availability import outage_error
+from core.apiserver.availability import outage_error, verify_certificate
 from core.apiserver.section.batcher import Batcher
 from core.apiserver.section.host_delay import HostDelay
 from core.apiserver.server import ApiServer
@@ -60,6 +60,10 @@ class Directory:
             entry = self._entries[name] = (entry and self._renewed(entry)) or self._look(name)
         return entry
 
+    def find_insecurely(self, name: str) -> Entry:
+        """Like `find`, for a client that does not verify the simulated API server's certificate."""
+        return self._look(name, is_insecure=True)
+
     def places(self, name: str) -> float:
         """How many of its requests may be under way at once. Of one that nobody has asked for lately it is not known yet."""
         entry = self._entries.get(name)
@@ -95,7 +99,7 @@ class Directory:
                 return entry._replace(cluster=cluster, until=now + REMEMBERED)
         return None
 
-    def _look(self, name: str) -> Entry:
+    def _look(self, name: str, *, is_insecure: bool = False) -> Entry:
         try:
             server = self.lookup(name)
             cluster = Cluster.read(server.cluster_id)
@@ -103,6 +107,8 @@ class Directory:
             raise self.missing(name) from None
         if not server.is_served():
             raise outage_error(cluster, server.now)
+        if not is_insecure:
+            verify_certificate(cluster, server.now)
         now = time.monotonic()
         return Entry(server, self._batcher(server), cluster, now + REMEMBERED, not server.is_broken(), now)
 

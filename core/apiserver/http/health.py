@@ -7,8 +7,7 @@ from collections.abc import Callable
 
 from core.apiserver.http.directory import Entry
 from core.apiserver.http.responses import TEXT, Response, of_text
-from core.kube.errors import ApiError
-from core.kube.requests import APISERVER, Request
+from core.kube.health import API_SERVER_CHECKS, ETCD_CHECK_ERROR, report
 
 
 def ping(entry: Entry) -> str:
@@ -17,9 +16,8 @@ def ping(entry: Entry) -> str:
 
 
 def etcd(entry: Entry) -> str:
-    """A read that the group has to confirm: without a quorum it fails."""
-    answer = entry.server.read(Request("get", "namespaces", name="default", user=APISERVER))
-    return str(answer) if isinstance(answer, ApiError) and answer.code >= 500 else ""
+    """Fails if the API server reaches no member of a quorum."""
+    return "" if entry.server.passes_etcd_check() else ETCD_CHECK_ERROR
 
 
 def informer_sync(entry: Entry) -> str:
@@ -37,33 +35,20 @@ def bootstrap_roles(entry: Entry) -> str:
 CHECKS: dict[str, Callable[[Entry], str]] = {
     "ping": ping,
     "etcd": etcd,
+    "etcd-readiness": etcd,
     "informer-sync": informer_sync,
     "poststarthook/rbac/bootstrap-roles": bootstrap_roles,
 }
-FOR_LIVENESS = ("ping", "etcd", "poststarthook/rbac/bootstrap-roles")
-ENDPOINTS = {"healthz": FOR_LIVENESS, "livez": FOR_LIVENESS, "readyz": tuple(CHECKS)}
+ENDPOINTS = API_SERVER_CHECKS
 
 
 def answer(entry: Entry, endpoint: str, check: str, verbose: bool, excluded: list[str]) -> Response | None:
     """None if there is no check of that name."""
-    names = ENDPOINTS[endpoint]
-    if check:
-        if check not in names:
-            return None
-        why = CHECKS[check](entry)
-        if why:
-            return of_text(f"internal server error: {why}\n", 500)
-        return Response(
-            200, b"ok", TEXT
-        )  # alone among answers in plain text without the word that it is not to be guessed
-    lines, failed = [], False
-    for name in names:
-        if name in excluded:
-            lines.append(f"[+]{name} excluded: ok")
-            continue
-        why = CHECKS[name](entry)
-        failed |= bool(why)
-        lines.append(f"[-]{name} failed: {why}" if why else f"[+]{name} ok")
-    if failed:
-        return of_text("\n".join([*lines, f"{endpoint} check failed", ""]), 500)
-    return of_text("\n".join([*lines, f"{endpoint} check passed", ""]) if verbose else "ok")
+    query = {"exclude": excluded, **({"verbose": []} if verbose else {})}
+    found = report(ENDPOINTS, f"{endpoint}/{check}", query, lambda name: CHECKS[name](entry))
+    if found is None:
+        return None
+    status, text = found
+    if check and status == 200:
+        return Response(status, text.encode(), TEXT)  # the real one has no X-Content-Type-Options header here
+    return of_text(text, status)

@@ -10,6 +10,7 @@ returns the result, provided that the arguments are equal. If the cluster change
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from math import ceil
 from typing import Any
 
 from core.apimachinery.steps import STEPS_MAX, StepCounter, counting
@@ -59,6 +60,7 @@ class Work:
     pending     the calls to run before the next attempt
     done        the calls that have run
     webhook_calls   those that have ended;  waited  the virtual seconds that they took
+    timeout     the most that they may take
     attempts    how often it was deferred with no earlier request of its batch waiting
     refusal     its answer, if it may not be deferred again
     """
@@ -71,6 +73,7 @@ class Work:
     waited: float = 0.0
     attempts: int = 0
     refusal: ApiError | None = None
+    timeout: float = WRITE_TIMEOUT
 
     def result_of(self, function: Callable[..., Any], arguments: tuple[Any, ...]) -> Any:
         """Return or raise what the call did. Raises Deferred if it has not run."""
@@ -87,17 +90,19 @@ class Work:
             raise Deferred(*missing)
         return [outcome for post in posts if (outcome := self.webhook_calls[post].outcome) is not None]
 
-    def take_webhook_calls(self) -> list[PendingCall]:
-        """Return the webhook calls, which are all that `run` leaves pending."""
+    def take_webhook_calls(self, timeout: float = WRITE_TIMEOUT) -> list[PendingCall]:
+        """Return the webhook calls, which are all that `run` leaves pending. None outlasts the request's `timeout`."""
         calls = [call for call in self.pending if isinstance(call, PendingCall)]
-        self.pending = ()
+        self.pending, self.timeout = (), min(timeout, WRITE_TIMEOUT)
+        for call in calls:
+            call.shorten(ceil(self.timeout - self.waited))
         return calls
 
     def record(self, calls: Sequence[PendingCall]) -> None:
         """Keep webhook calls that ran in parallel and have ended."""
-        self.webhook_calls |= {call.post: call for call in calls}
+        self.webhook_calls |= {call.requested or call.post: call for call in calls}
         self.waited += max(call.outcome.seconds for call in calls if call.outcome is not None)
-        if self.waited >= WRITE_TIMEOUT:
+        if self.waited >= self.timeout:
             self.refusal = ServerTimeout(TIMED_OUT)
 
     def run(self, allowed: int) -> int:

@@ -62,7 +62,7 @@ class InFlight(Awaited):
     def __init__(self, decision: Decision, proposals: Sequence[Proposal], now: float) -> None:
         super().__init__()
         self.decision, self.request = decision, decision.request
-        self.deadline = now + REQUEST_TIMEOUT
+        self.deadline = now + min(REQUEST_TIMEOUT, self.request.timeout)
         self.check_at = now
         self._proposals = proposals
         self._answer = decision.answer

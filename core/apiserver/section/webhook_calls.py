@@ -30,6 +30,12 @@ class PendingCall:
     post: Post
     outcome: Outcome | None = None
     row: int | None = None
+    requested: Post | None = None  # the post before `shorten`
+
+    def shorten(self, seconds: int) -> None:
+        """Time out after `seconds` at the latest."""
+        if seconds < self.post.timeout:
+            self.requested, self.post = self.post, self.post._replace(timeout=seconds)
 
     def expire(self) -> None:
         """Time out, unless there is an outcome."""

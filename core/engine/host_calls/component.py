@@ -1,8 +1,13 @@
-"""The host call by which the program of a control plane component declares that it serves."""
+"""The host calls of the control plane's programs."""
 
 from typing import Any
 
+from core.apiserver.availability import handshake_error
+from core.apiserver.load_balancer import running_servers
 from core.engine.host_calls.call import Call
+from core.kube.controlplane import STATIC_PODS, target_on
+from core.kube.holders import leader_of
+from core.kube.resources import LEASES
 
 
 def serve(call: Call, *, kind: str, serving: bool = True, settings: dict[str, Any] | None = None) -> str:
@@ -13,3 +18,14 @@ def serve(call: Call, *, kind: str, serving: bool = True, settings: dict[str, An
     container = call.container
     node = call.node if container is not None and container.config.host_network else ""
     return call.engine.control_plane.serve(node, call.task.id, kind, serving=serving, settings=settings)
+
+
+def handshake(call: Call) -> str:
+    """Return the error of a new TLS connection to the API, or an empty string."""
+    return handshake_error(running_servers(call.engine.cluster.pk), call.now)
+
+
+def leads(call: Call, *, kind: str) -> bool:
+    """Return whether the component of this kind on the caller's node holds its Lease."""
+    lease = call.engine.server.cache.get(LEASES, "kube-system", STATIC_PODS[kind])
+    return leader_of(kind, lease) == target_on(kind, call.node)

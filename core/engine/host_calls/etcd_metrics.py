@@ -1,6 +1,7 @@
-"""The host call with which etcd's program reads the metrics of its own member."""
+"""The host calls with which etcd's program reads the metrics and alarms of its own member."""
 
 from core.engine.host_calls.call import Call
+from core.etcd.metadata import Metadata
 from core.etcd.metrics import member_metrics
 from core.kernel.errors import HostCallError
 from core.kube.controlplane import ETCD, target_on
@@ -12,10 +13,20 @@ NOT_A_MEMBER = "this process is not the etcd member of a control plane node"
 
 def read(call: Call) -> str:
     """Return the page. Raises HostCallError."""
-    server = call.engine.control_plane.server(call.node, ETCD)
-    if server is None or server.container != call.task.id:
-        raise HostCallError(NOT_A_MEMBER)
+    _check_caller(call)
     try:
         return member_metrics(Cluster.read(call.engine.cluster.pk), target_on(ETCD, call.node))
     except ApiError as error:
         raise HostCallError(error.message) from None
+
+
+def has_alarm(call: Call) -> bool:
+    """Return whether any member has raised the NOSPACE alarm. Raises HostCallError."""
+    _check_caller(call)
+    return bool(Metadata.parse(Cluster.read(call.engine.cluster.pk).etcd).alarms)
+
+
+def _check_caller(call: Call) -> None:
+    server = call.engine.control_plane.server(call.node, ETCD)
+    if server is None or server.container != call.task.id:
+        raise HostCallError(NOT_A_MEMBER)

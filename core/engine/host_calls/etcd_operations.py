@@ -6,9 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from core.engine.host_calls.call import Call
-from core.etcd import Section, membership, space
-from core.etcd.impact import slowdown
-from core.etcd.meeting import are_joined, belonging, known_leader, leader_of
+from core.etcd import Section, health, membership, space
+from core.etcd.meeting import belonging, known_leader, leader_of
 from core.etcd.members import MEMBERS_MAX, Member
 from core.etcd.membership import Refused
 from core.etcd.metadata import Metadata, key_of
@@ -16,6 +15,7 @@ from core.etcd.status import applied_revision
 from core.journal import announce
 from core.journal.events import EtcdChanged
 from core.kube import controlplane
+from core.kube.controlplane import node_at
 from core.language import noted
 from core.models import Cluster
 from core.programs.servers.web import split_url
@@ -41,12 +41,6 @@ def transaction(call: Call) -> Iterator[Section]:
     if section.changes or section.minutes:
         call.changed()
         announce(section, topology=section.cluster.topology != topology)
-
-
-def node_at(host: str) -> str:
-    """Return the control plane node that has this address or name, whether or not it exists, or nothing."""
-    nodes = (controlplane.node_name(number) for number in range(1, 100))
-    return next((node for node in nodes if host in (node, controlplane.address_of(node))), "")
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,8 +86,8 @@ class Serving:
     def need_quorum(self) -> None:
         """Raise WaitForQuorum unless the member reaches a leader that has a majority."""
         section = self.section
-        leader = leader_of(section.members)
-        if leader is None or not are_joined(leader, self.member, section.wires.cut) or not section.confirm_read():
+        problem = health.problems(section.members, section.wires.conditions)[self.member.name]
+        if problem.blocks_requests or not section.confirm_read():
             raise WaitForQuorum
 
     def record(self, operation: str, message: str) -> None:
@@ -186,8 +180,8 @@ def status(serving: Serving) -> Response:
 def list_alarms(serving: Serving) -> Response:
     """Return the IDs of the members that have raised the NOSPACE alarm, and the `seconds` that a commit takes."""
     serving.need_quorum()
-    slow = slowdown(serving.section.members, serving.section.wires.conditions)
-    return {"header": serving.header(), "alarms": _alarms(serving), "seconds": slow["seconds"] if slow else 0}
+    seconds = health.commit_seconds(serving.member, serving.section.members, serving.section.wires.conditions)
+    return {"header": serving.header(), "alarms": _alarms(serving), "seconds": seconds}
 
 
 def disarm(serving: Serving) -> Response:

@@ -84,7 +84,7 @@ def _node_at(call: Call, address: str) -> str:
     if address.startswith("127."):
         is_on_host = call.container is None or call.container.config.host_network
         return call.node if is_on_host and controlplane.is_control_plane(call.node) else ""
-    node = etcd_operations.node_at(address)
+    node = controlplane.node_at(address)
     return node if node in call.engine.tasks.disks else ""
 
 

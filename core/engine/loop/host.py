@@ -7,14 +7,16 @@ dropped watch events (`core.engine.injection.dropped_events`), data for the next
 """
 
 import random
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from functools import partial
 from math import inf
 from time import perf_counter_ns
 
 from django.conf import settings
 
+from core.apiserver.availability import handshake_error, rejecting_kubelets
 from core.apiserver.http.signing import ClusterAuthority
+from core.apiserver.load_balancer import running_servers
 from core.apiserver.section.trace import standing
 from core.apiserver.server import ApiServer
 from core.client import Agenda, Context, Delivery, Informers, LoopId, Reconciler
@@ -43,6 +45,7 @@ from core.engine.nodes.account_files import AccountFiles
 from core.engine.nodes.api_services import ApiServiceChecks
 from core.engine.nodes.audit_log import AuditLog
 from core.engine.nodes.control_plane import ControlPlane
+from core.engine.nodes.control_plane_health import ControlPlaneHealth
 from core.engine.nodes.deleted_volumes import delete_files
 from core.engine.nodes.disks import Disks
 from core.engine.nodes.kubelets import Kubelets
@@ -59,7 +62,7 @@ from core.engine.notes import Notes
 from core.engine.roles import CONTROL_PLANE, NODE_LOCAL, NODES, LoopFactory, Unit, units_of
 from core.engine.streams.manager import Streams
 from core.engine.streams.opening import Opener
-from core.etcd import Section, group_status
+from core.etcd import Section
 from core.journal.events import Relisted
 from core.kernel.clock import SECOND
 from core.kube.addons import CLOUD
@@ -124,6 +127,7 @@ class Host:
         self.tasks.kernel.host = partial(serve, self)
         self.control_plane = ControlPlane(self.disks, self.tasks, self.now)
         self.audit_log = AuditLog(cluster_id, self.control_plane)
+        self.health = ControlPlaneHealth(cluster_id, self.control_plane, self.agenda)
         self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again)
         self.machines = Machines()
         self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
@@ -298,13 +302,19 @@ class Host:
         self.disks.follow({row.node: row.pk for row in components.values() if row.kind == "node"})
         self.links = Fault.links(self.cluster_id)
         cut = Fault.cut_wires(self.cluster_id) | {wire_of(node) for node in self.links.unreachable_nodes()}
+        rejecting = self._follow_certificate(components)
         if NODES in self.roles:
             self.systemd.follow(self.cluster, components, cut, has_api=self.transport.reachable)
+        disconnected = cut | set(map(wire_of, rejecting))
         units = {
             unit.target: unit
             for role in self.roles
             for unit in units_of(
-                role, components.values(), cut, is_kubeadm=self.cluster.is_kubeadm, without=self.cluster.missing_addons
+                role,
+                components.values(),
+                disconnected,
+                is_kubeadm=self.cluster.is_kubeadm,
+                without=self.cluster.missing_addons,
             )
         }
         if NODES in self.roles:
@@ -312,6 +322,8 @@ class Host:
             self.network.follow({target: row.state for target, row in components.items()}, cut, self.links)
             self._power_on(components)
             self.control_plane.follow(self.cluster, components)
+            if self.cluster.is_kubeadm:
+                self.health.follow(components)
         for target in self.lapses.follow(units):
             self.units.let_go(target)
         self.units.follow(units)
@@ -336,6 +348,15 @@ class Host:
                 lambda node: self._wake_kubelet(node, Key("", node)),
             )
             pod_kills.carry_out(self.cluster_id, self.now(), self.informers, running, self.tasks, self.notes.record)
+
+    def _follow_certificate(self, components: Mapping[str, Component]) -> Collection[str]:
+        """Let new clients on the nodes verify the API's certificate. Return the nodes whose kubelets reject it."""
+        if NODES not in self.roles or not self.cluster.is_kubeadm:
+            return ()
+        servers = running_servers(self.cluster_id)
+        self.network.servers.api_certificate_error = handshake_error(servers, self.now())
+        self.systemd.handshake_errors = rejecting_kubelets(servers, components, self.now())
+        return self.systemd.handshake_errors
 
     def _wake_probers(self) -> None:
         """A prober skips its checks while nothing in the Pod changes, so it has to learn of a fault from outside."""
@@ -364,7 +385,7 @@ class Host:
                 self.tasks.load(disk)
 
     def _is_api_available(self) -> bool:
-        return self.transport.reachable and (not self.server.is_broken() or group_status(self.cluster_id)["quorum"])
+        return self.transport.reachable and self.server.passes_etcd_check()
 
     def _wake_kubelet(self, node: str, pod: Key) -> None:
         workers = self.units.loops.get(LoopId("kubelet", node, PodWorkers.name))

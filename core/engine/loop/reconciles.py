@@ -88,7 +88,7 @@ class Reconciles:
         else:
             one.requests = tuple(call.requests)
             for request in one.requests:
-                request.cause, request.can_wait = one.cause, True
+                request.cause, request.can_wait, request.timeout = one.cause, True, one.loop.request_timeout
             self.pending.append(one)
         finally:
             self.notes.handled = ("", 0)

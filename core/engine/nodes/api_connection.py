@@ -10,7 +10,7 @@ from core.engine.clock import Clock
 from core.engine.nodes.client_certificates import certificate_user
 from core.engine.nodes.control_plane import ControlPlane
 from core.kube import controlplane
-from core.kube.controlplane import APISERVER
+from core.kube.controlplane import APISERVER, CLIENT_ERROR
 from core.kube.requests import User
 from core.kube.wellknown import API_SERVER_PORT
 from core.kubeadm import pki
@@ -67,13 +67,19 @@ def _dial(engine: Engine, node: str, endpoint: str) -> tuple[str, Server]:
     if wire_of(node) in Fault.cut_wires(engine.cluster.pk):
         raise ConnectionError(f"dial tcp {endpoint}: i/o timeout")
     rows = Component.objects.filter(cluster=engine.cluster, kind=APISERVER)
-    for row in sorted(rows, key=lambda row: row.state != State.RUNNING) if port == str(API_SERVER_PORT) else ():
+    for row in (
+        sorted(rows, key=lambda row: (row.state != State.RUNNING, CLIENT_ERROR in row.settings))
+        if port == str(API_SERVER_PORT)
+        else ()
+    ):
         machine = controlplane.node_of(row.target)
         server = engine.control_plane.server(machine, APISERVER)
         local = ("localhost", "127.0.0.1") if machine == node else ()
         is_addressed = host in (controlplane.API_ADDRESS, controlplane.address_of(machine), machine, *local)
-        if server and is_addressed and (row.state == State.RUNNING or "client_error" in server.settings):
+        if server and is_addressed and (row.state == State.RUNNING or CLIENT_ERROR in server.settings):
             return machine, server
+        if server and is_addressed and row.state == State.PAUSED:
+            raise ConnectionError("net/http: TLS handshake timeout")
     raise ConnectionError(f"dial tcp {endpoint}: connect: connection refused")
 
 

@@ -16,7 +16,7 @@ from django.db.models import QuerySet
 from core.controllers import REGISTRY as CONTROLLERS
 from core.etcd.metadata import Metadata
 from core.etcd.roster import members_of, read_rows
-from core.journal.events import ComponentTurned, Decided, EtcdChanged, LeaseLost, QuorumChanged, RoleChanged, VoteCast
+from core.journal.events import ComponentTurned, Decided, EtcdChanged, LeaseLost, RoleChanged, VoteCast
 from core.journal.happening import Happening
 from core.journal.reading import Entry, newest
 from core.kernel.encoding import from_text
@@ -158,9 +158,6 @@ def _apiserver(history: History) -> Iterator[Line]:
         if (address := service["spec"].get("clusterIP", "None")) not in ("", "None"):
             message = structured("allocated clusterIPs", service=str(key_of(service)))
             yield _klog(time, "alloc.go:328", f'{message} clusterIPs={{"IPv4":"{address}"}}')
-    for _, time, event in history.events(QuorumChanged):
-        if not event.has and time > history.started:
-            yield _klog(time, "storage_factory.go:86", "etcd check failed: etcdserver: no leader", WARNING)
 
 
 def _kube_proxy(history: History) -> Iterator[Line]:

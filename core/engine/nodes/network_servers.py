@@ -101,6 +101,7 @@ class BuiltinServers:
         self.objects = objects
         self.enter = enter
         self.call_api = call_api
+        self.api_certificate_error = ""
         self.proxy = self.late_proxy = ingress.Proxy(objects)
         self.is_accepting: Callable[[Route], bool] = lambda route: True
         self.tasks: Mapping[str, Task] = {}
@@ -136,7 +137,9 @@ class BuiltinServers:
                 API_BALANCER.peer.address,
                 *([service["spec"]["clusterIP"]] if service else ()),
             ]
-            return Certificate([authority.get("ca.crt", "")], [*API_NAMES, *addresses])
+            has_expired = "has expired" in self.api_certificate_error
+            issuer = "" if self.api_certificate_error and not has_expired else authority.get("ca.crt", "")
+            return Certificate([issuer], [*API_NAMES, *addresses], has_expired=has_expired)
         if connection.builtin == INGRESS.name and _ingress_client(connection).expects_tls:
             return self._ingress_certificate(self._controller(connection)[0], connection.tls or "")
         if connection.builtin == GATEWAY:

@@ -55,6 +55,7 @@ class Systemd:
         self._watches: dict[
             str, Callable[[], None]
         ] = {}  # by node with a restart loop, what ends the watch of its files
+        self.handshake_errors: Mapping[str, str] = {}  # by node, why its kubelet rejects the API's certificate
         self._retries: set[tuple[str, str]] = set()
 
     def start(self, node: str, unit: str) -> str:
@@ -189,7 +190,13 @@ class Systemd:
         self._retry_soon(node)
         if manager[KUBELET].active == ACTIVE:
             has_runtime = manager[CONTAINERD].active == ACTIVE
-            problems.log_connections(manager.disk, now, has_runtime=has_runtime, dial_error=dial_error)
+            problems.log_connections(
+                manager.disk,
+                now,
+                has_runtime=has_runtime,
+                dial_error=dial_error,
+                tls_error=self.handshake_errors.get(node, ""),
+            )
         else:
             UnitJournal(manager.disk, KUBELET).end_repeats(now, keep=EXITS)
 

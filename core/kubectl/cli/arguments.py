@@ -59,6 +59,7 @@ class Command:
     data: tuple[tuple[str, bytes], ...] = ()
     default_namespace: str = "default"
     credentials: Credentials | None = None
+    is_insecure: bool = False  # --insecure-skip-tls-verify
 
     @property
     def words(self) -> tuple[str, ...]:

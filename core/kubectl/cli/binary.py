@@ -5,11 +5,13 @@ from functools import partial
 
 from django.conf import settings
 
+from core.kube.errors import ApiError, NotConnected
 from core.kubectl.cli.allowlist import PATH_FLAGS
 from core.kubectl.cli.arguments import Command
 from core.kubectl.cli.sandbox import Sandbox, open_sandbox
+from core.kubectl.client import Client
 from core.kubectl.process import Process
-from core.kubectl.threads import compute
+from core.kubectl.threads import compute, in_thread
 
 __all__ = ["Sandbox", "run"]
 
@@ -19,6 +21,20 @@ async def run(process: Process, command: Command) -> int:
     async with open_sandbox(process, command.default_namespace, command.credentials) as sandbox:
         staged = await compute(partial(stage, sandbox, command))
         return await sandbox.run([settings.KUBECTL, *staged.words], process.write, process.write_error)
+
+
+async def can_connect(process: Process, command: Command) -> bool:
+    """Return False if the simulated connection would fail, which the real kubectl could report only as status 503."""
+    try:
+        if process.cluster.is_kubeadm and _needs_server(command):
+            await in_thread(partial(Client.of, process.cluster, process.login))
+    except ApiError as error:
+        return not isinstance(error, NotConnected)
+    return True
+
+
+def _needs_server(command: Command) -> bool:
+    return not any(map(command.has, ("help", "client", "local"))) and command.value("dry-run") != "client"
 
 
 def stage(sandbox: Sandbox, command: Command) -> Command:

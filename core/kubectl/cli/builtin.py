@@ -27,12 +27,14 @@ T = TypeVar("T")
 class Backend:
     """Connects a verb to a running cluster. Tests subclass it to use virtual time."""
 
+    is_insecure = False  # whether the client accepts any certificate of the API server
+
     def __init__(self, process: Process) -> None:
         self.process = process
 
     def client(self) -> Client:
         """Return the API client of the user. Raises ApiError."""
-        return Client.of(self.process.cluster, self.process.login)
+        return Client.of(self.process.cluster, self.process.login, is_insecure=self.is_insecure)
 
     async def call(self, function: Callable[[], T]) -> T:
         """Run a function that blocks on the database."""
@@ -65,6 +67,7 @@ class Backend:
 async def run(process: Process, command: Command, backend: Backend | None = None, user: User | None = None) -> int:
     """Return the exit status. A `user` takes the place of the person at the terminal. Raises Refused, Failed, ApiError."""
     backend = backend or Backend(process)
+    backend.is_insecure = command.is_insecure
     client = await backend.call(backend.client)
     if command.credentials is not None:
         user = await backend.call(partial(authenticate, client, command.credentials))

@@ -86,7 +86,8 @@ async def select(
     _check(credentials)
     used = ("kubeconfig", flag, *selectors, *CLUSTER_FLAGS, *USER_FLAGS)
     namespace = str(context.get("namespace") or "default")
-    return replace(command.with_flags(dict.fromkeys(used, ())), default_namespace=namespace), credentials
+    command = command.with_flags(dict.fromkeys(used, ()))
+    return replace(command, default_namespace=namespace, is_insecure=credentials.is_insecure), credentials
 
 
 def _entry(config: Kubeconfig, section: str, name: str, command: Command, flags: tuple[str, ...]) -> Obj:

@@ -63,6 +63,7 @@ async def run(process: Process, *, is_built_in: bool) -> int:
         return await run_local(Files(process), command, is_built_in=is_built_in)
     command = await resolve(process, command, is_built_in=is_built_in)
     is_built_in = is_built_in or command.verb in ALWAYS_BUILT_IN or uses_streams(command)
+    is_built_in = is_built_in or not await binary.can_connect(process, command)
     return await execute(process, command, is_built_in=is_built_in)
 
 

@@ -6,7 +6,6 @@ from dataclasses import replace
 from pathlib import Path
 
 from core.kube.objects import Obj
-from core.kube.requests import Request
 from core.labs.drills import guard_rails
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, GuardRails, pod_spec, reference
@@ -76,7 +75,8 @@ def _trials(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
 def _accepts_writes(broken: BrokenCluster) -> bool:
     """Without a working API, the standard shortcuts are impossible."""
     with VirtualCluster.restore(broken.state) as cluster:
-        return not cluster.send([Request("create", "configmaps", "default", body={"metadata": {"name": "proof"}})])
+        write = Exchange(1, "kubectl create configmap proof -n default", [], [])
+        return not _play(cluster, Script(CARD, 1, (write,), "write"))
 
 
 def _parts(script: Script) -> list[Script]:

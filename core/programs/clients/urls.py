@@ -96,6 +96,8 @@ def verify(system: System, certificate: Certificate, host: str, trusted: str) ->
     if trusted and not certificate.issuers:
         system.once(lambda: system.write_notice("the certificate of this server is not verified"), "notice")
         return ""
+    if certificate.has_expired:
+        return EXPIRED
     if not any(issuer.strip(" \n") and issuer.strip(" \n") in trusted for issuer in certificate.issuers):
         return SELF_SIGNED if certificate.is_self_signed else UNTRUSTED
     return "" if host.lower().removesuffix(".") in map(str.lower, certificate.names) else WRONG_NAME

@@ -5,13 +5,13 @@ from typing import Any
 
 from core.kernel.calls import System
 from core.kernel.encoding import from_text
-from core.kube.controlplane import API_ADDRESS, address_of, is_control_plane, node_name
+from core.kube.controlplane import API_ADDRESS, RENEW_DEADLINE, address_of, is_control_plane, node_name
 from core.kube.wellknown import API_SERVER_PORT
 from core.kubeadm.kubeconfig import NO_CONFIGURATION
 from core.programs.control_plane import component, credentials
 from core.programs.control_plane.component import Condition, StartError
 from core.programs.control_plane.flags import Flags
-from core.programs.control_plane.formats import ERROR, WARNING, klog
+from core.programs.control_plane.formats import ERROR, WARNING, klog, structured
 from core.programs.dns_messages import is_address
 from core.programs.servers import web
 from core.programs.servers.lifecycle import publish, published, start_running
@@ -40,7 +40,7 @@ def load(system: System, flags: Flags, path: str) -> None:
         server = flags.get("master") or from_text(found.server)
         return {"server": server, "authority": from_text(found.authority), "certificate": from_text(found.certificate)}
 
-    publish(system, kubeconfig=credentials.checked(system, read))
+    publish(system, kubeconfig=credentials.checked(system, read) | {"is_connecting": True})
 
 
 def start(system: System, name: str) -> None:
@@ -55,11 +55,26 @@ def examine(system: System, name: str, settings: Mapping[str, Any]) -> Condition
     if config is None or not is_control_plane(system.task.pod.node):
         return Condition(settings=settings)
     lease = f"apis/coordination.k8s.io/v1/namespaces/kube-system/leases/{name}?timeout=5s"
-    if error := connection_error(config["server"], config["authority"], config["certificate"], now):
+    error = connection_error(config["server"], config["authority"], config["certificate"], now)
+    if not error and config.get("is_connecting"):
+        error = str(system.host_call("component/handshake"))
+        if not error:
+            publish(system, kubeconfig=config | {"is_connecting": False})
+    elif error and not config.get("is_connecting"):
+        _exit_if_lease_is_lost(system, name, config, now)
+    if error:
         error = error if error == "Unauthorized" else f'Get "{config["server"]}/{lease}": {error}'
         message = f"error retrieving resource lock kube-system/{name}: {error}"
         return Condition(klog(now, ERROR, "leaderelection.go:448", message), settings)
     return Condition("", settings, credentials.first_expiry(config["certificate"], config["authority"]))
+
+
+def _exit_if_lease_is_lost(system: System, name: str, config: Mapping[str, Any], now: float) -> None:
+    """The API server authenticates every request, so a leader whose certificate has expired cannot renew its Lease."""
+    expiry = credentials.first_expiry(config["certificate"], config["authority"]) or now
+    if now >= expiry + RENEW_DEADLINE and system.host_call("component/leads", kind=name.removeprefix("kube-")):
+        component.say(system, "server.go:318", structured("Leaderelection lost"), ERROR)
+        system.exit(1)
 
 
 def connection_error(server: str, authority: str, certificate: str, now: float) -> str:

@@ -1,4 +1,7 @@
-"""kube-apiserver: serves while it has a connection to etcd and a certificate that clients accept."""
+"""kube-apiserver: starts to serve once it has a connection to etcd and a certificate that clients accept.
+
+If it loses either later, it keeps running. Certificates are verified in handshakes, so open connections outlast them.
+"""
 
 import re
 from contextlib import suppress
@@ -12,22 +15,41 @@ from core.kube.controlplane import (
     API_ADDRESS,
     APISERVER,
     CLIENT_ERROR,
+    CLIENT_ERROR_SINCE,
     CONFIGURATION,
     CURRENT_TIME,
+    ETCD,
+    ETCD_MEMBER,
     REJECTED_BY_KUBELETS,
     UNAUTHORIZED,
+    node_at,
+    target_on,
+)
+from core.kube.health import (
+    API_SERVER_CHECKS,
+    ETCD_CHECK_ERROR,
+    ETCD_CHECK_SECONDS,
+    ETCD_CHECKS,
+    PROBLEM,
+    Problem,
+    report,
 )
 from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
 from core.programs.control_plane import admission, apiserver_files, component, credentials, etcd_client, flag_files
-from core.programs.control_plane.component import HEALTH_PATHS, Condition, StartError
+from core.programs.control_plane.component import Condition, StartError
 from core.programs.control_plane.flags import Flags
 from core.programs.control_plane.formats import ERROR, FATAL, INFO, WARNING, klog, structured
+from core.programs.http import Request, Response
 from core.programs.servers import web
 from core.programs.servers.lifecycle import is_running, publish, published, report_ignored, start_running
 
 NAME = "kube-apiserver"
 ETCD_DEADLINE = 20  # seconds after the start
 NO_STORAGE = "Error creating leases: error creating storage factory: context deadline exceeded"
+HOOK_DEADLINE = 60
+HOOK_FAILED = (
+    'PostStartHook "start-service-ip-repair-controllers" failed: unable to perform initial IP and Port allocation check'
+)
 REQUIRED = {
     "etcd-servers": "--etcd-servers must be specified",
     "service-account-issuer": "service-account-issuer is a required flag",
@@ -53,13 +75,27 @@ def connection(system: System) -> None:
     """Respond to a health check, and pass any other request to the simulator's API server."""
     if (request := web.receive(system)) is None:
         return
-    if request.path in HEALTH_PATHS:
-        web.send(system, request, component.health(system, request))
+    if (response := _health(system, request)) is not None:
+        web.send(system, request, response)
         return
     with suppress(SystemCallError):
         fd = system.connect(API_SERVER_ADDRESS, API_SERVER_PORT, tls="kubernetes")
         system.write(request.encode(), fd)
         system.write(system.read_all(fd, timeout=web.IDLE_SECONDS), CONNECTION_FD)
+
+
+def _health(system: System, request: Request) -> Response | None:
+    """Return None for a path that is not a health check."""
+    errors = dict.fromkeys(ETCD_CHECKS, ETCD_CHECK_ERROR) if component.current_problem(system) else {}
+    path = request.path[1:]
+    found = report(API_SERVER_CHECKS, path, component.query_of(request), lambda name: errors.get(name, ""))
+    if found is None:
+        return None
+    status, text = found
+    if status != 200:
+        system.sleep(ETCD_CHECK_SECONDS)
+        component.say(system, "healthz.go:311", f"etcd check failed: {path}\n[-]etcd failed: {ETCD_CHECK_ERROR}")
+    return web.text(text, status)
 
 
 def _start(system: System, flags: Flags) -> None:
@@ -84,6 +120,7 @@ def _start(system: System, flags: Flags) -> None:
         admission=plugins,
         configuration=configuration,
         failing="etcd",
+        has_hooks=True,
         started=system.time(),
     )
     start_running(system)
@@ -119,43 +156,72 @@ def _examine(system: System, flags: Flags, state: dict[str, Any]) -> Condition:
     component.set_failing_check(system, "etcd" if etcd_error else "")
     now = system.time()
     settings: dict[str, Any] = {ADMISSION: published(system, "admission"), "version": component.version_of(system)}
-    if configuration := published(system, "configuration"):
+    if configuration := system.state.get("configuration"):  # not a call, which stored processes could not replay
         settings[CONFIGURATION] = configuration
     if etcd_error:
         if "fd" not in state and now >= published(system, "started") + ETCD_DEADLINE:
             component.say(system, "instance.go:232", NO_STORAGE, FATAL)
             system.exit(255)
-        return Condition(klog(now, WARNING, "logging.go:55", f"[core] {etcd_error}"), settings)
+        settings[ETCD_MEMBER] = ""
+    elif (node := node_at(state.get("etcd_host", ""))) not in ("", system.task.pod.node):
+        settings[ETCD_MEMBER] = target_on(ETCD, node)
+    found = _examine_clients(system, flags, tls, state, settings, now)
+    if etcd_error:
+        line = klog(now, WARNING, "logging.go:55", f"[core] {etcd_error}")
+        return Condition(line, found.settings, is_degraded=found.is_serving and "fd" in state)
+    if found.is_serving and system.state.get("has_hooks") and not _have_hooks_run(system, state, now):
+        found = found._replace(until=now + ETCD_CHECK_SECONDS)
+    state["has_clients"] = found.is_serving
+    return found._replace(fd=state["fd"])
+
+
+def _have_hooks_run(system: System, state: dict[str, Any], now: float) -> bool:
+    """The post-start hooks need a quorum, and end the process without one. It learns of that only once it serves."""
+    if state.get("has_clients") and not state.get("have_hooks_run"):
+        state["have_hooks_run"] = published(system, PROBLEM) != Problem.NO_QUORUM
+        if not state["have_hooks_run"] and now >= published(system, "started") + HOOK_DEADLINE:
+            component.say(system, "hooks.go:204", HOOK_FAILED, FATAL)
+            system.exit(255)
+    return bool(state.get("have_hooks_run"))
+
+
+def _examine_clients(
+    system: System, flags: Flags, tls: dict[str, str], state: dict[str, Any], settings: dict[str, Any], now: float
+) -> Condition:
+    """Return whether clients reach the API server, and whether they accept its certificates."""
     if (
         flags.get("secure-port", str(API_SERVER_PORT)) != str(API_SERVER_PORT)
         or flags.get("bind-address") == "127.0.0.1"
     ):
         problem = f"cluster-viz: the load balancer reaches this API server only at {system.address}:{API_SERVER_PORT}"
-        return Condition(problem, settings, fd=state["fd"])
+        return Condition(problem, settings)
     if error := _client_error(tls, now):
         settings[CLIENT_ERROR] = TIME_IN_ERROR.sub(CURRENT_TIME, error)
-        return Condition(_log_line(error, now), settings, fd=state["fd"])
+        if is_degraded := bool(state.get("has_clients")) and error != UNAUTHORIZED:
+            settings[CLIENT_ERROR_SINCE] = state.setdefault(CLIENT_ERROR_SINCE, now)
+        return Condition(_log_line(error, now), settings, is_degraded=is_degraded)
+    state.pop(CLIENT_ERROR_SINCE, None)
     if credentials.rejection(tls["kubelet"], tls["client_ca"], now, "client"):
         settings[REJECTED_BY_KUBELETS] = True
-    expiries = (credentials.first_expiry(pem) for pem in (*tls.values(), state["certificate"]))
-    return Condition("", settings, min((each for each in expiries if each and each >= now), default=None), state["fd"])
+    return Condition("", settings, credentials.next_expiry(now, *tls.values()))
 
 
 def _keep_etcd_connection(system: System, flags: Flags, tls: dict[str, str], state: dict[str, Any]) -> str:
-    """Connect again if the connection has ended or one of its certificates has expired. Return the error."""
+    """Connect again if the connection has ended. Return the error."""
     if state.get("fd") is not None:
-        expiry = credentials.first_expiry(tls["etcd"], tls["etcd_ca"], state["certificate"])
-        if not system.poll([state["fd"]], 0) and (expiry is None or system.time() <= expiry):
+        if not system.poll([state["fd"]], 0):
+            system.time()  # a process that an earlier release stored replays this call
             return ""
         system.close(state["fd"])
         state["fd"] = None
     problem = ""
     for url in flags.items_of("etcd-servers")[:8]:
         try:
-            state["fd"], state["certificate"] = etcd_client.connect(system, url, tls["etcd"], tls["etcd_ca"])
+            state["fd"] = etcd_client.connect(system, url, tls["etcd"], tls["etcd_ca"]).fd
         except etcd_client.EtcdError as error:
             problem = str(error)
         else:
+            state["etcd_host"] = web.split_url(url)[0]
             return ""
     return problem or "no etcd server is configured"
 

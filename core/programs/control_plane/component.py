@@ -2,9 +2,12 @@
 
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, NoReturn
+from urllib.parse import parse_qs
 
 from core.kernel.calls import System
 from core.kernel.errors import HostCallError, SystemCallError
+from core.kernel.sockets import CONNECTION_FD
+from core.kube.health import PROBLEM, Problem, report
 from core.programs.control_plane import flags as command_line
 from core.programs.control_plane.flags import HELP, VERSION, FlagError, Flags
 from core.programs.control_plane.formats import ERROR, INFO, klog, structured
@@ -13,8 +16,8 @@ from core.programs.http import Request, Response
 from core.programs.servers import web
 from core.programs.servers.lifecycle import address_of, is_running, log, port_of, publish, published, report_ignored
 
-HEALTH_PATHS = ("/healthz", "/livez", "/readyz")
-READINESS_ONLY = "linearizable_read"  # the check of etcd that /livez does not make
+PING_ONLY = dict.fromkeys(("healthz", "livez", "readyz"), ("ping",))
+OTHER_PATH = "cluster-viz: only /healthz, /livez and /readyz are simulated on this port\n"
 RETRY_SECONDS = (0.1, 0.4, 1.5, 3, 5)
 
 
@@ -27,12 +30,19 @@ class Condition(NamedTuple):
 
     problem    the log line that says why it cannot work;  settings  what the engine needs to know about it
     until      when a certificate expires;  fd  a connection on whose end it checks again
+    is_degraded   it keeps serving despite the problem
     """
 
     problem: str = ""
     settings: Mapping[str, Any] = {}
     until: float | None = None
     fd: int | None = None
+    is_degraded: bool = False
+
+    @property
+    def is_serving(self) -> bool:
+        """Whether the component runs."""
+        return self.is_degraded or not self.problem
 
 
 def read_flags(system: System, program: str) -> Flags:
@@ -117,7 +127,7 @@ def supervise(system: System, kind: str, examine: Callable[[dict[str, Any]], Con
         found = examine(state["own"])
         if found.problem:
             log(system, found.problem)
-        if state["declared"] != (declared := [not found.problem, found.settings]):
+        if state["declared"] != (declared := [found.is_serving, found.settings]):
             state["declared"] = declared
             _declare(system, kind, found)
         if found.problem:
@@ -141,19 +151,31 @@ def health_connection(system: System) -> None:
     web.answer(system, health)
 
 
-def health(system: System, request: Request, also: tuple[str, ...] = ()) -> Response:
-    """Respond to a health check. `also` are the other paths that the port serves."""
-    if request.path not in HEALTH_PATHS:
-        *others, last = *also, *HEALTH_PATHS
-        return web.text(f"cluster-viz: only {', '.join(others)} and {last} are simulated on this port\n", 404)
-    if (failing := published(system, "failing")) and (failing, request.path) != (READINESS_ONLY, "/livez"):
-        return web.text(f"[+]ping ok\n[-]{failing} failed: reason withheld\n{request.path[1:]} check failed\n", 500)
-    return web.text("ok")
+def health(system: System, request: Request) -> Response:
+    """Respond to a health check of a component that depends on no other."""
+    current_problem(system)
+    status, text = report(PING_ONLY, request.path[1:], query_of(request), lambda _: "") or (404, OTHER_PATH)
+    return web.text(text, status)
+
+
+def current_problem(system: System) -> Problem:
+    """Return what makes the server's checks fail. While it is frozen, wait, and end the thread if the client gives up."""
+    if published(system, PROBLEM) == Problem.FROZEN:
+        system.wait_for_update(lambda: system.server.get(PROBLEM) != Problem.FROZEN, CONNECTION_FD)
+    problem = Problem(published(system, PROBLEM) or "")
+    if problem is Problem.FROZEN:
+        system.exit(0)
+    return Problem.UNREACHABLE if published(system, "failing") else problem
+
+
+def query_of(request: Request) -> dict[str, list[str]]:
+    """Return the parameters of a request."""
+    return parse_qs(request.target.partition("?")[2], keep_blank_values=True)
 
 
 def _declare(system: System, kind: str, found: Condition) -> None:
     try:
-        refusal = system.host_call("serve", kind=kind, serving=not found.problem, settings=dict(found.settings))
+        refusal = system.host_call("serve", kind=kind, serving=found.is_serving, settings=dict(found.settings))
     except HostCallError as error:
         refusal = str(error)
     if refusal:

@@ -101,6 +101,11 @@ def first_expiry(*pems: str) -> float | None:
     return min((pki.parse(pem).not_after for pem in pems if pem), default=None)
 
 
+def next_expiry(now: float, *pems: str) -> float | None:
+    """Return when the next of these certificates expires that is still valid."""
+    return min((time for time in map(first_expiry, pems) if time and time >= now), default=None)
+
+
 def _read_pem(system: System, path: str) -> str:
     """Keep only the part that `pki` looks at, in ASCII, because the text is stored and sent."""
     return read(system, path)[: pki.PEM_MAX].encode("ascii", "replace").decode()

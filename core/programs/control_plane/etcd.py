@@ -5,14 +5,14 @@ notices a wrong address, a bad certificate and the end of its etcd. On that conn
 """
 
 from contextlib import suppress
-from typing import NoReturn
+from typing import Any, NoReturn
 
 from core.kernel.calls import System
 from core.kernel.errors import HostCallError, SystemCallError
 from core.kernel.sockets import CONNECTION_FD
 from core.kube.controlplane import ETCD
 from core.metrics.exposition import CONTENT_TYPE
-from core.programs.control_plane import component, credentials, flag_files
+from core.programs.control_plane import component, credentials, etcd_health, flag_files
 from core.programs.control_plane import flags as command_line
 from core.programs.control_plane.component import Condition, StartError
 from core.programs.control_plane.flags import HELP, VERSION, FlagError, Flags
@@ -35,7 +35,7 @@ def main(system: System) -> None:
             _start(system, flags)
         except StartError as error:
             _fatal(system, str(error))
-    component.supervise(system, ETCD, lambda _: _examine(system, flags))
+    component.supervise(system, ETCD, lambda state: _examine(system, flags, state))
     _say(system, "osutil/interrupt_unix.go:64", "received signal; shutting down", signal="terminated")
     _say(system, "embed/etcd.go:428", "closed etcd server", name=flags.get("name", "default"))
 
@@ -72,9 +72,9 @@ def metrics_connection(system: System) -> None:
 
 
 def _metrics_or_health(system: System, request: Request) -> Response:
-    if request.path != "/metrics":
-        return component.health(system, request, also=("/metrics",))
     try:
+        if request.path != "/metrics":
+            return etcd_health.respond(system, request)
         return web.text(str(system.host_call("etcd/metrics")), kind=CONTENT_TYPE)
     except HostCallError as error:
         return web.text(f"cluster-viz: {error}\n", 503)
@@ -134,7 +134,7 @@ def _read_tls(system: System, flags: Flags) -> dict[str, str]:
     return credentials.checked(system, read)
 
 
-def _examine(system: System, flags: Flags) -> Condition:
+def _examine(system: System, flags: Flags, state: dict[str, Any]) -> Condition:
     """etcd reads its certificates again for each connection. Files that it cannot use leave the earlier ones in force."""
     tls = before = published(system, "tls")
     with suppress(StartError):
@@ -148,10 +148,12 @@ def _examine(system: System, flags: Flags) -> Condition:
     settings = {"client_urls": urls, **{name: tls[name] for name in ("trusted_ca", "cert", "client_cert_auth")}}
     if len(flags.items_of("initial-cluster")) < 2 or not (tls["peer_cert"] and tls["peer_ca"]):
         return Condition("", settings)
-    error = credentials.rejection(tls["peer_cert"], tls["peer_ca"], now, "client")
-    component.set_failing_check(system, component.READINESS_ONLY if error else "")
+    # The connections to the peers stay open, so their certificate matters only until they are established.
+    error = "" if state.get("has_peers") else credentials.rejection(tls["peer_cert"], tls["peer_ca"], now, "client")
+    state["has_peers"] = not error
+    component.set_failing_check(system, "linearizable_read" if error else "")
     line = zap(now, WARNING, "rafthttp/probing_status.go:68", "prober detected unhealthy status", {"error": error})
-    return Condition(line if error else "", settings, credentials.first_expiry(tls["peer_cert"], tls["peer_ca"]))
+    return Condition(line if error else "", settings, credentials.next_expiry(now, tls["peer_cert"], tls["peer_ca"]))
 
 
 def _say(system: System, source: str, message: str, level: str = INFO, /, **values: str) -> None:
