@@ -82,15 +82,22 @@ def watch(serving: Serving, *, start: str, end: str, revision: int, previous: bo
 def snapshot(serving: Serving) -> Response:
     """Return the content of a snapshot file with the member's keys."""
     revision = serving.revision
+    response = encode_snapshot(serving, revision)
+    if "data" in response:
+        message = noted(
+            "{member} sent a snapshot of revision {revision}", member=serving.member.name, revision=revision
+        )
+        serving.section.record(EtcdChanged("snapshot save", message, serving.by))
+    return response
+
+
+def encode_snapshot(serving: Serving, revision: int) -> Response:
+    """Return the `data` of a snapshot file with the keys at a revision, or a `refusal`."""
     kvs = _live_at(serving, revision, "")
     if (size := sum(len(kv["key"]) + kv["size"] + 2 for kv in kvs)) <= snapshot_file.CONTENT_MAX:
         _add_values(serving, kvs)
         data = snapshot_file.encode(snapshot_file.Snapshot(revision, {kv["key"]: kv["value"] for kv in kvs}))
         if 0 < len(data) < CONTENT_MAX:
-            message = noted(
-                "{member} sent a snapshot of revision {revision}", member=serving.member.name, revision=revision
-            )
-            serving.section.record(EtcdChanged("snapshot save", message, serving.by))
             return {"data": from_bytes(data), "work": size // BYTES_PER_UNIT * 4}
     limits = f"{snapshot_file.CONTENT_MAX >> 20} MiB of objects, or {CONTENT_MAX >> 20} MiB after compression"
     return {"refusal": f"a snapshot of more than {limits},", "work": snapshot_file.CONTENT_MAX // BYTES_PER_UNIT}

@@ -2,7 +2,7 @@
 
 | Data directory | Result |
 |---|---|
-| Belongs to this member | The member continues. |
+| Belongs to this member | The member continues. With `--force-new-cluster`, it removes all other members. |
 | Empty | A member that was just added starts. The only member starts an empty cluster. Any other is refused. |
 | Restored from a snapshot | The first member replaces the cluster (`core.etcd.restore`), and the others join it. |
 | Of the cluster before a restore | The cluster returns to its state before that restore. |
@@ -18,15 +18,16 @@ from typing import Any
 from core.apiserver.access.bootstrap import mending
 from core.engine.history.clusterfile.consistency import can_be_stored
 from core.engine.host_calls.call import Call
-from core.engine.host_calls.etcd_operations import node_at, transaction
+from core.engine.host_calls.etcd_operations import transaction
 from core.etcd import Section, restore, space
 from core.etcd.members import Member
 from core.etcd.membership import Refused
 from core.etcd.metadata import Identity, Metadata, key_of
+from core.etcd.status import applied_revision
 from core.journal.events import EtcdChanged
 from core.kernel.encoding import to_bytes
 from core.kube import controlplane
-from core.kube.controlplane import ETCD
+from core.kube.controlplane import APISERVER, ETCD, node_at
 from core.kube.etcd import cluster_id, member_id
 from core.kube.pods import is_mirror
 from core.kube.resources import REGISTRY
@@ -42,6 +43,8 @@ LOG_LOST = "tocommit({commit}) is out of range [lastIndex(0)]. Was the raft log 
 MISMATCH = "cluster ID mismatch"
 ONE_CLUSTER = "this member would start a second etcd cluster, and the simulator runs only one"
 NOT_STATIC = "cluster-viz: only a static Pod can be a member of the cluster's etcd"
+API_SERVER_RUNS = "An API server is running: a real one would keep the replaced objects in its cache, so stop it first."
+OTHERS_RUN = "The other members exit. Real ones that still have a quorum would continue as a second cluster."
 NO_QUOTA = (1 << 63) - 1
 
 
@@ -89,6 +92,7 @@ def start(
     initial_cluster: list[str],
     joins: bool,
     quota: int,
+    is_forced: bool = False,
 ) -> dict[str, Any]:
     """Return the `log` for the data directory, or the `error` to exit with. A `notice` is for the container's log.
 
@@ -115,6 +119,10 @@ def start(
             else:
                 result["erase"] = log is not None
                 notice = _from_nothing(starting, peer_url, initial_cluster, joins=joins)
+            if notice and any(engine.control_plane.server(node, APISERVER) for node in nodes):
+                notice = f"{notice} {API_SERVER_RUNS}"
+            if is_forced and log is not None and len(section.members) > 1:
+                notice = _force_new_cluster(starting)
             result["log"] = _publish(starting, name, client_urls, quota)
     except StartRefused as refusal:
         result["error"], notice = str(refusal), refusal.notice
@@ -144,6 +152,24 @@ def _from_own_data(starting: Start, log: dict[str, Any]) -> str:
         revision=earlier.revision,
     )
     return _replace(starting, values, earlier.members, Metadata(earlier.cluster_id, earlier.number), message)
+
+
+def _force_new_cluster(starting: Start) -> str:
+    """The member keeps its IDs, its alarm and the keys that it has applied. What only the others had is lost."""
+    section, member, old = starting.section, starting.member, starting.metadata
+    assert member is not None
+    revision = applied_revision(section.cluster, member, section.members)
+    message = noted(
+        "etcd was forced to start a new cluster with {member} as its only member, at revision {revision}",
+        member=member.name,
+        revision=revision,
+    )
+    values, new = restore.values_at(section.cluster, revision), Metadata(old.cluster_id, old.generation)
+    notice = _replace(starting, values, {starting.target: old.identity(member)}, new, message)
+    if old.alarms:
+        new.alarms = [key_of(section.members[0])]
+        new.save(section)
+    return f"{notice} {OTHERS_RUN}" if starting.others else notice
 
 
 def _from_nothing(starting: Start, peer_url: str, initial_cluster: list[str], *, joins: bool) -> str:

@@ -1,6 +1,7 @@
 """etcdctl's connection to a member: endpoints, certificates, retries and the time-out."""
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 from core.kernel.encoding import from_text, to_text
@@ -15,6 +16,9 @@ from core.programs.servers import web
 DEADLINE_EXCEEDED = "context deadline exceeded"
 RETRY_SECONDS = 1.0
 ENDPOINTS_MAX = 16
+WAITING = (
+    "like the real etcdctl, this command waits until it can connect ({cause}); press Ctrl-C, or use --command-timeout"
+)
 LATENCY = 0.002  # seconds that a request takes at least
 
 FLAGS = {
@@ -53,11 +57,7 @@ class Client:
         for _ in system.loop():
             for endpoint in endpoints:
                 response = self.attempt(method, endpoint, parameters)
-                if "error" in response:
-                    raise self._failure(endpoints, response["code"], from_text(response["error"]))
-                if "refusal" in response:
-                    system.not_simulated(response["refusal"])
-                if "retry" not in response:
+                if self._is_final(response, endpoints):
                     return self._after_commit(response, endpoint, deadline)
             if (left := deadline - system.time()) <= 0:
                 break
@@ -65,6 +65,20 @@ class Client:
         cause = from_text(response["retry"])
         detail = f'latest balancer error: last connection error: connection error: desc = "{cause}"' if cause else ""
         raise self._failure(endpoints, "DeadlineExceeded", DEADLINE_EXCEEDED, detail)
+
+    def wait_for(self, method: str) -> Response:
+        """Return the response of the only endpoint, however long that takes. Raises RequestError."""
+        system = self.system
+        for state in system.loop(attempts=0):
+            response = self.attempt(method, self.endpoints[0], {})
+            if self._is_final(response, self.endpoints):
+                break
+            if state["attempts"] == 1:
+                cause = from_text(response["retry"]) or "the member does not respond"
+                system.once(partial(system.write_notice, WAITING.format(cause=cause)), "notice")
+            state["attempts"] += 1
+            system.sleep(RETRY_SECONDS * min(state["attempts"], 10))
+        return response
 
     def attempt(self, method: str, endpoint: str, parameters: dict[str, Any]) -> Response:
         """Send a request once. A response with `retry` has the connection's error, or nothing if the member is waiting."""
@@ -97,6 +111,14 @@ class Client:
     def took_since(self, start: float) -> str:
         """Return the time since `start`, with the latency of a request."""
         return format_duration(self.system.time() - start + LATENCY * (1 + self.system.random().random()))
+
+    def _is_final(self, response: Response, endpoints: Sequence[str]) -> bool:
+        """Raises RequestError if the member has refused the request."""
+        if "error" in response:
+            raise self._failure(endpoints, response["code"], from_text(response["error"]))
+        if "refusal" in response:
+            self.system.not_simulated(response["refusal"])
+        return "retry" not in response
 
     def _after_commit(self, response: Response, endpoint: str, deadline: float) -> Response:
         """Return a response once slow links and disks have had their time. Raises RequestError."""

@@ -26,6 +26,7 @@ class Invocation:
     system: System
     flags: Mapping[str, str]
     operands: Sequence[str]
+    given: Sequence[str] = ()  # the flags that the user has set
 
     def is_set(self, name: str) -> bool:
         """Return the value of a Boolean flag."""

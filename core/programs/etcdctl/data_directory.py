@@ -1,6 +1,6 @@
 """The files in a member's data directory, and the flags that describe a new cluster.
 
-The keys of a running member are in the simulator's database. Its `db` file only says so, and its write-ahead log holds the
+The keys of a running member are in the simulator's database. Its `db` file only names the member, and its log holds the
 IDs that tie the directory to a member. After `etcdutl snapshot restore`, `db` holds the snapshot and the log also lists the
 members of the new cluster, until etcd starts from the directory.
 """
@@ -24,10 +24,24 @@ IN_USE = "The simulator keeps the keys of this member in its own database. To co
 DAMAGED = "failed to open WAL: walpb: crc mismatch"
 ID = re.compile(r"[0-9a-f]{1,16}")
 URL = re.compile(r"https?://[A-Za-z0-9.-]{1,100}:[0-9]{1,5}")
+OWNER = re.compile(r"member ([0-9a-f]{1,16}), generation ([0-9]{1,9}), created ([0-9]{1,12}\.[0-9]{6})")
 PEERS_MAX = 7
 
 Log = dict[str, Any]
 """`cluster` and `member` are IDs. A directory in use has a `generation`, and a restored one has `peers`: ID → peer URL."""
+
+
+def in_use(log: Log, now: float) -> str:
+    """Return the content of a running member's `db` file."""
+    return f"{IN_USE}member {log['member']}, generation {log['generation']}, created {now:.6f}\n"
+
+
+def owner_of(database: str, modified: float) -> dict[str, Any]:
+    """Return the member that an `in_use` file names. A file that was modified after its creation was `copied` then."""
+    if (found := OWNER.match(database, len(IN_USE))) is None:
+        return {}
+    is_copy = modified > float(found[3]) + 1
+    return {"member": found[1], "generation": int(found[2]), "copied": modified if is_copy else None}
 
 
 def write(system: System, directory: str, log: Log, database: str) -> None:

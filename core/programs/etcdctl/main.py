@@ -150,7 +150,7 @@ def _run(system: System, tool: Tool) -> int:
         if tool is ETCDCTL and command is not VERSION:
             given |= _from_environment(system, given)
         defaults = {flag: each.default for flag, each in {**tool.flags, **command.flags}.items()}
-        command.run(Invocation(system, defaults | given, operands))
+        command.run(Invocation(system, defaults | given, operands, list(given)))
     except (CommandError, FlagError) as error:
         system.print(f"Error: {error}", 2)
         return error.status if isinstance(error, CommandError) else ERROR

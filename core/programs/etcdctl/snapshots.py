@@ -7,7 +7,7 @@ from typing import Any
 
 from core.kernel.calls import System
 from core.kernel.encoding import from_bytes, to_bytes
-from core.kernel.errors import SystemCallError
+from core.kernel.errors import HostCallError, SystemCallError
 from core.kernel.inodes import DIRECTORY
 from core.kernel.limits import BYTES_PER_UNIT
 from core.kube.etcd import cluster_id, member_id
@@ -21,6 +21,12 @@ SOURCE = "snapshot/v3_snapshot.go"
 REVISIONS = (
     "when etcd starts from this directory, the cluster continues after its newest revision and earlier revisions are"
     " compacted; real etcd goes back to revision {revision} unless you use --bump-revision and --mark-compacted"
+)
+LIVE_DATABASE = (
+    "this db file stands for the newest keys of its member, at revision {revision}, even if cp -p made it earlier"
+)
+COPIED_DATABASE = (
+    "this db file stands for the keys that its member had at the file's modification time, at revision {revision}"
 )
 BUMPED = "the simulator always continues after the cluster's newest revision, whatever the value of --bump-revision"
 
@@ -39,7 +45,8 @@ def save(run: Invocation) -> None:
     output.log(system, "info", f"{SOURCE}:83", "created temporary db file", {"path": partial})
     action = f"write {partial}"
     try:
-        data = client.request("snapshot")["data"]
+        has_deadline = "command-timeout" in run.given
+        data = (client.request("snapshot") if has_deadline else client.wait_for("snapshot"))["data"]
         output.log(system, "info", "v3/maintenance.go:236", "opened snapshot stream; downloading")
         output.log(system, "info", f"{SOURCE}:96", "fetching snapshot", endpoint)
         system.write_file(partial, data)
@@ -129,9 +136,22 @@ def _read(system: System, path: str, action: str) -> bytes:
         data = system.read_file(path)
     except SystemCallError as error:
         raise CommandError(f"{action} {path}: {str(error).lower()}") from None
-    if data == data_directory.IN_USE:
-        system.not_simulated("using the db file of a data directory as a snapshot")
-    return to_bytes(data)
+    return _member_database(system, path, data) if data.startswith(data_directory.IN_USE) else to_bytes(data)
+
+
+def _member_database(system: System, path: str, content: str) -> bytes:
+    """Return the keys that the `db` file of a data directory stands for. Like the real file, they have no hash."""
+    owner = data_directory.owner_of(content, system.stat(path).mtime)
+    try:
+        response = system.host_call("etcd/database", **owner)
+    except HostCallError as error:
+        raise CommandError(f"cluster-viz: {error}") from None
+    system.work(response["work"])
+    if "refusal" in response:
+        system.not_simulated(response["refusal"])
+    notice = (COPIED_DATABASE if owner.get("copied") else LIVE_DATABASE).format(revision=response["revision"])
+    system.once(lambda: system.write_notice(notice), "notice")
+    return snapshot_file.split_hash(to_bytes(response["data"]))[0]
 
 
 def _examine(system: System, database: bytes) -> tuple[int, int]:

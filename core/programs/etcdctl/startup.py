@@ -41,7 +41,7 @@ def _start(system: System, flags: Mapping[str, str], directory: str) -> str:
     if found is not None:
         path = f"{directory}/{data_directory.DATABASE}"
         database = system.read_file(path) if system.kind_of(path) else ""
-        if not database or (database == data_directory.IN_USE) == ("peers" in found):
+        if not database or database.startswith(data_directory.IN_USE) == ("peers" in found):
             return f"failed to open database {path}: invalid database"
     initial = (
         data_directory.parse_cluster(flags.get("initial-cluster") or f"{name}={peer_url}") if found is None else {}
@@ -57,11 +57,12 @@ def _start(system: System, flags: Mapping[str, str], directory: str) -> str:
         initial_cluster=list(initial.values()),
         joins=state == "existing",
         quota=int(flags.get("quota-backend-bytes", "0")),
+        is_forced=flags.get("force-new-cluster") == "true",
     )
     if result.get("erase"):
         data_directory.erase(system, directory)
     if result.get("log", found) != found:
-        data_directory.write(system, directory, result["log"], data_directory.IN_USE)
+        data_directory.write(system, directory, result["log"], data_directory.in_use(result["log"], system.time()))
     if "notice" in result:
         log(system, f"cluster-viz: {from_text(result['notice'])}")
     return from_text(result.get("error", ""))
