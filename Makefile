@@ -15,7 +15,7 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak compare lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak compare compare-faults lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -62,6 +62,9 @@ soak: test-tools ## run the randomized tests with more seeds (SEEDS=20000), and 
 
 compare: setup ## compare API responses with those of a real, disposable cluster (PEER=its kubeconfig)
 	@$(PY) -m tests.compare "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
+
+compare-faults: setup ## apply the same faults to a real control plane and to a simulated one: all, or FAULTS="…"
+	@$(PY) -m tests.compare.faults $(FAULTS) $(OPTIONS)
 
 lint: setup lint-js ## check code style, types, import contracts, templates and migrations
 	@$(VENV)/bin/ruff check .

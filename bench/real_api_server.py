@@ -6,7 +6,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
@@ -19,30 +19,28 @@ from tests.machine import ROOT, eventually
 from tests.ports import free_port
 
 PROGRAMS = ("etcd", "kube-apiserver")
-PACKAGES = ("etcd", "kubernetes-server")  # of conda-forge
+PACKAGES = ("etcd", "kubernetes-server", "kubernetes-client")  # of conda-forge
 TOOLS = ROOT / ".venv" / "bench-tools"
 
 
-def find_programs() -> list[str]:
-    """Return the paths of etcd and kube-apiserver. Install both into TOOLS unless they are there or on the PATH."""
+def find_programs(names: Sequence[str] = PROGRAMS) -> list[str]:
+    """Return the paths of programs in PACKAGES. Install them into TOOLS unless they are there or on the PATH."""
     path = os.pathsep.join([os.environ["PATH"], str(TOOLS)])
-    if not all(shutil.which(name, path=path) for name in PROGRAMS):
-        _install()
-    return [str(shutil.which(name, path=path)) for name in PROGRAMS]
+    if not all(shutil.which(name, path=path) for name in names):
+        _install(names)
+    return [str(shutil.which(name, path=path)) for name in names]
 
 
-def _install() -> None:
+def _install(names: Sequence[str]) -> None:
     if not shutil.which("micromamba"):
-        sys.exit(
-            "Put etcd and kube-apiserver on the PATH, or micromamba, which installs them; or set PEER to a kubeconfig."
-        )
-    print("installing etcd and kube-apiserver from conda-forge", flush=True)
+        sys.exit(f"Put {', '.join(names)} on the PATH, or micromamba, which installs them.")
+    print(f"installing {', '.join(names)} from conda-forge", flush=True)
     TOOLS.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(dir=TOOLS) as staging:
         folders = ["--root-prefix", f"{staging}/root", "--prefix", f"{staging}/env"]
         options = ["--quiet", "--yes", "--always-copy", "--override-channels", "--channel", "conda-forge"]
         subprocess.run(["micromamba", "create", *folders, *options, *PACKAGES], check=True, stdout=subprocess.DEVNULL)
-        for name in PROGRAMS:
+        for name in names:
             Path(staging, "env", "bin", name).replace(TOOLS / name)
 
 

@@ -12,6 +12,7 @@ from core.labs.loading.registry import lab_catalog
 from core.labs.variables import VARIABLES
 from docs import cli, glossary, journal_events, questions
 from docs.packages import ROOT, as_table
+from tests.compare.faults import outcomes
 
 __all__ = ["ROOT", "WRITTEN"]
 
@@ -52,6 +53,11 @@ def why(text: str) -> str:
     return section(section(text, "questions", questions.as_table()), "example", questions.as_example())
 
 
+def symptoms(text: str) -> str:
+    """docs/symptoms.md with the faults of `make compare-faults`."""
+    return section(text, "faults", outcomes.as_table())
+
+
 def section(text: str, name: str, content: str) -> str:
     """`text` with `content` between the comments that begin and end the generated section `name`."""
     begin, end = f"<!-- {name}: written by `make docs` -->\n", f"\n<!-- end of {name} -->"
@@ -66,6 +72,7 @@ WRITTEN: dict[str, Callable[[str], str]] = {
     "docs/glossary.md": glossary.as_document,
     "docs/labs.md": labs,
     "docs/concepts.md": concepts,
+    "docs/symptoms.md": symptoms,
     "docs/why.md": why,
     "docs/journal.md": journal_events.as_document,
     "static/js/events.gen.js": journal_events.as_module,
