@@ -15,6 +15,7 @@ from core.kube.objects import Obj
 from core.kube.wellknown import REGISTRY_SECRET_KEYS, TLS_SECRET
 
 DATA_BYTES_MAX = 1024 * 1024
+TOKEN_TYPE = "kubernetes.io/service-account-token"
 ACCOUNT_ANNOTATION = "kubernetes.io/service-account.name"
 DOCKER_KEYS = {
     **REGISTRY_SECRET_KEYS,
@@ -54,7 +55,7 @@ def secret(obj: Obj) -> Iterator[Cause]:
         size += len(value) * 3 // 4
     if size > DATA_BYTES_MAX:
         yield too_long("data", DATA_BYTES_MAX)
-    if kind == "kubernetes.io/service-account-token":
+    if kind == TOKEN_TYPE:
         if not (obj["metadata"].get("annotations") or {}).get(ACCOUNT_ANNOTATION):
             yield required(f"metadata.annotations[{ACCOUNT_ANNOTATION}]")
     elif kind in DOCKER_KEYS:

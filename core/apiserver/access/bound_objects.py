@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from core.apiserver.access.tokens import RejectedToken
 from core.kube.errors import BadRequest, Conflict, not_found
-from core.kube.objects import Obj
+from core.kube.objects import Obj, is_deleting
 from core.kube.times import parse_timestamp
 
 Find = Callable[[str, str, str], Obj | None]
@@ -67,13 +67,13 @@ def _check_object(claim: str, reference: Obj, found: Obj | None, now: float) -> 
         raise RejectedToken(
             INVALIDATED if claim != "serviceaccount" else not_found(f"{claim}s", reference["name"]).message
         )
-    uid, deleted = found["metadata"]["uid"], found["metadata"].get("deletionTimestamp")
+    uid = found["metadata"]["uid"]
     if uid != reference["uid"]:
         noun, source = (
             ("service account", "claim") if claim == "serviceaccount" else (claim, f"service account {claim} ref claim")
         )
         raise RejectedToken(f"{noun} UID ({uid}) does not match {source} ({reference['uid']})")
-    if deleted and parse_timestamp(deleted) < now - LEEWAY:
+    if is_deleting(found) and parse_timestamp(found["metadata"]["deletionTimestamp"]) < now - LEEWAY:
         raise RejectedToken(INVALIDATED)
 
 

@@ -5,14 +5,13 @@ Kubernetes' token controller adds it a moment after the creation. Here, only the
 
 import base64
 
-from core.apimachinery.validation.configuration import ACCOUNT_ANNOTATION
+from core.apimachinery.validation.configuration import ACCOUNT_ANNOTATION, TOKEN_TYPE
 from core.apiserver.access import tokens
 from core.apiserver.section.batch import Batch
 from core.apiserver.strategies.base import Strategy
 from core.kube.objects import Obj, annotations_of
 from core.kube.times import DAY
 
-TOKEN_TYPE = "kubernetes.io/service-account-token"
 LIFETIME = int(100 * 365 * DAY)
 NO_ACCOUNT = 'cluster-viz: this Secret gets no token, because the ServiceAccount "{name}" does not exist'
 

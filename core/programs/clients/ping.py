@@ -9,6 +9,7 @@ from core.kernel.interfaces import ICMP
 from core.kernel.state import CATCH
 from core.programs.clients.connecting import has_network_tools, look_up, number_option, strerror
 from core.programs.options import fail, parse
+from core.programs.tool import NOT_ROOT
 
 INTERVAL_MIN, LINGER = 0.2, 10.0
 
@@ -32,7 +33,7 @@ def main(system: System) -> int:
         f"PING {host} ({address})" + (f" {size}({size + 28}) bytes of data." if is_iputils else f": {size} data bytes")
     )
     if not (is_iputils or system.has_capability("CAP_NET_RAW") or _has_ping_sockets(system)):
-        fail(system, "permission denied (are you root?)")
+        fail(system, NOT_ROOT)
     system.signal(Signal.INT, CATCH)
     for state in system.loop(sent=0, received=0, least=1e9, most=0.0, total=0.0):
         took = _echo(system, address)
