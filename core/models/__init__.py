@@ -11,6 +11,7 @@
 - `WebhookCall` and `AuditBatch` carry a call of an admission webhook and audit events to the worker that runs the nodes.
 - `ImageRecord` holds the images that a learner builds.
 - `campus.py` has the logins through OpenID Connect and LTI, and the outbox of scores.
+- `GradeChange` is the history of grades. `ArchivedRun` is the result of a run whose cluster was deleted.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -53,6 +54,7 @@ from core.models.faults import (
     wire_of,
 )
 from core.models.fields import adapt_text
+from core.models.grades import ArchivedRun, GradeChange
 from core.models.homes import Home, HomeFile, StudentHome
 from core.models.images import ImageRecord
 from core.models.journal import JournalEntry
@@ -86,6 +88,7 @@ __all__ = [
     "SHORTAGE",
     "SLOW_DISK",
     "ApiToken",
+    "ArchivedRun",
     "AuditBatch",
     "Classroom",
     "Cluster",
@@ -101,6 +104,7 @@ __all__ = [
     "ExperimentRun",
     "Failure",
     "Fault",
+    "GradeChange",
     "Home",
     "HomeFile",
     "Identity",

@@ -57,6 +57,16 @@ class Classroom(models.Model):
     title = models.CharField(max_length=100, blank=True, help_text="replaces the activity's own title")
     opens = models.FloatField(null=True, help_text="wall-clock seconds; null if it is open from the start")
     due = models.FloatField(null=True, help_text="wall-clock time at which the last minute for handing in starts")
+    closes = models.FloatField(
+        null=True, help_text="wall-clock time at which the last minute for earning points starts"
+    )
+    debriefs_open = models.FloatField(null=True, help_text="wall-clock seconds; null if debriefs open at once")
+    attempts = models.PositiveSmallIntegerField(default=1, help_text="the number of runs that a student can start")
+    answer_attempts = models.PositiveSmallIntegerField(null=True, help_text="for each question; null for no limit")
+    extra_minutes = models.PositiveSmallIntegerField(default=0, help_text="added to every student's exam")
+    edition = models.CharField(
+        max_length=32, blank=True, default="", help_text="the pinned copy of its added exercises"
+    )
     template = models.ForeignKey(
         Cluster,
         null=True,
@@ -167,6 +177,12 @@ class Student(models.Model):
     submissions = JSONField(
         default=list, blank=True, help_text="time, points and seconds of the first hand-in and of each better one"
     )
+    attempt = models.PositiveSmallIntegerField(default=1, help_text="the number of the current attempt")
+    granted_attempts = models.PositiveSmallIntegerField(default=0, help_text="replaces a lower limit of the assignment")
+    extra_minutes = models.PositiveSmallIntegerField(default=0, help_text="added to this student's exam")
+    override = models.FloatField(null=True, help_text="points from an instructor, which replace the earned ones")
+    is_excused = models.BooleanField(default=False, help_text="the assignment does not count for this student")
+    needs_review = models.BooleanField(default=False, help_text="a check is undecided")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["classroom", "enrollment"], name="one_student_per_enrollment")]

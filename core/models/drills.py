@@ -6,6 +6,8 @@ from django.db import models
 from core.models.classroom import Student
 from core.models.labs import LabRun
 
+DOWNTIME_MIN = 15.0  # wall seconds without a heartbeat after which the server counts as down
+
 
 class DrillEvent(models.Model):
     """An entry of a debrief's timeline that the cluster's own history does not have."""
@@ -37,13 +39,34 @@ class Exam(models.Model):
     started = models.FloatField(help_text="wall-clock seconds")
     deadline = models.FloatField(help_text="wall-clock seconds")
     ended = models.FloatField(null=True, help_text="wall-clock seconds; null while it runs")
+    attempt = models.PositiveSmallIntegerField(default=1, help_text="the student's attempt that this exam is")
+    heartbeat = models.FloatField(null=True, help_text="wall-clock time at which the server last kept its timer")
+    is_paused = models.BooleanField(default=False, help_text="an instructor has paused the class")
+    stopped_seconds = models.FloatField(default=0, help_text="downtime and pauses, which the deadline includes")
 
     def __str__(self) -> str:
         return f"{self.name} exam {self.pk}"
 
     def seconds_left(self, wall: float) -> float:
         """Return the time for which the learner can still work."""
-        return max(0.0, self.deadline - wall) if self.ended is None else 0.0
+        return max(0.0, self.deadline + self.stopped_for(wall) - wall) if self.ended is None else 0.0
+
+    def seconds_spent(self, wall: float) -> float:
+        """Return the time for which the timer has run."""
+        until = self.ended or min(wall - self.stopped_for(wall), self.deadline)
+        return max(0.0, until - self.started - self.stopped_seconds)
+
+    def stopped_for(self, wall: float, downtime_min: float = DOWNTIME_MIN) -> float:
+        """Return the seconds of downtime or pause that the deadline does not include yet."""
+        if self.heartbeat is None or self.heartbeat >= self.deadline:
+            return 0.0
+        gap = max(0.0, wall - self.heartbeat)
+        return gap if self.is_paused or gap > downtime_min else 0.0
+
+    @property
+    def edition(self) -> str:
+        """The pinned edition of its assignment. A practice exam has none."""
+        return self.student.classroom.edition if self.student else ""
 
 
 class ExamTask(models.Model):
@@ -57,6 +80,8 @@ class ExamTask(models.Model):
         UNKNOWN = "unknown", "the check could not be evaluated"
         SKIPPED = "skipped", "the task has no cluster"
         BROKEN = "broken", "the drill could not be set up or read"
+        OVERLOAD = "overload", "the learner's own workload exhausted the check"
+        REVIEW = "review", "the set-up or the check failed, so an instructor decides"
 
     exam = models.ForeignKey(Exam, on_delete=models.CASCADE, related_name="tasks")
     number = models.PositiveSmallIntegerField()
@@ -67,6 +92,7 @@ class ExamTask(models.Model):
     has_failed_set_up = models.BooleanField(default=False)
     outcome = models.CharField(max_length=8, choices=Outcome, default=Outcome.OPEN, db_index=True)
     is_diagnosed = models.BooleanField(default=False, help_text="set when the exam ends")
+    awarded = models.PositiveSmallIntegerField(null=True, help_text="the points from an instructor's review")
     state = models.BinaryField(null=True, help_text="the cluster when the exam ended, until it is checked")
 
     class Meta:

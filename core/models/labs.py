@@ -14,6 +14,9 @@ class LabRun(models.Model):
 
     cluster = models.OneToOneField(Cluster, on_delete=models.CASCADE, related_name="run")
     lab = models.CharField(max_length=63, help_text="the lab's name")
+    edition = models.CharField(
+        max_length=32, blank=True, default="", help_text="the pinned copy that the lab is read from"
+    )
     moved = models.FloatField(default=0, help_text="wall-clock time at which the student reached this step")
     step = models.PositiveSmallIntegerField(default=0, help_text="the student's current step")
     steps = JSONField(

@@ -17,6 +17,7 @@ from core.admin import COUNTED, PER_PAGE
 from core.apps import CoreConfig
 from core.models import (
     ApiToken,
+    ArchivedRun,
     AuditBatch,
     Classroom,
     Cluster,
@@ -32,6 +33,7 @@ from core.models import (
     ExperimentRun,
     Failure,
     Fault,
+    GradeChange,
     Home,
     HomeFile,
     Identity,
@@ -162,6 +164,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(MODELS)
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
+        - {ArchivedRun, GradeChange}  # the pages of a class show them, and nobody may edit the history
         - {Home, HomeFile, StoredKit, StudentHome, Vote}
     )
 

@@ -1,0 +1,70 @@
+"""The history of grades, and the results of runs whose clusters were deleted."""
+
+from django.conf import settings
+from django.db import models
+
+from core.language import marked
+from core.models.classroom import Classroom, Student
+from core.models.fields import JSONField
+from core.models.labs import ExperimentRun, LabRun
+
+
+class GradeChange(models.Model):
+    """What an instructor changed for one student or, without `student`, for all. A row is never edited."""
+
+    class Action(models.TextChoices):
+        OVERRIDE = "override", marked("Manual grade")
+        EXCUSE = "excuse", marked("Excused")
+        INCLUDE = "include", marked("No longer excused")
+        REGRADE = "regrade", marked("Regraded")
+        TIME = "time", marked("Extra minutes")
+        ATTEMPT = "attempt", marked("Allowed attempts")
+        EXTEND = "extend", marked("Extension")
+        REVIEW = "review", marked("Review of task")
+
+    assignment = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="changes")
+    student = models.ForeignKey(Student, null=True, on_delete=models.CASCADE, related_name="changes")
+    time = models.FloatField(help_text="wall-clock seconds")
+    author = models.CharField(max_length=200, blank=True, help_text="a user name; empty on a server without logins")
+    action = models.CharField(max_length=10, choices=Action)
+    detail = models.CharField(max_length=100, blank=True, help_text="the values before and after")
+    note = models.TextField(blank=True)
+
+    def __str__(self) -> str:
+        return f"{self.action} in assignment {self.assignment_id}"
+
+
+class ArchivedRun(models.Model):
+    """The records of a `LabRun` without its cluster. It belongs to a student, to a user, or else to the local user."""
+
+    owner = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
+    student = models.ForeignKey(Student, null=True, on_delete=models.CASCADE, related_name="archived_runs")
+    lab = models.CharField(max_length=63)
+    steps = JSONField(default=dict)
+    experiments = JSONField(default=list, help_text="the number and the outcome of each run of a game day")
+
+    def __str__(self) -> str:
+        return f"archived run of {self.lab}"
+
+    @classmethod
+    def archive(cls, cluster_id: int) -> None:
+        """Keep the run of a cluster that is about to be deleted. An exam keeps the results of its own tasks."""
+        for run in LabRun.objects.filter(cluster=cluster_id, exam_task=None).select_related("cluster"):
+            student = Student.owning(cluster_id)
+            if student or not run.cluster.guest:
+                experiments = list(run.experiments.values("id", "number", "outcome", "is_over"))
+                cls.objects.create(
+                    owner_id=run.cluster.owner_id,
+                    student=student,
+                    lab=run.lab,
+                    steps=run.steps,
+                    experiments=experiments,
+                )
+
+    def as_run(self) -> LabRun:
+        """Return an unsaved run, for the functions that read only its records."""
+        return LabRun(lab=self.lab, steps=self.steps)
+
+    def experiment_runs(self) -> list[ExperimentRun]:
+        """Return the runs of a game day, unsaved."""
+        return [ExperimentRun(**fields) for fields in self.experiments]
