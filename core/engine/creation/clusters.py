@@ -41,7 +41,7 @@ from core.kube.objects import Obj
 from core.kube.requests import APISERVER, Request
 from core.kubeadm.objects import init_objects
 from core.language import noted
-from core.models import Cluster, Component, EtcdMember, maker
+from core.models import ArchivedRun, Cluster, Component, EtcdMember, maker
 from core.models.turns import turn
 from core.runtime.descriptions.configmaps import SERVER, shared_configmaps
 
@@ -158,6 +158,7 @@ def delete(cluster: Cluster) -> None:
     """Delete a cluster and everything in it, at one stroke: nobody writes into it meanwhile, or sees half of it."""
     pk = cluster.pk
     with suppress(Cluster.DoesNotExist), locked(pk):
+        ArchivedRun.archive(pk)
         empty(cluster)
         cluster.delete()
     kubeconfigs.drop(cluster.name)

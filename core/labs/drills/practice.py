@@ -8,7 +8,7 @@ from core.labs.drills.drill import DIFFICULTIES, DOMAINS, Drill
 from core.labs.drills.results import result_of
 from core.labs.model.lab import Lab
 from core.language import marked, tr
-from core.models import LabRun
+from core.models import ArchivedRun, LabRun
 
 NEW, STARTED, TRIED, SOLVED = "new", "started", "tried", "solved"
 STATUSES = {
@@ -59,13 +59,17 @@ class DomainProgress:
     total: int
 
 
-def progress_of(labs: Iterable[Lab], runs: Sequence[LabRun]) -> list[DrillProgress]:
+def progress_of(
+    labs: Iterable[Lab], runs: Sequence[LabRun], archive: Sequence[ArchivedRun] = ()
+) -> list[DrillProgress]:
     """Return the progress of each drill. `runs` are oldest first."""
     found = []
     for lab in labs:
         assert lab.drill is not None, "callers pass only drills"
         own = [run for run in runs if run.lab == lab.name]
-        found.append(DrillProgress(lab, lab.drill, own[-1] if own else None, _status(own)))
+        archived = [each.as_run() for each in archive if each.lab == lab.name]
+        finished = [run for run in archived if result_of(run).is_finished]
+        found.append(DrillProgress(lab, lab.drill, own[-1] if own else None, _status([*finished, *own])))
     return found
 
 

@@ -17,7 +17,7 @@ from core.labs.drills.session import DrillSession, lab_of
 from core.labs.drills.starting import NOT_SET_UP, SEED_MAX, drill_named, parse_seed, start_drill
 from core.labs.kinds import paths_of
 from core.labs.loading.registry import UnknownLab, drill_catalog
-from core.labs.runs.progress import own_runs
+from core.labs.runs.progress import own_archive, own_runs
 from core.language import retold, tr
 from core.models import LabRun
 
@@ -28,7 +28,9 @@ def drill_list(request: HttpRequest) -> HttpResponse:
     """Show the drills that match the query, with the visitor's progress and exams."""
     jobs.forks.start()
     catalog, filters = drill_catalog(), request.GET.dict()
-    drills = practice.progress_of(catalog.labs.values(), list(own_runs(request).filter(exam_task=None)))
+    drills = practice.progress_of(
+        catalog.labs.values(), list(own_runs(request).filter(exam_task=None)), own_archive(request)
+    )
     domains = practice.by_domain(drills)
     options: dict[str, Mapping[str, str]] = {"domain": DOMAINS, "difficulty": DIFFICULTIES, "status": practice.STATUSES}
     context = {

@@ -18,7 +18,7 @@ from core.labs.game_days.starting import start_game_day
 from core.labs.loading.registry import game_day_catalog, lab_named
 from core.labs.model.lab import Lab
 from core.labs.pages.forms import parse_index
-from core.labs.runs.progress import own_runs
+from core.labs.runs.progress import own_archive, own_runs
 from core.language import retold, tr
 from core.models import LabRun
 
@@ -36,10 +36,12 @@ def list_context(request: HttpRequest) -> dict[str, Any]:
     """Return the context of `game_days/list.html`: each game day, the visitor's newest run, and their best result."""
     labs = game_day_catalog()
     runs = list(own_runs(request).filter(lab__in=labs).prefetch_related("experiments"))
+    archive = own_archive(request)
     entries = []
     for lab in labs.values():
         own = [run for run in runs if run.lab == lab.name]
-        best = best_of([each for run in own for each in run.experiments.all()])
+        archived = [each for run in archive if run.lab == lab.name for each in run.experiment_runs()]
+        best = best_of(archived + [each for run in own for each in run.experiments.all()])
         entries.append({"lab": lab, "run": own[-1] if own else None, "best": best and result_of(best)})
     return {"game_days": entries}
 

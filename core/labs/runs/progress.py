@@ -16,7 +16,7 @@ from core.labs.loading.curriculum import Part, lab_parts
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named, lab_names
 from core.labs.model.lab import Lab
 from core.labs.runs.result import is_finished
-from core.models import LabRun
+from core.models import ArchivedRun, LabRun
 
 
 @dataclass(frozen=True)
@@ -60,23 +60,30 @@ def own_runs(request: HttpRequest) -> QuerySet[LabRun]:
     return own.select_related("cluster").order_by("pk")
 
 
+def own_archive(request: HttpRequest) -> list[ArchivedRun]:
+    """Return the visitor's runs outside classes whose clusters were deleted."""
+    return list(ArchivedRun.objects.filter(owner=visitor_of(request).user, student=None))
+
+
 def progress_of(request: HttpRequest) -> Progress:
     """Return the visitor's progress through the whole catalog."""
-    return progress(lab_catalog().labs, list(own_runs(request)))
+    return progress(lab_catalog().labs, list(own_runs(request)), own_archive(request))
 
 
 def home_progress(request: HttpRequest) -> Progress:
     """Like `progress_of`, but of the built-in labs it reads only the next one and those that the visitor has started."""
     with suppress(UnknownLab):  # someone has edited a built-in lab, and it is invalid
-        found = progress(lab_names(), list(own_runs(request)))
+        found = progress(lab_names(), list(own_runs(request)), own_archive(request))
         if found.next is None or found.next.lab:
             return found
     return progress_of(request)
 
 
-def progress(labs: Iterable[str], runs: Sequence[LabRun]) -> Progress:
+def progress(labs: Iterable[str], runs: Sequence[LabRun], archive: Sequence[ArchivedRun] = ()) -> Progress:
     """The next lab is the first unfinished one from where the visitor last worked, so a skipped lab comes last."""
-    parts = [(part, [_of_lab(number, name, runs) for name, number in part.labs.items()]) for part in lab_parts(labs)]
+    parts = [
+        (part, [_of_lab(number, name, runs, archive) for name, number in part.labs.items()]) for part in lab_parts(labs)
+    ]
     path = [one for _, found in parts for one in found]
     places = {one.name: place for place, one in enumerate(path)}
     latest = max((run for run in runs if run.lab in places), key=lambda run: run.moved, default=None)
@@ -84,9 +91,10 @@ def progress(labs: Iterable[str], runs: Sequence[LabRun]) -> Progress:
     return Progress(parts, next((one for one in (*path[start:], *path[:start]) if not one.is_finished), None))
 
 
-def _of_lab(number: int, name: str, runs: Sequence[LabRun]) -> LabProgress:
+def _of_lab(number: int, name: str, runs: Sequence[LabRun], archive: Sequence[ArchivedRun]) -> LabProgress:
     own = [run for run in runs if run.lab == name]
-    if not own:
+    every = [*own, *(each.as_run() for each in archive if each.lab == name)]
+    if not every:
         return LabProgress(number, name, None, False)
     lab = lab_named(name)
-    return LabProgress(number, name, own[-1], any(is_finished(run, lab) for run in own))
+    return LabProgress(number, name, own[-1] if own else None, any(is_finished(run, lab) for run in every))
