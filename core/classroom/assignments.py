@@ -4,7 +4,7 @@ from dataclasses import asdict, dataclass
 
 from django.db.models import F, QuerySet
 
-from core.classroom import courses, runs
+from core.classroom import courses, pinning, runs
 from core.dashboard.errors import BadRequest
 from core.engine.loop.control import pause, resume
 from core.labs.loading.registry import UnknownLab
@@ -36,27 +36,28 @@ def in_order(course: Course) -> QuerySet[Classroom]:
 
 def choice_of(assignment: Classroom) -> Choice:
     """Return the title and the maximum points, also if the activity no longer exists."""
-    choice = activities()[assignment.kind].choice(assignment.lab) or Choice(assignment.lab, assignment.lab, 0)
+    choice = activities()[assignment.kind].assigned_choice(assignment) or Choice(assignment.lab, assignment.lab, 0)
     return Choice(choice.name, assignment.title or choice.title, choice.maximum)
 
 
 def lab_of(assignment: Classroom) -> Lab | None:
     """Return the lab that all students of the assignment work through, or None if it has none or the lab is gone."""
     try:
-        return activities()[assignment.kind].lab(assignment.lab)
+        return activities()[assignment.kind].assigned_lab(assignment)
     except UnknownLab:
         return None
 
 
 def add(course: Course, kind: str, name: str, schedule: Schedule) -> Classroom:
     """Add an assignment, unless the class has an identical one. The first becomes current. Raises BadRequest."""
+    edition = pinning.current_edition(kind, name)
     with courses.locked(course) as row:
         fields = {"kind": kind, "lab": name, **asdict(schedule)}
         if same := row.assignments.filter(**fields).first():
             return same
         if row.assignments.count() >= ASSIGNMENTS_MAX:
             raise BadRequest(tr("a class can have at most {most} assignments", most=ASSIGNMENTS_MAX))
-        assignment = row.assignments.create(**fields)
+        assignment = row.assignments.create(**fields, edition=edition)
         if row.current_id is None:
             row.current = assignment
             row.save(update_fields=["current"])

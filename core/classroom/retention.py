@@ -9,7 +9,8 @@ from core.classroom import courses
 from core.classroom.orphans import delete_orphans
 from core.engine.clock import WallClock
 from core.kits.attachment import delete_unused_kits
-from core.models import Course, Student
+from core.labs.loading import editions
+from core.models import Classroom, Course, Student
 
 FAR = 100 * 365 * 86_400.0  # wall seconds that are as good as for ever
 
@@ -37,3 +38,4 @@ def forget_the_old() -> None:
         if (until := kept_until(course)) and until.timestamp() < WallClock().wall():
             courses.delete(course)
     delete_unused_kits()
+    editions.delete_unused(set(Classroom.objects.values_list("edition", flat=True)), WallClock().wall())

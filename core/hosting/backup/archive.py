@@ -16,7 +16,7 @@ from core.hosting.backup.progress import Progress
 MANIFEST, FORMAT, VERSION = "backup.json", "cluster-viz backup", 1
 MANIFEST_MAX = 64 * 1024  # bytes
 SECRET_KEY = "secret-key"
-FOLDERS = ("pki", "labs")
+FOLDERS = ("pki", "labs", "editions")
 CHUNK = 1 << 20
 UNREADABLE = (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, RuntimeError, UnicodeError)
 

@@ -44,10 +44,10 @@ def parse_seed(text: str) -> int | None:
     return seed
 
 
-def drill_named(name: str, seed: int = 0) -> Lab:
+def drill_named(name: str, seed: int = 0, edition: str = "") -> Lab:
     """Return one variant of a drill. Raises UnknownLab."""
     try:
-        if (lab := lab_named(name, seed)).drill:
+        if (lab := lab_named(name, seed, edition)).drill:
             return lab
     except UnknownLab:
         pass
@@ -62,21 +62,22 @@ def start_drill(name: str, seed: int | None = None, cluster_name: str = "", stud
     seed = 1 + secrets.randbelow(DRAWN_MAX) if seed is None else seed
     if not 0 <= seed <= SEED_MAX:
         raise BadCluster(BAD_SEED)
-    lab = drill_named(name, seed)
+    edition = student.classroom.edition if student else ""
+    lab = drill_named(name, seed, edition)
     try:
         broken = jobs.set_up(DrillLab(with_class_images(lab, student)))
     except jobs.JobFailed as error:
         logger.warning("cannot set up the drill %s: %s", name, error)  # a page must not show it: it may name the cause
         raise
     try:
-        run = _create(lab, broken, cluster_name or lab.name)
+        run = _create(lab, broken, cluster_name or lab.name, edition)
     except IntegrityError:  # another process has taken the name
-        run = _create(lab, broken, cluster_name or lab.name)
+        run = _create(lab, broken, cluster_name or lab.name, edition)
     forks.activate(run.cluster, Continued("drill", lab.name))
     return run
 
 
-def _create(lab: Lab, broken: BrokenCluster, wanted_name: str) -> LabRun:
+def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> LabRun:
     with turn(), transaction.atomic():
         check_name(name := gallery.free_name(wanted_name))
         cluster = put(broken.state, name)
@@ -87,7 +88,7 @@ def _create(lab: Lab, broken: BrokenCluster, wanted_name: str) -> LabRun:
             Repair.kind: Record(began),
         }
         steps = {kind: asdict(record) for kind, record in records.items()}
-        run = LabRun(cluster=cluster, lab=lab.name, steps=steps, moved=WallClock().wall())
+        run = LabRun(cluster=cluster, lab=lab.name, edition=edition, steps=steps, moved=WallClock().wall())
         run.fog = hidden_parts(run, lab, [])
         run.save()
         record_start(run, DrillLab(lab))

@@ -1,6 +1,7 @@
 """Exams as assignments of a class."""
 
 from contextlib import suppress
+from pathlib import Path
 from typing import ClassVar
 
 from django.http import Http404
@@ -12,6 +13,7 @@ from core.labs.exams.ending import end
 from core.labs.exams.formats import FORMATS
 from core.labs.exams.results import POINTS_PER_TASK, result_of_exam
 from core.labs.exams.running import drill_domains, open_task, start_exam
+from core.labs.loading.registry import added_labs
 from core.labs.runs.activities import Activity, Choice, Score
 from core.language import marked
 from core.models import Student
@@ -28,6 +30,10 @@ class ExamActivity(Activity):
         domains = drill_domains()
         sizes = ((kind, kind.counts(domains).total()) for kind in FORMATS.values())
         return [Choice(kind.name, kind.title, POINTS_PER_TASK * size) for kind, size in sizes if size]
+
+    def sources(self, name: str) -> list[Path]:
+        """Return the added drills. An empty edition keeps later uploads out of the exam."""
+        return [folder for folder, lab in added_labs().items() if lab.drill]
 
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Start the timer, and set up the first task. If that fails, the student can try again on the exam's page."""

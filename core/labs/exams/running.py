@@ -25,9 +25,9 @@ OVER = noted("the exam has ended")
 NOT_SET_UP = noted("this task could not be set up; try again, and if it keeps failing, you get its points")
 
 
-def drill_domains() -> dict[str, str]:
+def drill_domains(edition: str = "") -> dict[str, str]:
     """Return the domain of each drill."""
-    return {name: lab.drill.domain for name, lab in drill_catalog().labs.items() if lab.drill}
+    return {name: lab.drill.domain for name, lab in drill_catalog(edition).labs.items() if lab.drill}
 
 
 def start_exam(
@@ -40,7 +40,7 @@ def start_exam(
     seed = 1 + secrets.randbelow(DRAWN_MAX) if seed is None else seed
     if not 0 <= seed <= SEED_MAX:
         raise BadCluster(BAD_SEED)
-    if not (tasks := draw(kind, drill_domains(), seed)):
+    if not (tasks := draw(kind, drill_domains(student.classroom.edition if student else ""), seed)):
         raise BadCluster(NO_DRILLS)
     own, now = Exam.objects.filter(owner=owner, student=student), WallClock().wall()
     with turn(), transaction.atomic():

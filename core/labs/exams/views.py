@@ -63,7 +63,7 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
     """Show the tasks and the timer, or the results."""
     exam = _own_exam(request, exam_id)
     jobs.forks.start()
-    labs, rows = drill_catalog().labs, list[dict[str, Any]]()
+    labs, rows = drill_catalog(exam.edition).labs, list[dict[str, Any]]()
     for task in exam.tasks.defer("state").select_related("run__cluster"):
         lab = labs.get(task.drill)
         row: dict[str, Any] = {"task": task, "title": lab.translations.say(lab.title) if lab else task.drill}

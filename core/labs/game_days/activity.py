@@ -25,9 +25,10 @@ class GameDayActivity(LabActivity):
 
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Start the game day with the seed of the assignment, in place of the student's."""
-        if (lab := lab_named(name)).experiment is None:
+        edition = student.classroom.edition
+        if (lab := lab_named(name, edition=edition)).experiment is None:
             raise UnknownLab(name)
-        run = start_game_day(with_class_images(lab, student), student.classroom_id, cluster_name)
+        run = start_game_day(with_class_images(lab, student), student.classroom_id, cluster_name, edition)
         assign_cluster(student, run.cluster)
 
 

@@ -50,7 +50,7 @@ def list_context(request: HttpRequest) -> dict[str, Any]:
 def compare(request: HttpRequest, name: str) -> HttpResponse:
     """Show the runs with the numbers `left` and `right` side by side, by default the last two."""
     lab_run = get_object_or_404(LabRun, cluster=cluster_named(name))
-    lab = lab_named(lab_run.lab)
+    lab = lab_named(lab_run.lab, edition=lab_run.edition)
     finished = {run.number: (run, result) for run in lab_run.experiments.all() if (result := result_of(run))}
     if not finished or lab.experiment is None:
         raise Http404(tr("this cluster has no finished run of a game day"))

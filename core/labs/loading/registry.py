@@ -61,6 +61,17 @@ def uploads_folder() -> Path:
     return Path(settings.DATA_DIR) / "labs"
 
 
+def editions_folder() -> Path:
+    """Return the folder that has a subfolder for each pinned edition. See `editions.py`."""
+    return Path(settings.DATA_DIR) / "editions"
+
+
+def added_labs(ending: str = "") -> dict[Path, Lab]:
+    """Return the valid exercises that are not built in, by folder."""
+    found = {folder: _read(folder, _written(folder)) for folder in _added_folders(ending)}
+    return {folder: lab for folder, lab in found.items() if isinstance(lab, Lab)}
+
+
 def lab_catalog() -> LabCatalog:
     """Return all labs, as their files are now. The problems include those of added drills."""
     labs, problems = _catalog([*builtin_folders(), *_added_folders("")])
@@ -78,9 +89,9 @@ def _is_plain(lab: Lab) -> bool:
     return lab.kind == LAB.name
 
 
-def drill_catalog() -> LabCatalog:
+def drill_catalog(edition: str = "") -> LabCatalog:
     """Return all drills with the seed 0. The problems include those of every other kind."""
-    return _catalog_of("drill", folders())
+    return _catalog_of("drill", folders(edition=edition))
 
 
 def game_day_catalog() -> dict[str, Lab]:
@@ -114,13 +125,15 @@ def _catalog(candidates: Iterable[Path]) -> LabCatalog:
     return found
 
 
-def lab_named(name: str, seed: int = 0) -> Lab:
+def lab_named(name: str, seed: int = 0, edition: str = "") -> Lab:
     """Return a lab, or a variant of a drill. Raises UnknownLab. It reads only the folders with that name."""
-    for folder in folders(name):
+    for folder in folders(name, edition):
         lab = _read(folder, _written(folder))
         if isinstance(lab, Lab) and seed and formats()[lab.kind].has_variants:
             lab = _read(folder, _written(folder), seed)
         if isinstance(lab, Lab) and lab.name == name:
+            if edition:
+                return lab
             if len(_lookups) >= LOOKUPS_MAX:
                 _lookups.clear()
             _lookups[name] = lab, monotonic()
@@ -139,13 +152,16 @@ def is_current(lab: Lab) -> bool:
     return lab is (found if found and monotonic() - checked < RECHECK else lab_named(lab.name))
 
 
-def folders(ending: str = "") -> Iterator[Path]:
-    """Yield every folder of a lab or drill whose name has this `ending`, in the order of the catalog."""
+def folders(ending: str = "", edition: str = "") -> Iterator[Path]:
+    """Yield every folder of a lab or drill whose name has this `ending`, in the order of the catalog.
+
+    A pinned `edition` takes the place of the added exercises.
+    """
     yield from builtin_folders(ending)
     for each in formats().values():
         if each.catalog:
             yield from _folders_in(each.catalog, ending)
-    yield from _added_folders(ending)
+    yield from _folders_in(editions_folder() / edition, ending) if edition else _added_folders(ending)
 
 
 def _added_folders(ending: str) -> Iterator[Path]:

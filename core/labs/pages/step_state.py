@@ -74,7 +74,9 @@ _lock = threading.Lock()
 def cached_digest(run: LabRun) -> str | None:
     """Return the digest of the run's state if it is known to be unchanged. `run` and its cluster must be freshly read."""
     entry, cluster = _entries.get(run.pk), run.cluster
-    if entry is None or monotonic() > entry.expires or not is_current(entry.lab) or entry.key != _key(run, entry.lab):
+    if entry is None or monotonic() > entry.expires or entry.key != _key(run, entry.lab):
+        return None
+    if not run.edition and not is_current(entry.lab):
         return None
     if entry.inputs.have_changed(cluster, entry.revision, entry.seq):
         return None
@@ -101,7 +103,8 @@ def _key(run: LabRun, lab: Lab) -> tuple[object, ...]:
     """A reset, a fault and a new component change `topology`. Deleting old revisions changes `forgotten`."""
     step, cluster = lab.steps[min(run.step, len(lab.steps) - 1)], run.cluster
     is_shown = isinstance(step, Predict) and is_revealed(cluster, step)
-    return run.lab, run.step, run.steps, run.fog, run.has_teacher_faults, is_shown, cluster.topology, cluster.forgotten
+    stored = run.lab, run.edition, run.step, run.steps, run.fog, run.has_teacher_faults
+    return *stored, is_shown, cluster.topology, cluster.forgotten
 
 
 def _digest(session: LabSession, state: object) -> str:

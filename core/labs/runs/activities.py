@@ -9,6 +9,7 @@ from abc import ABC, abstractmethod
 from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cache
+from pathlib import Path
 from typing import ClassVar
 
 from django.db import transaction
@@ -18,14 +19,14 @@ from django.utils.module_loading import import_string
 
 from core.dashboard import gallery
 from core.labs.kinds import paths_of
-from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
+from core.labs.loading.registry import UnknownLab, added_labs, lab_catalog, lab_named
 from core.labs.model.lab import Lab
 from core.labs.runs.class_images import with_class_images
 from core.labs.runs.lab_run import LabSession
 from core.labs.runs.points import maximum_of, points_of
 from core.labs.runs.result import is_finished
 from core.language import marked
-from core.models import Cluster, LabRun, Student
+from core.models import Classroom, Cluster, LabRun, Student
 from core.models.turns import turn
 
 KINDS = tuple(paths_of("activity").values())
@@ -96,6 +97,18 @@ class Activity(ABC):
         """Return the lab that every student of the assignment works through, for the console's steps and polls."""
         return None
 
+    def sources(self, name: str) -> list[Path] | None:
+        """Return the folders that an assignment pins as its edition, or None if it needs no edition."""
+        return None
+
+    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+        """Like `choice`, in the assignment's edition."""
+        return self.choice(assignment.lab)
+
+    def assigned_lab(self, assignment: Classroom) -> Lab | None:
+        """Like `lab`, in the assignment's edition."""
+        return self.lab(assignment.lab)
+
 
 class LabActivity(Activity):
     """A lab from the catalog. A kind that also runs as one `LabRun` can inherit `url` and `score`."""
@@ -118,11 +131,12 @@ class LabActivity(Activity):
 
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Create the lab's cluster, and open the first step."""
-        lab = lab_named(name)
+        edition = student.classroom.edition
+        lab = lab_named(name, edition=edition)
         beginning = with_class_images(lab, student).beginning
         with turn() if starts_at_once(lab) else nullcontext():  # waits for the write lock only once
             cluster = gallery.begin(beginning, cluster_name, seed)
-            LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab)
+            LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab)
             assign_cluster(student, cluster)
 
     def url(self, student: Student) -> str | None:
@@ -134,12 +148,30 @@ class LabActivity(Activity):
         run = LabRun.objects.filter(cluster__student=student).select_related("cluster").first()
         if run is None:
             return None
-        lab = lab_named(run.lab)
+        lab = lab_named(run.lab, edition=run.edition)
         return Score(points_of(run, lab), maximum_of(lab), is_finished=is_finished(run, lab))
 
     def lab(self, name: str) -> Lab | None:
         """Return the lab. Raises UnknownLab."""
         return lab_named(name)
+
+    def sources(self, name: str) -> list[Path] | None:
+        """Return the lab's folder, unless it is built in."""
+        return [folder for folder, lab in added_labs(name).items() if lab.name == name][:1] or None
+
+    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+        """Return None if the edition cannot be read."""
+        if not assignment.edition:
+            return self.choice(assignment.lab)
+        try:
+            lab = lab_named(assignment.lab, edition=assignment.edition)
+        except UnknownLab:
+            return None
+        return Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab))
+
+    def assigned_lab(self, assignment: Classroom) -> Lab | None:
+        """Raises UnknownLab."""
+        return lab_named(assignment.lab, edition=assignment.edition) if assignment.edition else self.lab(assignment.lab)
 
 
 @cache

@@ -73,7 +73,7 @@ def hidden_parts(run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
 def lab_of(run: LabRun) -> Lab:
     """Return the lab of a run, in the variant of its seed, or its kind's stand-in. Raises UnknownLab."""
     try:
-        return lab_named(run.lab, run.cluster.seed)
+        return lab_named(run.lab, run.cluster.seed, run.edition)
     except UnknownLab:
         for kind in paths_of("result"):
             if lab := part_of(kind, "result", Result)().stand_in(run):

@@ -212,10 +212,15 @@ class Command(BaseCommand):
 def run_role(role: str) -> None:
     """Run one role in this process. Only the web role imports the servers, and only the others import the tasks."""
     if role == "web":
+        from django.db import connections
+
+        from core.classroom.pinning import pin_missing
         from core.labs.exams.ending import start_timer
         from core.processes import load_monitor, prediction_client, web
 
         prediction_client.fork_server()
+        pin_missing()
+        connections.close_all()
         start_timer()
         load_monitor.start()
         web.run_web()
