@@ -14,6 +14,7 @@ from core.language import tr
 from core.models import Classroom, Course, Enrollment, Student
 
 ASSIGNMENTS_MAX = 100
+ATTEMPTS_MAX = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,10 +24,18 @@ class Schedule:
     title: str = ""
     opens: float | None = None
     due: float | None = None
+    closes: float | None = None
+    debriefs_open: float | None = None
+    attempts: int = 1
+    answer_attempts: int | None = None
 
     def __post_init__(self) -> None:
         if self.opens is not None and self.due is not None and self.due < self.opens:
             raise BadRequest(tr("the due date must not be before the opening date"))
+        if self.closes is not None and self.closes < (self.due or self.opens or 0):
+            raise BadRequest(tr("the closing date must not be before the opening date or the due date"))
+        if not all(count is None or 1 <= count <= ATTEMPTS_MAX for count in (self.attempts, self.answer_attempts)):
+            raise BadRequest(tr("the number of attempts must be from 1 to {most}", most=ATTEMPTS_MAX))
 
 
 def in_order(course: Course) -> QuerySet[Classroom]:
@@ -65,13 +74,14 @@ def add(course: Course, kind: str, name: str, schedule: Schedule) -> Classroom:
 
 
 def reschedule(assignment: Classroom, schedule: Schedule) -> None:
-    """Change the title and the dates. Lateness is computed on display, so it follows the new due date."""
+    """Change the title, the dates and the attempts. Lateness is computed on display, so it follows the new due date."""
     Classroom.objects.filter(pk=assignment.pk).update(**asdict(schedule))
 
 
 def extend(assignment: Classroom, enrollment: Enrollment, due: float | None) -> None:
     """Give one student a later due date, or with None take it back. Raises BadRequest."""
-    if due is not None and (assignment.due is None or due <= assignment.due):
+    regular = assignment.due or assignment.closes or assignment.closed
+    if due is not None and (regular is None or due <= regular):
         raise BadRequest(tr("an extension must end after the assignment’s due date"))
     Student.objects.filter(pk=runs.student_in(assignment, enrollment).pk).update(extension=due)
 

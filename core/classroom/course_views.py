@@ -20,6 +20,8 @@ from core.labs.runs.activities import activities
 from core.language import tr
 from core.models import Classroom, Course, Student
 
+IS_DEADLINE = {"opens": False, "due": True, "closes": True, "debriefs_open": False}  # for each date of an assignment
+
 
 @ensure_csrf_cookie
 @require_http_methods(["GET", "POST"])
@@ -146,12 +148,17 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
 
 def _values(assignment: Classroom) -> dict[str, str]:
     zone = assignment.course.time_zone
-    opens, due = dates.as_field(assignment.opens, zone), dates.as_field(assignment.due, zone)
-    return {"title": assignment.title, "opens": opens, "due": due}
+    return {
+        "title": assignment.title,
+        "attempts": str(assignment.attempts),
+        "answer_attempts": str(assignment.answer_attempts or ""),
+        **{name: dates.as_field(getattr(assignment, name), zone) for name in IS_DEADLINE},
+    }
 
 
 def _schedule(request: HtmxHttpRequest, course: Course) -> assignments.Schedule:
     """Raises BadRequest."""
     fields = forms.ScheduleForm.read(request.POST)
-    opens = dates.parse(fields["opens"], course.time_zone, is_deadline=False)
-    return assignments.Schedule(fields["title"], opens, dates.parse(fields["due"], course.time_zone, is_deadline=True))
+    for name, is_deadline in IS_DEADLINE.items():
+        fields[name] = dates.parse(fields[name], course.time_zone, is_deadline=is_deadline)
+    return assignments.Schedule(**{name: value for name, value in fields.items() if value is not None})

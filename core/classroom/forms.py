@@ -111,11 +111,15 @@ class NewAssignmentForm(CommandForm):
 
 
 class ScheduleForm(CommandForm):
-    """The title and the local dates of an assignment. `dates.py` parses the dates."""
+    """The title, the attempts and the local dates of an assignment. `dates.py` parses the dates."""
 
     title = Label()
     opens = ShortText()
     due = ShortText()
+    closes = ShortText()
+    debriefs_open = ShortText()
+    attempts = Count()
+    answer_attempts = Count()
 
 
 class AssignmentActionForm(CommandForm):

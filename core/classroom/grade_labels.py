@@ -1,6 +1,6 @@
 """Formats grades for pages, in the reader's language and the class's time zone."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.urls import reverse
 from django.utils.html import escape
@@ -10,6 +10,7 @@ from core.classroom import dates, gradebook, runs
 from core.classroom.gradebook import Column, Gradebook, Row
 from core.classroom.grades import Grade, Status
 from core.engine.clock import WallClock
+from core.labs.runs.policy import Policy, policy_in
 from core.language import tr
 from core.language.speech import decimal
 from core.models import Enrollment
@@ -36,6 +37,16 @@ class WorkLabels:
     due: str
     handed_in: str
     extension_field: str
+    policy: Policy = field(default_factory=Policy)
+    is_closed: bool = False
+    closes: str = ""
+    debriefs_open: str = ""
+
+    @property
+    def can_retry(self) -> bool:
+        """Whether the list offers another attempt."""
+        work = self.grade.work
+        return work.joined is not None and work.attempt < self.policy.attempts and not self.is_closed
 
     @property
     def tone(self) -> str:
@@ -63,19 +74,25 @@ def work_of(enrollment: Enrollment) -> list[WorkLabels]:
     """Return every assignment of the person's class, in the order of the gradebook."""
     now, zone = WallClock().wall(), enrollment.course.time_zone
     book = gradebook.read(enrollment.course, now, only=enrollment)
-    return [
-        WorkLabels(
-            column,
-            grade,
-            column.maximum_of(grade),
-            is_open=runs.is_open(column.assignment, now),
-            opens=dates.as_text(column.assignment.opens, zone),
-            due=dates.as_text(grade.due, zone),
-            handed_in=dates.as_text(grade.handed_in, zone),
-            extension_field=dates.as_field(grade.work.extension, zone),
-        )
-        for column, grade in zip(book.columns, book.rows[0].grades, strict=True)
-    ]
+    return [_labels(column, grade, now, zone) for column, grade in zip(book.columns, book.rows[0].grades, strict=True)]
+
+
+def _labels(column: Column, grade: Grade, now: float, zone: str) -> WorkLabels:
+    policy = policy_in(column.assignment, grade.work)
+    return WorkLabels(
+        column,
+        grade,
+        column.maximum_of(grade),
+        is_open=runs.is_open(column.assignment, now),
+        opens=dates.as_text(column.assignment.opens, zone),
+        due=dates.as_text(grade.due, zone),
+        handed_in=dates.as_text(grade.handed_in, zone),
+        extension_field=dates.as_field(grade.work.extension, zone),
+        policy=policy,
+        is_closed=policy.is_closed(now),
+        closes=dates.as_text(policy.closes and policy.closes - 1, zone),  # the last minute that counts
+        debriefs_open=dates.as_text(policy.debriefs_open, zone) if policy.holds_debrief(now) else "",
+    )
 
 
 class Cells:

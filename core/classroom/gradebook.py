@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from core.classroom import assignments, names
-from core.classroom.grades import Grade, Work, grade_of
+from core.classroom.grades import Grade, Work, collected, grade_of
 from core.labs.runs.activities import activities
+from core.labs.runs.policy import policy_in
 from core.models import Classroom, Course, Enrollment, Student
 
 NO_WORK = Work()
@@ -67,9 +68,16 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
     rows = []
     for enrollment in [only] if only else enrollments_of(course):
         grades = [
-            grade_of(works.get((enrollment.pk, column.assignment.pk), NO_WORK), column.assignment.due, now)
+            _grade(works.get((enrollment.pk, column.assignment.pk), NO_WORK), column.assignment, now)
             for column in columns
         ]
         maximum = sum(column.maximum_of(grade) for column, grade in zip(columns, grades, strict=True))
         rows.append(Row(enrollment, grades, sum(grade.points or 0 for grade in grades), maximum))
     return Gradebook(course, columns, rows)
+
+
+def _grade(work: Work, assignment: Classroom, now: float) -> Grade:
+    """The closing date hands in unfinished work. An exam hands itself in, and its extra time can outlast that date."""
+    if assignment.closes is not None and assignment.kind != "exam" and policy_in(assignment, work).is_closed(now):
+        work = collected(work)
+    return grade_of(work, assignment.due, now)

@@ -1,6 +1,6 @@
 """The grade of one student in one assignment, from the stored score and the due date. Pure."""
 
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from enum import StrEnum
 from typing import Any, NamedTuple
 
@@ -27,6 +27,18 @@ class Work(NamedTuple):
     active_seconds: float = 0
     reported_seconds: float | None = None
     submissions: Any = ()
+    scored: float = 0
+    attempt: int = 1
+    granted_attempts: int = 0
+    extra_minutes: int = 0
+    override: float | None = None
+    is_excused: bool = False
+    needs_review: bool = False
+
+    @property
+    def seconds(self) -> float:
+        """The time spent so far."""
+        return self.active_seconds if self.reported_seconds is None else self.reported_seconds
 
 
 class Status(StrEnum):
@@ -70,6 +82,14 @@ def adjusted(submissions: list[dict[str, float]], answered: float, change: float
     ]
 
 
+def collected(work: Work) -> Work:
+    """Return the work as if it had been handed in with its last point."""
+    if work.joined is None or any(each["points"] >= work.points for each in work.submissions):
+        return work
+    last = Submission(work.scored or work.joined, work.points, work.seconds)
+    return work._replace(submissions=[*work.submissions, asdict(last)])
+
+
 def minutes_late(time: float, due: float | None) -> int:
     """The due minute itself is on time: 23:59:40 meets a due date of 23:59."""
     return 0 if due is None else max(0, int((time - due) // 60))
@@ -82,8 +102,7 @@ def grade_of(work: Work, due: float | None, now: float) -> Grade:
     if not work.submissions:
         is_started = work.joined is not None
         status = Status.OVERDUE if minutes_late(now, due) else Status.STARTED if is_started else Status.NOT_STARTED
-        seconds = work.active_seconds if work.reported_seconds is None else work.reported_seconds
-        return Grade(work, status, due, seconds if is_started else None)
+        return Grade(work, status, due, work.seconds if is_started else None)
     best = work.submissions[-1]
     late = minutes_late(best["time"], due)
     on_time = max((each["points"] for each in work.submissions if not minutes_late(each["time"], due)), default=0)

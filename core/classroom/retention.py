@@ -18,13 +18,13 @@ FAR = 100 * 365 * 86_400.0  # wall seconds that are as good as for ever
 def kept_until(course: Course) -> datetime | None:
     """Return when the class is deleted if nobody uses it, or None if classes are kept forever.
 
-    The period starts no earlier than the last opening date, due date or extension.
+    The period starts no earlier than the last date of an assignment or an extension.
     """
     if settings.KEEP_CLASSES > FAR:
         return None
     times = (
         *course.enrollments.aggregate(Max("seen")).values(),
-        *course.assignments.aggregate(Max("opens"), Max("due")).values(),
+        *course.assignments.aggregate(Max("opens"), Max("due"), Max("closes"), Max("debriefs_open")).values(),
         *Student.objects.filter(classroom__course=course).aggregate(Max("extension")).values(),
     )
     last = max(course.opened, course.acted, course.edited, *(time or 0 for time in times))

@@ -20,6 +20,7 @@ from core.engine.creation import clusters
 from core.engine.loop.control import pause
 from core.labs.drills.jobs import JobFailed
 from core.labs.runs.activities import activities
+from core.labs.runs.policy import policy_of
 from core.language import retold, tr
 from core.models import Classroom, Cluster, Enrollment, Student
 from core.models.turns import turn
@@ -67,15 +68,42 @@ def open_run(assignment: Classroom, enrollment: Enrollment) -> Student:
     return student
 
 
+def end_attempt(student: Student, attempt: int) -> None:
+    """Hand in this attempt and delete its clusters, so that the next opening starts another. Raises NotStarted.
+
+    It does nothing unless `attempt` is the current one, so a double click costs only one.
+    """
+    with _lock(student):
+        student.refresh_from_db()
+        if student.attempt != attempt or url_of(student) is None:
+            return
+        _refuse_if_closed(student)
+        if attempt >= policy_of(student).attempts:
+            raise NotStarted(tr("you have no attempts left"))
+        if activities()[student.classroom.kind].is_busy(student):
+            raise NotStarted(tr("finish your current attempt, and wait for its result"))
+        scores.hand_in(student, now=WallClock().wall())
+        student.attempt += 1
+        with turn():
+            student.save(update_fields=["attempt"])
+        _delete_clusters(student)
+
+
+def _refuse_if_closed(student: Student) -> None:
+    if policy_of(student).is_closed(WallClock().wall()):
+        raise NotStarted(tr("this assignment is closed"))
+
+
 def _start(student: Student) -> None:
     assignment, now = student.classroom, WallClock().wall()
     if not is_open(assignment, now):
         opens = dates.as_text(assignment.opens, assignment.course.time_zone)
         raise NotStarted(tr("this assignment opens on {date}", date=opens))
+    _refuse_if_closed(student)
     if place := waiting.place_of(student):
         raise MustWait(place)
     _delete_clusters(student)
-    seed = 1 + int(_digest(student)[-8:], 16) % SEED_MAX
+    seed = 1 + int(_digest(student, student.attempt)[-8:], 16) % SEED_MAX
     try:
         activities()[assignment.kind].start(assignment.lab, student, seed, _cluster_name(student))
     except (clusters.BadCluster, Http404, JobFailed) as error:
@@ -131,8 +159,9 @@ def _cluster_name(student: Student) -> str:
     return f"class-{_digest(student)[:5]}-{student.pk}"
 
 
-def _digest(student: Student) -> str:
-    return salted_hmac(SALT, f"{student.classroom.code}/{student.pk}", algorithm="sha256").hexdigest()
+def _digest(student: Student, attempt: int = 1) -> str:
+    suffix = f"/{attempt}" if attempt > 1 else ""
+    return salted_hmac(SALT, f"{student.classroom.code}/{student.pk}{suffix}", algorithm="sha256").hexdigest()
 
 
 @contextmanager

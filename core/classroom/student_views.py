@@ -22,6 +22,8 @@ from core.dashboard.errors import BadRequest
 from core.dashboard.guards.attempts import Tries
 from core.dashboard.security import HtmxHttpRequest
 from core.engine.clock import WallClock
+from core.labs.pages.forms import parse_index
+from core.labs.runs.policy import policy_of
 from core.language import ENGLISH, marked, speaking, tr
 from core.models import Classroom, Enrollment, Student
 
@@ -92,8 +94,15 @@ def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
 
 @require_POST
 def open_assignment(request: HtmxHttpRequest, number: int) -> HttpResponse:
-    """Redirect to the student's run of an assignment, and start it if necessary."""
-    return open_or_wait(request, *_own_assignment(request, number))
+    """Redirect to the student's run of an assignment, and start it if necessary. `after` names an attempt to end first."""
+    assignment, enrollment = _own_assignment(request, number)
+    if attempt := parse_index(request.POST.get("after", "")):
+        try:
+            runs.end_attempt(runs.student_in(assignment, enrollment), attempt)
+        except runs.NotStarted as error:
+            messages.error(request, str(error))
+            return redirect("my-labs")
+    return open_or_wait(request, assignment, enrollment)
 
 
 def open_or_wait(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment) -> HttpResponse:
@@ -138,7 +147,9 @@ def hand_in(request: HtmxHttpRequest, number: int) -> HttpResponse:
     """Hand in the student's work on an assignment."""
     assignment, enrollment = _own_assignment(request, number)
     student = get_object_or_404(assignment.students.exclude(joined=None), enrollment=enrollment)
-    scores.hand_in(student, now=WallClock().wall())
+    now = WallClock().wall()
+    is_closed = policy_of(student).is_closed(now)  # the points are then from before, so they are not late
+    scores.hand_in(student, now=(student.scored or student.joined or now) if is_closed else now)
     messages.info(request, tr("Your work is handed in. The best result that you have handed in counts."))
     return redirect("my-labs")
 

@@ -207,5 +207,5 @@ class Student(models.Model):
     @classmethod
     def owning(cls, cluster_id: int) -> "Student | None":
         """Return the student whose run has this cluster, or None."""
-        students = cls.objects.select_related("classroom")
+        students = cls.objects.select_related("classroom__course")
         return students.filter(cluster=cluster_id).first() or students.filter(other_clusters=cluster_id).first()

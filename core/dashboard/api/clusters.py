@@ -37,8 +37,9 @@ def make(request: HttpRequest) -> JsonResponse:
 
 
 def one(request: HttpRequest, name: str) -> JsonResponse:
-    """Its clock and links."""
-    return JsonResponse(summary(cluster_named(name)))
+    """Its clock and links. A student gets no seed, because it would reproduce the variant elsewhere."""
+    hidden = {"seed": None} if visitor_of(request).student else {}
+    return JsonResponse(summary(cluster_named(name)) | hidden)
 
 
 def remove(request: HttpRequest, name: str) -> JsonResponse:

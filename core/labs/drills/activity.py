@@ -8,6 +8,7 @@ from core.labs.drills.results import result_of
 from core.labs.drills.session import lab_of
 from core.labs.drills.starting import NOT_SET_UP, start_drill
 from core.labs.loading.registry import drill_catalog
+from core.labs.runner import checks
 from core.labs.runs.activities import Choice, LabActivity, Score, assign_cluster
 from core.labs.runs.points import maximum_of, points_of
 from core.language import marked, tr
@@ -42,3 +43,7 @@ class DrillActivity(LabActivity):
         if lab.drill is None:
             return Score(result.is_diagnosed + result.is_repaired, 2, is_finished=result.is_finished)
         return Score(points_of(run, lab), maximum_of(lab), is_finished=result.is_finished)
+
+    def is_busy(self, student: Student) -> bool:
+        """Return whether a check is queued or running."""
+        return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=student))

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 
+from core.engine.clock import WallClock
 from core.labs.authoring.check import Check
 from core.labs.drills import jobs, page, views
 from core.labs.drills.drill_lab import DrillLab
@@ -45,8 +46,8 @@ class DrillPage(Page):
         return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
 
     def poll(self, session: LabSession) -> tuple[object, ...]:
-        """Return the place of the run's check in the queue, and the instructor's actions."""
-        return page.poll(session.run), announced_faults(session)
+        """Return the place of the run's check in the queue, the instructor's actions, and whether the debrief is held."""
+        return page.poll(session.run), announced_faults(session), session.policy.holds_debrief(WallClock().wall())
 
 
 class DrillRules(Result):

@@ -15,6 +15,7 @@ from core.labs.parsing.pictures import picture_urls
 from core.labs.parsing.text import html
 from core.labs.runner import checks
 from core.labs.runs.lab_run import LabSession
+from core.labs.runs.policy import DEBRIEF_HELD
 from core.language import retold, tr
 from core.models import LabRun
 
@@ -30,6 +31,7 @@ def poll(run: LabRun) -> int | None:
 def column_context(session: DrillSession) -> dict[str, Any]:
     """Return the context of `drills/column.html`."""
     position = poll(session.run)
+    session.open_exam_debrief()
     drill, result = session.drill, session.result
     say = drill.lab.translations.say
     return {
@@ -45,6 +47,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "diagnosis": _diagnosis(session),
         "repair": _repair(session) | {"is_checking": position is not None, "position": position},
         "debrief": _debrief(session) if result.has_debrief else None,
+        "held": say(DEBRIEF_HELD) if session.is_debrief_held else "",
         "exam": _exam(session),
     }
 

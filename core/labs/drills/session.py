@@ -22,6 +22,7 @@ from core.labs.records import Record, record_of
 from core.labs.runner import checks
 from core.labs.runner.virtual_cluster import state_of
 from core.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
+from core.labs.runs.policy import CLOSED, DEBRIEF_HELD, Policy, policy_of_cluster
 from core.labs.runs.result import hidden_parts, lab_of
 from core.labs.teacher_undo import without_instructor
 from core.language import phrase, tr
@@ -62,6 +63,21 @@ class DrillSession:
         """Whether the run is a task of an exam whose work has not been stored for checking yet."""
         return self.exam_task is not None and self.exam_task.outcome == ExamTask.Outcome.OPEN
 
+    @cached_property
+    def policy(self) -> Policy:
+        """The rules of the run's assignment."""
+        return policy_of_cluster(self.run.cluster)
+
+    @property
+    def is_debrief_held(self) -> bool:
+        """Whether the assignment does not let the debrief open yet."""
+        return not self.result.has_debrief and self.policy.holds_debrief(WallClock().wall())
+
+    def open_exam_debrief(self) -> None:
+        """Open the debrief of an exam's task, once the exam has ended and the policy allows it."""
+        if self.exam_task and not (self.result.has_debrief or self.is_in_exam or self.is_debrief_held):
+            self.open_debrief()
+
     def record(self, kind: str) -> Record:
         """Return the record of the ticket, the cause or the repair."""
         return record_of(self.run.steps[kind])
@@ -78,6 +94,7 @@ class DrillSession:
         given = cause.take(text)
         if self.exam_task and not self.exam_task.exam.seconds_left(WallClock().wall()):
             raise BadAnswer(TIME_IS_UP)
+        self._refuse_if_closed()
         with self._locked():
             record = self.record(Cause.kind)
             if record.given == given:
@@ -92,6 +109,7 @@ class DrillSession:
     def check(self) -> None:
         """Queue a check of the cluster as it is now. It counts if the debrief is not open yet."""
         self._refuse_in_exam()
+        self._refuse_if_closed()
         if checks.position(self.run.pk) is None:
             state = state_of(self.run.cluster)
             own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab)
@@ -100,6 +118,8 @@ class DrillSession:
     def open_debrief(self) -> None:
         """Reveal everything. Nothing earns points afterward."""
         self._refuse_in_exam()
+        if self.is_debrief_held:
+            raise BadAnswer(DEBRIEF_HELD)
         here = self._mark()
         with self._locked():
             self.run.steps.setdefault(Debrief.kind, asdict(Record(here, passed=here.time)))
@@ -138,6 +158,13 @@ class DrillSession:
     def _refuse_in_exam(self) -> None:
         if self.is_in_exam:
             raise BadAnswer(NOT_IN_EXAM)
+        if self.exam_task and self.is_debrief_held:
+            raise BadAnswer(DEBRIEF_HELD)
+
+    def _refuse_if_closed(self) -> None:
+        """An exam has its own deadline, and nothing counts after the debrief."""
+        if not self.exam_task and not self.result.has_debrief and self.policy.is_closed(WallClock().wall()):
+            raise BadAnswer(CLOSED)
 
     def _mark(self) -> Mark:
         cluster = Cluster.read(self.run.cluster_id)

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from core.engine.clock import WallClock
 from core.engine.creation.clusters import BadCluster
-from core.labs.exams.ending import end
+from core.labs.exams.ending import UNDECIDED, end
 from core.labs.exams.formats import FORMATS
 from core.labs.exams.results import POINTS_PER_TASK, result_of_exam
 from core.labs.exams.running import drill_domains, open_task, start_exam
@@ -39,22 +39,30 @@ class ExamActivity(Activity):
         """Start the timer, and set up the first task. If that fails, the student can try again on the exam's page."""
         if name not in FORMATS:
             raise Http404
-        exam = student.exams.first() or start_exam(FORMATS[name], seed, student=student, prefix=cluster_name)
+        exam = student.exams.filter(attempt=student.attempt).first() or start_exam(
+            FORMATS[name], seed, student=student, prefix=cluster_name
+        )
         exam.student = student
         with suppress(BadCluster):
             open_task(exam.tasks.get(number=1))
 
     def url(self, student: Student) -> str | None:
         """Return the exam's page."""
-        exam = student.exams.first()
+        exam = student.exams.filter(attempt=student.attempt).first()
         return reverse("exam", args=[exam.pk]) if exam else None
 
     def score(self, student: Student) -> Score | None:
-        """Return the points, which are 0 until the exam ends."""
-        if (exam := student.exams.first()) is None:
+        """Return the points of the best attempt. Those of an attempt are 0 until it ends."""
+        results = [(result_of_exam(exam), exam) for exam in student.exams.order_by("-attempt")]
+        if not results:
             return None
-        result, ended = result_of_exam(exam), exam.ended or min(WallClock().wall(), exam.deadline)
-        return Score(result.total.earned, result.total.maximum, ended - exam.started, result.is_final, exam.ended)
+        result, exam = max(results, key=lambda pair: pair[0].total.earned)
+        seconds = exam.seconds_spent(WallClock().wall())
+        return Score(result.total.earned, result.total.maximum, seconds, result.is_final, exam.ended)
+
+    def is_busy(self, student: Student) -> bool:
+        """Return whether an exam is running, or is waiting for its checks."""
+        return student.exams.filter(tasks__outcome__in=UNDECIDED).exists()
 
     def finish(self, student: Student) -> None:
         """End the exam. The points for the repairs follow when they are checked."""

@@ -90,7 +90,7 @@ def _freeze(task: ExamTask) -> None:
     state = write(take(run.cluster, past=0), Header(run.cluster.name))
     with turn():
         row.update(outcome=Outcome.WAITING, state=state, is_diagnosed=result_of(run).is_diagnosed)
-    DrillSession(run, lab).open_debrief()
+    DrillSession(run, lab).open_exam_debrief()
 
 
 def _check(task_id: int) -> None:

@@ -16,6 +16,7 @@ from core.labs.exams import ending
 from core.labs.exams.formats import MINUTES_PER_TASK, Format, draw
 from core.labs.loading.registry import UnknownLab, drill_catalog
 from core.labs.runs.activities import assign_cluster
+from core.labs.runs.policy import policy_of
 from core.language import noted
 from core.models import Cluster, Exam, ExamTask, LabRun, Student
 from core.models.turns import turn
@@ -46,9 +47,16 @@ def start_exam(
     with turn(), transaction.atomic():
         if running := own.filter(ended=None, deadline__gt=now).first():
             return running
-        deadline = now + 60 * MINUTES_PER_TASK * len(tasks)
+        deadline = policy_of(student).exam_deadline(now, MINUTES_PER_TASK * len(tasks))
         exam = Exam.objects.create(
-            name=kind.name, seed=seed, owner=owner, student=student, prefix=prefix, started=now, deadline=deadline
+            name=kind.name,
+            seed=seed,
+            owner=owner,
+            student=student,
+            prefix=prefix,
+            started=now,
+            deadline=deadline,
+            attempt=student.attempt if student else 1,
         )
         ExamTask.objects.bulk_create(
             ExamTask(exam=exam, number=number, **task._asdict()) for number, task in enumerate(tasks, 1)

@@ -23,6 +23,7 @@ from core.labs.exams.formats import FORMATS, MINUTES_PER_TASK
 from core.labs.exams.results import result_of_exam
 from core.labs.exams.running import drill_domains, open_task, start_exam
 from core.labs.loading.registry import drill_catalog
+from core.labs.runs.policy import policy_of
 from core.language import retold, tr
 from core.models import Exam
 
@@ -71,6 +72,8 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
         rows.append(row | {"is_answered": task.run and result_of(task.run).is_answered})
     context = {"exam": exam, "rows": rows, "result": result_of_exam(exam), "version": VERSION}
     context |= {"seconds_left": exam.seconds_left(WallClock().wall()), "seconds": (exam.ended or 0) - exam.started}
+    is_held = policy_of(exam.student).holds_debrief(WallClock().wall())
+    context["is_held"] = is_held and not visitor_of(request).is_host
     return render(request, "drills/exam.html", context)
 
 

@@ -244,6 +244,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "game_day": state.panel,
         "question": question,
         "locked": state.locked,
+        "answer_attempts": _answer_attempts(session),
         "teacher_faults": state.teacher_faults,
         "triggers": _triggers(session),
         "points": _points(session),
@@ -258,6 +259,10 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "is_last": session.run.step + 1 == len(session.lab.steps),
         "started": session.run.cluster.started,
     }
+
+
+def _answer_attempts(session: LabSession) -> int | None:
+    return session.policy.answer_attempts if session.policy.limits_answers(session.step) else None
 
 
 def _triggers(session: LabSession) -> str:

@@ -97,6 +97,10 @@ class Activity(ABC):
         """Return the lab that every student of the assignment works through, for the console's steps and polls."""
         return None
 
+    def is_busy(self, student: Student) -> bool:
+        """Return whether a new attempt must wait, because the result of this one is still to come."""
+        return False
+
     def sources(self, name: str) -> list[Path] | None:
         """Return the folders that an assignment pins as its edition, or None if it needs no edition."""
         return None

@@ -26,6 +26,7 @@ from core.labs.model.lab import Lab
 from core.labs.model.step import Finding, StepResult, StepStatus
 from core.labs.records import Fact, Record, has_passed, record_of
 from core.labs.runs import setup_runner
+from core.labs.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.labs.runs.result import hidden_parts
 from core.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
 from core.labs.steps.broken import broken_result
@@ -80,6 +81,11 @@ class LabSession:
         """A view of the cluster, cached until `refresh`."""
         return self._look(self.run.cluster)
 
+    @cached_property
+    def policy(self) -> Policy:
+        """The rules of the run's assignment."""
+        return policy_of_cluster(self.run.cluster)
+
     def refresh(self) -> None:
         """Discard the cached view of the cluster."""
         self.run.cluster.refresh_from_db()
@@ -105,6 +111,9 @@ class LabSession:
         except BadExpression as error:
             return broken_result(str(error))
         if verdict.standing == StepStatus.PASSED and record.passed is None:
+            if self.policy.is_closed(WallClock().wall()):
+                self.inputs.is_volatile = True  # an extension can reopen it
+                return StepResult(StepStatus.OPEN, (Finding(CLOSED, StepStatus.OPEN),))
             self._keep(self.step, replace(record, passed=self.moment.now, judged=self._here(), sent=view.sent))
             self.lock_predictions()
         self._veil()
@@ -123,7 +132,7 @@ class LabSession:
 
     def answer(self, text: str) -> StepResult:
         """Store an answer and judge the step. Raises BadAnswer."""
-        if why := self.locked():
+        if why := self._step_refusal() or self._policy_refusal():
             raise BadAnswer(why)
         record, given = self._own(), self._taken(text)
         if isinstance(self.step, Diagnose) and given not in self.moment.parts and given not in self.step.targets:
@@ -143,6 +152,13 @@ class LabSession:
 
     def locked(self) -> str:
         """Return why this step takes no more answers, or an empty string."""
+        is_question = isinstance(self.step, Diagnose | Write) or hasattr(self.step, "question")
+        return self._step_refusal() or (self._policy_refusal() if is_question else "")
+
+    def _policy_refusal(self) -> str:
+        return self.policy.answer_refusal(self.step, self._own().tries, WallClock().wall())
+
+    def _step_refusal(self) -> str:
         if isinstance(self.step, Diagnose):
             return "" if self._own().given is None else DIAGNOSED
         if not isinstance(self.step, Predict):
@@ -323,7 +339,8 @@ class LabSession:
         with turn(), transaction.atomic():
             row = LabRun.objects.select_for_update().get(pk=self.run.pk)
             stored = row.steps.setdefault(step.id, {})
-            if not _is_too_late(step, stored, new):
+            is_attempt_taken = 0 < new.get("tries", 0) <= stored.get("tries", 0) and self.policy.limits_answers(step)
+            if not is_attempt_taken and not _is_too_late(step, stored, new):
                 stored.update(new)
             row.save(update_fields=["steps"])
         self.run.steps = row.steps
