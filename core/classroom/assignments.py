@@ -7,11 +7,12 @@ from django.db.models import F, QuerySet
 from core.classroom import courses, pinning, runs
 from core.dashboard.errors import BadRequest
 from core.engine.loop.control import pause, resume
+from core.labs.exams import timing
 from core.labs.loading.registry import UnknownLab
 from core.labs.model.lab import Lab
 from core.labs.runs.activities import Choice, activities
 from core.language import tr
-from core.models import Classroom, Course, Enrollment, Student
+from core.models import Classroom, Course, Enrollment, Exam, Student
 
 ASSIGNMENTS_MAX = 100
 ATTEMPTS_MAX = 100
@@ -87,9 +88,11 @@ def extend(assignment: Classroom, enrollment: Enrollment, due: float | None) -> 
 
 
 def freeze(assignment: Classroom, *, frozen: bool) -> None:
-    """Pause or resume the clocks of all students in the assignment."""
+    """Pause or resume the clocks and exam timers of all students in the assignment."""
     assignment.frozen = frozen
     assignment.save(update_fields=["frozen"])
+    is_paused = frozen and assignment.closed is None
+    timing.set_paused(Exam.objects.filter(student__classroom=assignment), is_paused=is_paused)
     for student in assignment.students.all():
         for cluster in student.clusters():
             (pause if frozen else resume)(cluster)

@@ -19,10 +19,11 @@ from core.engine.clock import WallClock
 from core.engine.creation import clusters
 from core.engine.loop.control import pause
 from core.labs.drills.jobs import JobFailed
+from core.labs.exams import timing
 from core.labs.runs.activities import activities
 from core.labs.runs.policy import policy_of
 from core.language import retold, tr
-from core.models import Classroom, Cluster, Enrollment, Student
+from core.models import Classroom, Cluster, Enrollment, Exam, Student
 from core.models.turns import turn
 
 SALT = "core.classroom.runs"
@@ -116,6 +117,7 @@ def _start(student: Student) -> None:
         student.save(update_fields=["joined", "seen"])
         scores.record(student)
     if Classroom.objects.filter(pk=assignment.pk, frozen=True).exists():
+        timing.set_paused(Exam.objects.filter(student=student), is_paused=assignment.closed is None)
         for cluster in student.clusters():
             pause(cluster)
         student.refresh_from_db()

@@ -1,20 +1,22 @@
 // Shows the time that is left in an exam, and opens the results when it has ended. The server keeps and enforces the deadline.
 const SYNC = 20_000; // milliseconds between two requests
-const RETRY = 2000; // the same, once the time is up
+const RETRY = 2000; // the same, once the time is up and during a pause
 const SHORT = 300; // seconds from which the timer is red
 
 const timer = document.getElementById('exam-timer');
 const { timer: url, results, seconds } = timer.dataset;
 let deadline = Date.now() + 1000 * seconds;
 let asked = Date.now();
+let pausedAt = null; // the seconds that are left while the class is paused
 
 async function sync() {
   asked = Date.now();
   try {
     const response = await fetch(url);
     if (!response.ok) return;
-    const { seconds: left } = await response.json();
+    const { seconds: left, paused } = await response.json();
     deadline = Date.now() + 1000 * left;
+    pausedAt = paused ? left : null;
     if (!left) location.assign(results);
   } catch {
     // The server is restarting. The timer runs on, and the next request corrects it.
@@ -22,9 +24,9 @@ async function sync() {
 }
 
 setInterval(() => {
-  const left = Math.max(0, Math.ceil((deadline - Date.now()) / 1000));
+  const left = Math.max(0, Math.ceil(pausedAt ?? (deadline - Date.now()) / 1000));
   timer.textContent = new Date(1000 * left).toISOString().slice(11, 19);
   timer.classList.toggle('tone-bad', left <= SHORT);
-  if (Date.now() - asked > (left ? SYNC : RETRY)) sync();
+  if (Date.now() - asked > (left && !pausedAt ? SYNC : RETRY)) sync();
 }, 500);
 addEventListener('pageshow', ({ persisted }) => persisted && sync());

@@ -11,12 +11,14 @@ from functools import partial
 
 from django.db import connections
 from django.db.models import Min
+from django.db.models.functions import Least
 
 from core.engine.clock import WallClock
 from core.engine.history.clusterfile import Header, read, write
 from core.engine.lifecycle.checkpoint import take
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession, lab_of
+from core.labs.exams import timing
 from core.labs.runner import checks
 from core.labs.runs.activities import score_changed
 from core.models import Exam, ExamTask, Student
@@ -33,9 +35,11 @@ _changed = threading.Event()
 
 def end(exam: Exam) -> None:
     """End the exam, unless it has ended, and queue the checks that are missing."""
+    running = Exam.objects.filter(pk=exam.pk, ended=None)
+    timing.beat(running)
     with turn():
-        Exam.objects.filter(pk=exam.pk, ended=None).update(ended=min(WallClock().wall(), exam.deadline))
-    exam.refresh_from_db(fields=["ended"])
+        running.update(ended=Least("deadline", WallClock().wall()))
+    exam.refresh_from_db(fields=["ended", "deadline", "stopped_seconds"])
     if tasks := list(exam.tasks.filter(outcome=Outcome.OPEN).select_related("run__cluster")):
         for task in tasks:
             _freeze(task)
@@ -53,13 +57,15 @@ def end_if_due(exam: Exam) -> None:
 def end_due_exams() -> float:
     """End the exams whose time is up, resume their checks, and return the seconds until the next deadline."""
     for exam in Exam.objects.filter(tasks__outcome__in=UNDECIDED).distinct():
+        exam.refresh_from_db()  # ending the others takes time, in which this one may have got more
         end_if_due(exam)
-    deadline = Exam.objects.filter(ended=None).aggregate(first=Min("deadline"))["first"]
+    deadline = Exam.objects.filter(ended=None, is_paused=False).aggregate(first=Min("deadline"))["first"]
     return LONGEST_WAIT if deadline is None else min(LONGEST_WAIT, deadline - WallClock().wall())
 
 
 def start_timer() -> None:
     """Start the thread that ends exams on time."""
+    timing.start_heartbeat()
     threading.Thread(target=_run_timer, name="exam-timer", daemon=True).start()
 
 
@@ -72,6 +78,7 @@ def _run_timer() -> None:
     while True:
         _changed.clear()
         try:
+            timing.beat(Exam.objects.all())  # a new exam gets its first heartbeat at once
             wait = end_due_exams()
         except Exception:
             logger.exception("Cannot end the exams that are due")

@@ -71,7 +71,10 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
         row["domain"] = tr(DOMAINS[task.domain])
         rows.append(row | {"is_answered": task.run and result_of(task.run).is_answered})
     context = {"exam": exam, "rows": rows, "result": result_of_exam(exam), "version": VERSION}
-    context |= {"seconds_left": exam.seconds_left(WallClock().wall()), "seconds": (exam.ended or 0) - exam.started}
+    context |= {
+        "seconds_left": exam.seconds_left(WallClock().wall()),
+        "seconds": exam.seconds_spent(WallClock().wall()),
+    }
     is_held = policy_of(exam.student).holds_debrief(WallClock().wall())
     context["is_held"] = is_held and not visitor_of(request).is_host
     return render(request, "drills/exam.html", context)
@@ -80,8 +83,9 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
 @never_cache
 @require_GET
 def timer(request: HttpRequest, exam_id: int) -> JsonResponse:
-    """Return the seconds that are left."""
-    return JsonResponse({"seconds": _own_exam(request, exam_id).seconds_left(WallClock().wall())})
+    """Return the seconds that are left, and whether the timer is paused."""
+    exam = _own_exam(request, exam_id)
+    return JsonResponse({"seconds": exam.seconds_left(WallClock().wall()), "paused": exam.is_paused})
 
 
 @require_POST
