@@ -19,7 +19,7 @@ from core.labs.runs.activities import Score, activities, score_changed
 from core.models import Classroom, LabRun, Student
 from core.models.turns import turn
 
-FIELDS = ("points", "maximum", "scored", "reported_seconds", "submissions")
+FIELDS = ("points", "maximum", "scored", "reported_seconds", "submissions", "needs_review")
 UNSCORED_FIELDS = frozenset({"fog", "step", "moved"})  # of a lab run
 
 
@@ -32,7 +32,7 @@ def record(student: Student) -> None:
 def hand_in(student: Student, *, now: float) -> None:
     """End the run if its kind can end, and hand in its best score at the wall-clock time `now`."""
     activities()[student.classroom.kind].finish(student)
-    stored = Score(student.points, student.maximum or 0, student.reported_seconds)
+    stored = Score(student.points, student.maximum or 0, student.reported_seconds, needs_review=student.needs_review)
     _store(student, _score_of(student) or stored, is_handed_in=True, now=now)
 
 
@@ -81,6 +81,7 @@ def _store(student: Student, score: Score, *, is_handed_in: bool, now: float | N
         if score.points > row.points:
             row.points, row.scored = score.points, row.seen if row.maximum is None else WallClock().wall()
         row.maximum, row.reported_seconds = max(score.maximum, row.points), score.seconds
+        row.needs_review = score.needs_review
         if is_handed_in and all(earlier["points"] < row.points for earlier in row.submissions):
             seconds = row.active_seconds if score.seconds is None else score.seconds
             submission = Submission(score.ended or now or max(row.scored, row.seen), row.points, seconds)

@@ -5,8 +5,9 @@ from typing import ClassVar
 from core.engine.creation.clusters import BadCluster
 from core.labs.drills.jobs import JobFailed
 from core.labs.drills.results import result_of
-from core.labs.drills.session import lab_of
+from core.labs.drills.session import NOT_EVALUATED, lab_of
 from core.labs.drills.starting import NOT_SET_UP, start_drill
+from core.labs.drills.steps import Repair
 from core.labs.loading.registry import drill_catalog
 from core.labs.runner import checks
 from core.labs.runs.activities import Choice, LabActivity, Score, assign_cluster
@@ -42,7 +43,8 @@ class DrillActivity(LabActivity):
         lab, result = lab_of(run), result_of(run)
         if lab.drill is None:
             return Score(result.is_diagnosed + result.is_repaired, 2, is_finished=result.is_finished)
-        return Score(points_of(run, lab), maximum_of(lab), is_finished=result.is_finished)
+        needs_review = not result.is_repaired and run.steps[Repair.kind].get("verdict") == [NOT_EVALUATED]
+        return Score(points_of(run, lab), maximum_of(lab), is_finished=result.is_finished, needs_review=needs_review)
 
     def is_busy(self, student: Student) -> bool:
         """Return whether a check is queued or running."""

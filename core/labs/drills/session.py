@@ -15,11 +15,14 @@ from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import Mark
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
+from core.labs.drills.overload import TOO_MANY_PODS, is_overloaded
 from core.labs.drills.results import DrillResult, result_of
 from core.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
+from core.labs.drills.verdict import OVERLOAD
 from core.labs.model.lab import Lab
 from core.labs.records import Record, record_of
 from core.labs.runner import checks
+from core.labs.runner.jobs import JobDied
 from core.labs.runner.virtual_cluster import state_of
 from core.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
 from core.labs.runs.policy import CLOSED, DEBRIEF_HELD, Policy, policy_of_cluster
@@ -135,6 +138,7 @@ class DrillSession:
 
     def judge(self, state: Checkpoint, *, counts: bool) -> str:
         """Check a copy of the cluster, and store the verdict. Return PASSED, NOT_EVALUATED or the stage that failed."""
+        own = None
         try:
             own, restored = without_instructor(self.run, state, jobs.call)
             expectations = self.drill.expectations(self.record(Repair.kind).began.time)
@@ -145,6 +149,8 @@ class DrillSession:
         except jobs.JobFailed as error:
             logger.warning("cannot check the drill %s: %s", self.run.lab, error)
             stage, problems = NOT_EVALUATED, ()
+            if isinstance(error, JobDied) and own is not None and is_overloaded(own, self.drill):
+                stage, problems = OVERLOAD, (TOO_MANY_PODS,)
         with suppress(LabRun.DoesNotExist), self._locked():
             stored = self.run.steps[Repair.kind]
             stored["verdict"] = [stage or PASSED, *problems]

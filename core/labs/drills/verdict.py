@@ -34,7 +34,9 @@ GET = (
 NOT_READY = noted("A workload does not have all of its Pods ready and up to date.")
 RESTARTS = noted("A container was restarted or replaced during the check.")
 NO_WRITES = noted("The cluster does not accept changes.")
+OVERLOAD = "overload"
 STAGES = {
+    OVERLOAD: noted("This does not count as a repair:"),
     "rails": noted("This does not count as a repair:"),
     "now": noted("The problem is not solved yet:"),
     "replaced": noted("The repair did not survive when the Pods were replaced:"),

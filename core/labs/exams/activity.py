@@ -11,7 +11,7 @@ from core.engine.clock import WallClock
 from core.engine.creation.clusters import BadCluster
 from core.labs.exams.ending import UNDECIDED, end
 from core.labs.exams.formats import FORMATS
-from core.labs.exams.results import POINTS_PER_TASK, result_of_exam
+from core.labs.exams.results import POINTS_PER_TASK, result_of_exam, tasks_to_review
 from core.labs.exams.running import drill_domains, open_task, start_exam
 from core.labs.loading.registry import added_labs
 from core.labs.runs.activities import Activity, Choice, Score
@@ -58,7 +58,8 @@ class ExamActivity(Activity):
             return None
         result, exam = max(results, key=lambda pair: pair[0].total.earned)
         seconds = exam.seconds_spent(WallClock().wall())
-        return Score(result.total.earned, result.total.maximum, seconds, result.is_final, exam.ended)
+        needs_review = tasks_to_review(student.pk).exists()
+        return Score(result.total.earned, result.total.maximum, seconds, result.is_final, exam.ended, needs_review)
 
     def is_busy(self, student: Student) -> bool:
         """Return whether an exam is running, or is waiting for its checks."""

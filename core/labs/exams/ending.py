@@ -18,6 +18,7 @@ from core.engine.history.clusterfile import Header, read, write
 from core.engine.lifecycle.checkpoint import take
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession, lab_of
+from core.labs.drills.verdict import OVERLOAD
 from core.labs.exams import timing
 from core.labs.runner import checks
 from core.labs.runs.activities import score_changed
@@ -91,8 +92,9 @@ def _run_timer() -> None:
 def _freeze(task: ExamTask) -> None:
     run, row = task.run, ExamTask.objects.filter(pk=task.pk, outcome=Outcome.OPEN)
     if run is None or (lab := lab_of(run)).drill is None:
+        broken = Outcome.REVIEW if task.exam.student_id else Outcome.BROKEN
         with turn():
-            row.update(outcome=Outcome.BROKEN if run or task.has_failed_set_up else Outcome.SKIPPED)
+            row.update(outcome=broken if run or task.has_failed_set_up else Outcome.SKIPPED)
         return
     state = write(take(run.cluster, past=0), Header(run.cluster.name))
     with turn():
@@ -109,10 +111,10 @@ def _check(task_id: int) -> None:
         judge = partial(DrillSession(task.run, lab).judge, read(io.BytesIO(task.state))[1], counts=True)
         if (stage := judge()) == NOT_EVALUATED:
             stage = judge()
+    undecided = Outcome.REVIEW if task.exam.student_id else Outcome.UNKNOWN
+    outcomes = {PASSED: Outcome.PASSED, OVERLOAD: Outcome.OVERLOAD, NOT_EVALUATED: undecided}
     with turn():
-        row.update(
-            outcome={PASSED: Outcome.PASSED, NOT_EVALUATED: Outcome.UNKNOWN}.get(stage, Outcome.FAILED), state=None
-        )
+        row.update(outcome=outcomes.get(stage, Outcome.FAILED), state=None)
     _announce(task.exam_id)
 
 

@@ -3,6 +3,8 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from django.db.models import QuerySet
+
 from core.labs.drills.curricula import WEIGHTS
 from core.labs.drills.drill import DOMAINS
 from core.labs.exams.ending import UNDECIDED
@@ -38,10 +40,17 @@ class ExamResult:
 
 
 def points_of_task(task: ExamTask) -> int:
-    """Return 0 while the exam runs. What the product could not set up or check earns its points."""
+    """Return 0 while the exam runs. In private practice, what could not be set up or checked earns its points."""
+    if task.awarded is not None:
+        return task.awarded
     if task.outcome == Outcome.BROKEN:
         return POINTS_PER_TASK
     return task.is_diagnosed + (task.outcome in (Outcome.PASSED, Outcome.UNKNOWN))
+
+
+def tasks_to_review(student_id: int) -> QuerySet[ExamTask]:
+    """Return the student's tasks that an instructor has yet to decide."""
+    return ExamTask.objects.filter(exam__student=student_id, outcome=Outcome.REVIEW, awarded=None)
 
 
 def result_of_exam(exam: Exam) -> ExamResult:

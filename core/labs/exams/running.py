@@ -24,6 +24,9 @@ from core.models.turns import turn
 NO_DRILLS = noted("there are no drills for this exam")
 OVER = noted("the exam has ended")
 NOT_SET_UP = noted("this task could not be set up; try again, and if it keeps failing, you get its points")
+NOT_SET_UP_IN_CLASS = noted(
+    "this task could not be set up; try again, and if it keeps failing, your instructor grades it"
+)
 
 
 def drill_domains(edition: str = "") -> dict[str, str]:
@@ -90,7 +93,7 @@ def _set_up(task: ExamTask) -> LabRun:
     except (JobFailed, UnknownLab):
         with turn():
             row.update(has_failed_set_up=True)
-        raise BadCluster(NOT_SET_UP) from None
+        raise BadCluster(NOT_SET_UP_IN_CLASS if exam.student else NOT_SET_UP) from None
     with turn():
         is_first = row.update(run=run, has_failed_set_up=False)
         Cluster.objects.filter(pk=run.cluster_id).update(owner=exam.owner)

@@ -33,6 +33,10 @@ class JobFailed(Exception):
     """The exercise has an error, or its process has crashed. The message is for the author, and may name the cause."""
 
 
+class JobDied(JobFailed):
+    """The process ended without a result, as it does at its limit on CPU time or memory."""
+
+
 def call(function: Callable[..., T], *arguments: Any) -> T:
     """Return the result of a module-level function, which runs in a child. Raises JobFailed."""
     try:
@@ -40,7 +44,7 @@ def call(function: Callable[..., T], *arguments: Any) -> T:
     except NoProgress:
         raise JobFailed(NO_PROGRESS) from None
     except NoResult:
-        raise JobFailed(NO_RESULT) from None
+        raise JobDied(NO_RESULT) from None
     if isinstance(result, Exception):
         raise JobFailed(str(result))
     found: T = result

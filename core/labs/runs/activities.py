@@ -51,6 +51,7 @@ class Score:
 
     `seconds` is the time spent. If it is None, the gradebook uses the time for which the student had the run's pages open.
     `ended` is the wall-clock time at which the work ended, if points can arrive later, as those of an exam do.
+    `needs_review` says that a check is undecided. It has earned nothing so far.
     """
 
     points: float
@@ -58,6 +59,7 @@ class Score:
     seconds: float | None = None
     is_finished: bool = False
     ended: float | None = None
+    needs_review: bool = False
 
 
 class Activity(ABC):
