@@ -10,7 +10,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_http_methods
 
-from core.classroom import assignments, courses, dates, forms, gradebook, roster, scores
+from core.classroom import assignments, courses, dates, forms, grade_views, gradebook, pinning, roster, scores
 from core.classroom.lookup import course_to_edit
 from core.classroom.retention import forget_the_old, kept_until
 from core.dashboard.errors import BadRequest
@@ -119,7 +119,7 @@ def _rows(course: Course) -> list[dict[str, Any]]:
 
 @require_http_methods(["GET", "POST"])
 def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
-    """Change an assignment, collect its work, or delete it. A repeated deletion is not an error."""
+    """Change an assignment, collect or regrade its work, or delete it. A repeated deletion is not an error."""
     course, problem = course_to_edit(request, code), ""
     action = forms.AssignmentActionForm.read(request.POST)["action"]
     if action == "delete":
@@ -127,6 +127,8 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
             assignments.delete(each)
         return redirect("assignments", course.code)
     assignment = get_object_or_404(course.assignments, pk=number)
+    if action in ("regrade", "time"):
+        return grade_views.change(request, assignment)
     if action == "collect":
         scores.collect(assignment)
         return redirect("gradebook", course.code)
@@ -140,6 +142,9 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
     context = {
         "course": course,
         "title": assignments.choice_of(assignment).title,
+        "assignment": assignment,
+        "is_outdated": pinning.is_outdated(assignment),
+        "history": grade_views.history(assignment.changes.all(), course.time_zone),
         "values": request.POST if problem else _values(assignment),
         "problem": problem,
     }

@@ -75,6 +75,18 @@ class Count(forms.Field):
         return int(value)
 
 
+class Points(ShortText):
+    """An optional number, with a decimal point or a decimal comma."""
+
+    def clean(self, value: str) -> float | None:
+        """Return the number with at most two decimals, or None for an empty field. Raises ValidationError."""
+        self.validate(value)
+        try:
+            return round(float(value.replace(",", ".")), 2) if value.strip() else None
+        except ValueError:
+            raise forms.ValidationError(tr("the points must be a number")) from None
+
+
 class Button(forms.Field):
     """The value of the button that was clicked."""
 
@@ -125,7 +137,18 @@ class ScheduleForm(CommandForm):
 class AssignmentActionForm(CommandForm):
     """What an instructor does with an assignment."""
 
-    action = Button("save", "collect", "delete")
+    action = Button("save", "collect", "delete", "regrade", "time")
+
+
+class GradeChangeForm(CommandForm):
+    """A change to a grade, with its note. Each action reads only its own fields."""
+
+    action = Button("override", "excuse", "include", "attempt", "time", "extend", "review", "regrade")
+    note = ShortText()
+    points = Points()
+    minutes = Count()
+    due = ShortText()
+    task = Count()
 
 
 class RosterColumnsForm(CommandForm):

@@ -1,6 +1,7 @@
 """Formats grades for pages, in the reader's language and the class's time zone."""
 
 from dataclasses import dataclass, field
+from functools import partial
 
 from django.urls import reverse
 from django.utils.html import escape
@@ -105,24 +106,29 @@ class Cells:
         self._statuses = {status: escape(tr(status.value)) for status in Status}
         self._late = escape(tr("{span} late", span="{}"))
         self._on_time = escape(tr("{points} on time", points="{}"))
+        self._review = escape(tr("needs review"))
         self._extended = escape(tr("extended"))
 
     def of_row(self, row: Row) -> SafeString:
         """Return the cells of a student's assignments. They contain only numbers and the escaped texts above."""
-        return mark_safe("".join(map(self._cell, self._book.columns, row.grades)))
+        return mark_safe("".join(map(partial(self._cell, row), self._book.columns, row.grades)))
 
-    def _cell(self, column: Column, grade: Grade) -> str:
+    def _cell(self, row: Row, column: Column, grade: Grade) -> str:
         notes = []
         if grade.minutes_late:
             notes.append(f'<small class="tone-wait">{self._late.format(short_span(grade.minutes_late))}</small>')
             if grade.points_on_time:
                 notes.append(f"<small>{self._on_time.format(self._number(grade.points_on_time))}</small>")
-        elif grade.status in (Status.STARTED, Status.OVERDUE):
+        elif grade.status in (Status.STARTED, Status.OVERDUE, Status.GRADED, Status.EXCUSED):
             notes.append(f'<small class="{TONES.get(grade.status, "")}">{self._statuses[grade.status]}</small>')
         if grade.due != column.assignment.due:
             notes.append(f"<small>{self._extended}</small>")
+        if grade.needs_review:
+            url = reverse("grade", args=[self._book.course.code, row.enrollment.pk, column.assignment.pk])
+            notes.append(f'<small><a class="tone-bad" href="{url}">{self._review}</a></small>')
         if grade.work.joined is None:
-            return f"<td>–{''.join(notes)}</td>"
+            points = "–" if grade.points is None else self._number(grade.points)
+            return f"<td>{points}{''.join(notes)}</td>"
         points = f"({self._number(grade.work.points)})" if grade.points is None else self._number(grade.points)
         spent = short_span(round((grade.seconds or 0) / 60))
         return f'<td><a href="{self._run_url}{grade.work.pk}/">{points}</a> <span>{spent}</span>{"".join(notes)}</td>'

@@ -71,7 +71,9 @@ def read(course: Course, now: float, only: Enrollment | None = None) -> Gradeboo
             _grade(works.get((enrollment.pk, column.assignment.pk), NO_WORK), column.assignment, now)
             for column in columns
         ]
-        maximum = sum(column.maximum_of(grade) for column, grade in zip(columns, grades, strict=True))
+        maximum = sum(
+            column.maximum_of(grade) for column, grade in zip(columns, grades, strict=True) if not grade.work.is_excused
+        )
         rows.append(Row(enrollment, grades, sum(grade.points or 0 for grade in grades), maximum))
     return Gradebook(course, columns, rows)
 

@@ -49,6 +49,8 @@ class Status(StrEnum):
     OVERDUE = marked("overdue")
     ON_TIME = marked("handed in")
     LATE = marked("handed in late")
+    GRADED = marked("graded manually")
+    EXCUSED = marked("excused")
 
 
 class Grade(NamedTuple):
@@ -67,9 +69,19 @@ class Grade(NamedTuple):
     minutes_late: int = 0
 
     @property
+    def is_pending(self) -> bool:
+        """Whether the student still owes the work."""
+        return self.points is None and not self.work.is_excused
+
+    @property
+    def needs_review(self) -> bool:
+        """Whether an undecided check can still change the grade."""
+        return self.work.needs_review and self.work.override is None and not self.work.is_excused
+
+    @property
     def has_more_points(self) -> bool:
         """Whether handing in now would raise the grade."""
-        return self.work.points > (self.points or 0)
+        return self.work.override is None and not self.work.is_excused and self.work.points > (self.points or 0)
 
 
 def adjusted(submissions: list[dict[str, float]], answered: float, change: float) -> list[dict[str, float]]:
@@ -80,6 +92,11 @@ def adjusted(submissions: list[dict[str, float]], answered: float, change: float
         each | {"points": round(each["points"] + change, 2)} if each["time"] >= answered else each
         for each in submissions
     ]
+
+
+def rescaled(submissions: list[dict[str, float]], before: float, after: float) -> list[dict[str, float]]:
+    """Return the submissions after a regrade of the best score. Each keeps its time and its share of that score."""
+    return [each | {"points": round(after * each["points"] / before, 2) if before else after} for each in submissions]
 
 
 def collected(work: Work) -> Work:
@@ -96,7 +113,17 @@ def minutes_late(time: float, due: float | None) -> int:
 
 
 def grade_of(work: Work, due: float | None, now: float) -> Grade:
-    """Return the grade. An extension counts only while it is later than the assignment's due date."""
+    """Return the final grade. An excused student has no points, and a manual grade counts as on time."""
+    earned = _earned_grade(work, due, now)
+    if work.is_excused:
+        return earned._replace(status=Status.EXCUSED, points=None, points_on_time=None, minutes_late=0)
+    if work.override is not None:
+        return earned._replace(status=Status.GRADED, points=work.override, points_on_time=work.override, minutes_late=0)
+    return earned
+
+
+def _earned_grade(work: Work, due: float | None, now: float) -> Grade:
+    """An extension counts only while it is later than the assignment's due date."""
     if due is not None and work.extension is not None:
         due = max(due, work.extension)
     if not work.submissions:

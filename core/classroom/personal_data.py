@@ -6,6 +6,8 @@ from django.db.models import F
 
 from core.classroom import answers, assignments
 from core.classroom.room.own_polls import votes_of
+from core.engine.clock import WallClock
+from core.labs.runs.policy import policy_of
 from core.models import Enrollment, ExamTask, Student
 from core.workstation.home import files_of_student
 
@@ -38,6 +40,7 @@ def export(enrollment: Enrollment) -> dict[str, Any]:
 def _assignment(student: Student) -> dict[str, Any]:
     """The points of unfinished work appear only for a lab, because an exam keeps them secret until it ends."""
     assignment, ended = student.classroom, ExamTask.objects.filter(exam__student=student, exam__ended__isnull=False)
+    is_held = policy_of(student).holds_debrief(WallClock().wall())
     return {
         "title": assignments.choice_of(assignment).title,
         "kind": assignment.kind,
@@ -48,5 +51,13 @@ def _assignment(student: Student) -> dict[str, Any]:
         "points": student.points if student.submissions or assignments.lab_of(assignment) else None,
         "maximum": student.maximum,
         "submissions": student.submissions,
-        "exam_tasks": list(ended.values("number", "drill", "is_diagnosed", "outcome")),
+        "attempt": student.attempt,
+        "extra_minutes": student.extra_minutes,
+        "manual_grade": student.override,
+        "is_excused": student.is_excused,
+        "changes": list(student.changes.order_by("pk").values("time", "action", "detail", "note")),
+        "earlier_answers": [
+            {step: record.get("given") for step, record in run.steps.items()} for run in student.archived_runs.all()
+        ],
+        "exam_tasks": [] if is_held else list(ended.values("number", "drill", "is_diagnosed", "outcome")),
     }

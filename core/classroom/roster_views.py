@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
 
-from core.classroom import assignments, dates, forms, gradebook, roster, roster_import
+from core.classroom import dates, forms, grade_changes, gradebook, roster, roster_import, runs
 from core.classroom.grade_labels import work_of
 from core.classroom.lookup import course_to_edit, course_with
 from core.classroom.room.views import local_host
@@ -121,5 +121,8 @@ def _change(course: Course, enrollment: Enrollment, action: str, request: HtmxHt
         return tr("Your changes are saved.")
     fields = forms.ExtensionForm.read(request.POST)
     assignment = get_object_or_404(course.assignments, pk=fields["assignment"] or 0)
-    assignments.extend(assignment, enrollment, dates.parse(fields["due"], course.time_zone, is_deadline=True))
+    due = dates.parse(fields["due"], course.time_zone, is_deadline=True)
+    grade_changes.extend(
+        runs.student_in(assignment, enrollment), due, grade_changes.Reason(request.user.get_username())
+    )
     return tr("Your changes are saved.")

@@ -12,10 +12,11 @@ from django.db import transaction
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 
-from core.classroom.grades import Submission, adjusted
+from core.classroom.grades import Submission, adjusted, rescaled
 from core.engine.clock import WallClock
 from core.labs.loading.registry import UnknownLab
 from core.labs.runs.activities import Score, activities, score_changed
+from core.labs.runs.points import points_of
 from core.models import Classroom, LabRun, Student
 from core.models.turns import turn
 
@@ -53,10 +54,28 @@ def regrading(student: Student, answered: float) -> Iterator[None]:
         yield
         after = _score_of(student)
         if before and after:
-            change = after.points - before.points
+            earlier = _archived_points(student)
+            change = max([after.points, *earlier]) - max([before.points, *earlier])
             row.points, row.submissions = round(row.points + change, 2), adjusted(row.submissions, answered, change)
             row.scored = max(row.scored, answered) if change > 0 else row.scored
         row.save(update_fields=FIELDS)  # replaces what `_on_saved_run` has stored in the meantime
+
+
+def recompute(student: Student, maximum: float) -> None:
+    """Replace the score of a locked row with that of its best attempt in the assignment's edition, even if it is lower."""
+    found = _archived_points(student)
+    if score := _score_of(student):
+        found.append(score.points)
+        maximum = score.maximum
+    points = max(found, default=min(student.points, maximum))
+    student.submissions = rescaled(student.submissions, student.points, points)
+    student.points, student.maximum = points, maximum
+    student.save(update_fields=FIELDS)
+
+
+def _archived_points(student: Student) -> list[float]:
+    lab = activities()[student.classroom.kind].assigned_lab(student.classroom)
+    return [points_of(each.as_run(), lab) for each in student.archived_runs.all()] if lab else []
 
 
 def record_missing() -> None:

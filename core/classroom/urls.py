@@ -5,6 +5,7 @@ from django.urls import path
 
 from core.classroom import (
     course_views,
+    grade_views,
     gradebook_views,
     image_views,
     kit_views,
@@ -47,6 +48,7 @@ urlpatterns = [
     path("class/<slug:code>/access-words/", roster_views.access_words, name="access-words"),
     path("class/<slug:code>/students/", roster_views.students, name="students"),
     path("class/<slug:code>/students/<int:number>/", roster_views.student, name="student"),
+    path("class/<slug:code>/students/<int:number>/grades/<int:assignment_id>/", grade_views.page, name="grade"),
     path("join/", student_views.join, name="join"),
     path("join/<slug:code>", student_views.join, name="join-class"),
     path("me/", student_views.me, name="me"),

@@ -29,7 +29,7 @@ BY_ROUTE: Mapping[str, Permission] = {
     **dict.fromkeys(
         ("assignments", "assignment", "class-images", "class-settings", "gradebook", "gradebook-csv"), Permission.TEACH
     ),
-    **dict.fromkeys(("students", "import-roster", "access-words", "student-run"), Permission.TEACH),
+    **dict.fromkeys(("students", "import-roster", "access-words", "student-run", "grade"), Permission.TEACH),
     **dict.fromkeys(("open-assignment", "wait-for-cluster", "hand-in-assignment"), Permission.ENTER),
     **dict.fromkeys(("own-labs-zip", "written-answers", "class-load", "class-kit"), Permission.TEACH),
     **dict.fromkeys(("room-view", "new-poll", "do-poll"), Permission.TEACH),

@@ -1,0 +1,148 @@
+"""An instructor's changes to grades. Each commits together with its entry in the history.
+
+Each sets a value instead of adding to it, so a repeated request changes nothing. All can raise BadRequest.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import NamedTuple
+
+from django.db import transaction
+from django.db.models import F
+
+from core.classroom import assignments, dates, pinning, scores
+from core.dashboard.errors import BadRequest
+from core.engine.clock import WallClock
+from core.labs.exams import ending
+from core.labs.exams.results import POINTS_PER_TASK, points_of_task, tasks_to_review
+from core.labs.runs.activities import activities
+from core.labs.runs.policy import MINUTE, policy_of
+from core.language import tr
+from core.models import Classroom, Exam, GradeChange, Student
+from core.models.turns import turn
+
+Action = GradeChange.Action
+EXTRA_MINUTES_MAX = 1440
+
+
+class Reason(NamedTuple):
+    """Who makes a change, and why."""
+
+    author: str
+    note: str = ""
+
+
+def override(student: Student, points: float | None, reason: Reason) -> None:
+    """Set a manual grade, or with None return to the earned one."""
+    if points is not None:
+        _check_range(points, student.maximum or assignments.choice_of(student.classroom).maximum)
+    with _locked(student):
+        if student.override != points:
+            earned = student.submissions[-1]["points"] if student.submissions else None
+            before = earned if student.override is None else student.override
+            student.override = points
+            student.save(update_fields=["override"])
+            _log(student, Action.OVERRIDE, reason, _change(before, points))
+
+
+def excuse(student: Student, reason: Reason, *, is_excused: bool) -> None:
+    """Leave the assignment out of the student's totals, or count it again."""
+    with _locked(student):
+        if student.is_excused != is_excused:
+            student.is_excused = is_excused
+            student.save(update_fields=["is_excused"])
+            _log(student, Action.EXCUSE if is_excused else Action.INCLUDE, reason)
+
+
+def grant_attempt(student: Student, reason: Reason) -> None:
+    """Allow one attempt after the current one."""
+    with _locked(student):
+        if (allowed := policy_of(student).attempts) <= student.attempt:
+            student.granted_attempts = student.attempt + 1
+            student.save(update_fields=["granted_attempts"])
+            _log(student, Action.ATTEMPT, reason, _change(allowed, student.granted_attempts))
+
+
+def grant_time(target: Student | Classroom, minutes: int, reason: Reason) -> None:
+    """Set the extra minutes of one student or of all, for running and later exams."""
+    _check_range(minutes, EXTRA_MINUTES_MAX)
+    if _assignment_of(target).kind != "exam":
+        raise BadRequest(tr("only an exam has a time limit"))
+    exams = target.exams.all() if isinstance(target, Student) else Exam.objects.filter(student__classroom=target)
+    with _locked(target):
+        if (before := target.extra_minutes) != minutes:
+            target.extra_minutes = minutes
+            target.save(update_fields=["extra_minutes"])
+            exams.filter(ended=None).update(deadline=F("deadline") + MINUTE * (minutes - before))
+            _log(target, Action.TIME, reason, _change(before, minutes))
+    ending.wake()
+
+
+def extend(student: Student, due: float | None, reason: Reason) -> None:
+    """Set or remove the student's own due date."""
+    with _locked(student):
+        if student.extension != due:
+            assignments.extend(student.classroom, student.enrollment, due)
+            zone = student.classroom.course.time_zone
+            texts = (dates.as_field(each, zone).replace("T", " ") or "–" for each in (student.extension, due))
+            _log(student, Action.EXTEND, reason, " → ".join(texts))
+
+
+def review(student: Student, task_id: int, points: float | None, reason: Reason) -> None:
+    """Decide an exam task that could not be set up or checked. A correct diagnosis keeps its point."""
+    with _locked(student):
+        for task in tasks_to_review(student.pk).filter(pk=task_id):
+            earned = points_of_task(task)
+            if points is None or points not in range(earned, POINTS_PER_TASK + 1):
+                raise BadRequest(tr("choose the points from the list"))
+            task.awarded = int(points)
+            task.save(update_fields=["awarded"])
+            scores.record(student)
+            _log(student, Action.REVIEW, reason, f"{task.number}: {_change(earned, points)}")
+
+
+def regrade(assignment: Classroom, reason: Reason) -> None:
+    """Move the assignment to the current edition, and compute every score again from the stored answers."""
+    with _locked(assignment):
+        edition, maximum = assignment.edition, assignments.choice_of(assignment).maximum
+        pinning.update(assignment)
+        if (choice := activities()[assignment.kind].assigned_choice(assignment)) is None:
+            raise BadRequest(tr("cannot regrade, because the activity was removed or has an error"))
+        if assignment.edition != edition:
+            _log(assignment, Action.REGRADE, reason, f"…/{maximum:g} → …/{choice.maximum:g}")
+        for student in assignment.students.exclude(maximum=None).select_for_update():
+            before = _fraction(student)
+            scores.recompute(student, choice.maximum)
+            if _fraction(student) != before:
+                _log(student, Action.REGRADE, reason, f"{before} → {_fraction(student)}")
+
+
+@contextmanager
+def _locked(row: Student | Classroom) -> Iterator[None]:
+    with turn(), transaction.atomic():
+        type(row).objects.select_for_update().get(pk=row.pk)
+        row.refresh_from_db()
+        yield
+
+
+def _assignment_of(target: Student | Classroom) -> Classroom:
+    return target.classroom if isinstance(target, Student) else target
+
+
+def _log(target: Student | Classroom, action: str, reason: Reason, detail: str = "") -> None:
+    student = target if isinstance(target, Student) else None
+    changes = _assignment_of(target).changes
+    changes.create(student=student, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
+
+
+def _check_range(value: float, most: float) -> None:
+    if not 0 <= value <= most:
+        raise BadRequest(tr("enter a number from 0 to {most}", most=f"{most:g}"))
+
+
+def _change(before: float | None, after: float | None) -> str:
+    return " → ".join("–" if value is None else f"{value:g}" for value in (before, after))
+
+
+def _fraction(student: Student) -> str:
+    return f"{student.points:g}/{student.maximum or 0:g}"
