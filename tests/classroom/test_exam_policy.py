@@ -1,0 +1,126 @@
+"""Assigned exams and drills: their time, their debriefs, and checks that give no verdict."""
+
+import time
+
+import pytest
+
+from core.classroom import assignments
+from core.engine.clock import ManualClock, WallClock
+from core.engine.creation import clusters
+from core.labs.drills import jobs
+from core.labs.drills.verdict import Verdict
+from core.labs.exams import ending, timing
+from core.labs.runner.jobs import JobDied
+from core.models import Classroom, Cluster, Exam, ExamTask
+from tests.classroom.test_policy import Assigned, in_hours
+from tests.drills.test_exams import fail, four_tasks, outcomes
+from tests.drills.test_runs import NAME, Learner
+from tests.world import World
+
+__all__ = ["four_tasks"]
+
+CAUSE = "kube-proxy rejected"
+
+
+@pytest.fixture(autouse=True)
+def passing_checks(four_tasks, monkeypatch, settings):
+    settings.IS_SHARED = True
+    monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
+
+
+def die(*_):
+    raise JobDied
+
+
+def test_overload_earns_nothing_and_other_undecided_tasks_go_to_the_instructor(monkeypatch):
+    work = Assigned("exam/cka")
+    page = work.open()
+    cluster, world = Cluster.objects.get(), World.__new__(World)
+    world._live_in(cluster, ManualClock(cluster.clock_base))
+    spec = {"containers": [{"name": "chatter", "image": "busybox"}]}
+    for number in range(26):
+        world.create("pods", {"metadata": {"namespace": "default", "name": f"chatter-{number}"}, "spec": spec})
+    work.browser.post(f"{page}tasks/2")
+    with monkeypatch.context() as busy:
+        busy.setattr(jobs, "set_up", fail)
+        work.browser.post(f"{page}tasks/3")
+    monkeypatch.setattr(jobs, "judge", die)
+    work.browser.post(f"{page}end")
+    assert [outcome for _, outcome in outcomes()] == ["overload", "review", "review", "skipped"]
+    assert work.exported() == ("0", "8", "handed in")
+    assert "Pods that you added" in work.browser.get(page).text
+    for number in (2, 3):
+        assert work.page in work.teacher.get(f"{work.base}gradebook/").text
+        task = ExamTask.objects.get(number=number).pk
+        assert "from the list" in work.change("review", task=task, points=3)
+        work.change("review", task=task, points=1)
+    assert "needs review" not in work.teacher.get(f"{work.base}gradebook/").text
+    assert work.exported()[0] == "2"
+
+
+def test_downtime_and_a_pause_cost_no_time_and_extra_minutes_add_up(monkeypatch):
+    now = float(int(time.time()))
+    monkeypatch.setattr(WallClock, "wall", lambda _: now)
+    work = Assigned("exam/cka")
+    work.change("time", minutes=10)
+    page = work.open()
+
+    def left_after(seconds, **options):
+        nonlocal now
+        now += seconds
+        ending.end_due_exams()
+        timing.beat(Exam.objects.all(), **options)
+        return work.browser.get(f"{page}timer").json()["seconds"]
+
+    assert [left_after(0), left_after(5), left_after(5000), left_after(8, downtime_min=0)] == [3000, 2995, 2995, 2995]
+    assignments.freeze(Classroom.objects.get(), frozen=True)
+    assert left_after(5) == 2995
+    assignments.freeze(Classroom.objects.get(), frozen=False)
+    for _ in range(2):
+        work.configure("time", minutes=1)
+    assert left_after(5) == 3050
+    assert Exam.objects.get().seconds_spent(now) == 10
+
+
+def test_exam_holds_its_debriefs_and_keeps_the_best_attempt(monkeypatch):
+    work = Assigned("exam/cka", debriefs_open=in_hours(1), closes=in_hours(0.2), attempts=2)
+    page = work.open()
+    assert Exam.objects.get().deadline == Classroom.objects.get().closes + 60
+    assert "your current attempt, and wait" in work.open(after=1)
+    work.browser.post(f"{page}end")
+    outcomes()
+    shown = work.browser.get(page).text + work.do("debrief") + work.do("hint")
+    assert "1 of 8 points" in shown
+    assert [text for text in (CAUSE, "seed", "✓ 1", "Send a request", "Your repair works") if text in shown] == []
+    work.configure(attempts=2)
+    assert CAUSE in work.do("hint")
+
+    monkeypatch.setattr(jobs, "judge", lambda *_: Verdict("now"))
+    second = work.open(after=1)
+    work.browser.post(f"{second}end")
+    assert outcomes()[4] == (False, "failed")
+    work.configure("regrade")
+    assert work.exported()[0] == "1"
+
+
+def test_drill_holds_its_debrief_flags_an_undecided_check_and_closes(monkeypatch):
+    work = Assigned(f"drill/{NAME}", debriefs_open=in_hours(1))
+    work.open()
+    column = work.do("debrief")
+    assert ("opens the debrief later" in column, CAUSE in column) == (True, False)
+    monkeypatch.setattr(jobs, "judge", fail)
+    work.do("check")
+    outcomes()
+    assert "needs review" in work.teacher.get(work.page).text
+    work.configure(closes=in_hours(-1))
+    assert "assignment is closed" in work.do("check")
+    assert CAUSE in work.do("debrief")
+
+
+def test_solved_drill_outlives_its_cluster_in_private_practice(client, settings):
+    settings.IS_SHARED = False
+    learner = Learner(client)
+    learner.diagnose()
+    learner.check()
+    clusters.delete(Cluster.objects.get())
+    assert client.get("/drills/").context["solved"] == 1

@@ -1,0 +1,207 @@
+"""The policy of a lab assignment, its edition, and an instructor's changes to its grades."""
+
+import csv
+import io
+import shutil
+import time
+
+import pytest
+from django.contrib.auth.models import User
+from django.test import Client
+from django.urls import reverse
+
+from core.classroom import courses, dates, pinning, roster, scores
+from core.engine.clock import WallClock
+from core.engine.creation import clusters
+from core.faults import act
+from core.journal.actors import STUDENT
+from core.labs.loading import editions
+from core.labs.loading.registry import editions_folder
+from core.labs.pages.views import session_of
+from core.models import ArchivedRun, Classroom, Cluster, GradeChange, LabRun, Student
+from tests.labs.test_authoring import home, write_lab
+
+__all__ = ["home"]
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+QUESTION = "---\nkind: write\ntitle: Name it\nask: Which?\naccept: [etcd]\npoints: 5\n---\n"
+GOAL = """---
+kind: act
+title: Kill
+points: 2
+wants: [{that: "parts.scheduler == 'stopped'", say: It is down.}]
+---
+"""
+
+
+def in_hours(hours):
+    return dates.as_field(time.time() + 3600 * hours, "UTC")
+
+
+class Assigned:
+    """A class with one assignment, and the browsers of its instructor and of the student Ada."""
+
+    def __init__(self, activity="lab/mine", **policy):
+        user = User.objects.create_superuser("grace")
+        course = courses.create("Cloud", "UTC", user)
+        self.teacher, self.browser, self.base = Client(), Client(), f"/class/{course.code}/"
+        self.teacher.force_login(user)
+        ada = roster.admit(course, "Ada")
+        self.browser.post("/join/", {"code": course.code, "name": ada.name, "word": ada.word})
+        assert self.teacher.post(f"{self.base}assignments/", {"activity": activity, "title": "A", **policy}).url
+        self.number = Classroom.objects.get().pk
+        self.page = f"{self.base}students/{ada.pk}/grades/{self.number}/"
+
+    def open(self, **form):
+        response = self.browser.post(f"/me/assignments/{self.number}/open", form)
+        return self.browser.get(response.url).text if response.url == "/me/labs/" else response.url
+
+    def do(self, action, *answer):
+        url = reverse("do-lab", args=[Student.objects.get().cluster.name, action])
+        return self.browser.post(url, {"answer": answer}, headers={"HX-Request": "true"}).text
+
+    def configure(self, action="save", **form):
+        url = f"{self.base}assignments/{self.number}/"
+        return self.teacher.post(url, {"action": action, "title": "A", **form}, follow=True).text
+
+    def change(self, action, **form):
+        return self.teacher.post(self.page, {"action": action, **form}, follow=True).text
+
+    def exported(self):
+        (row,) = csv.DictReader(io.StringIO(self.teacher.get(f"{self.base}gradebook.csv?format=plain").text))
+        return row["A: points"], row["Total maximum"], row["A: status"]
+
+
+@pytest.fixture(autouse=True)
+def folder(home, settings, tmp_path_factory):
+    settings.DATA_DIR = tmp_path_factory.mktemp("data")
+    return write_lab(home, QUESTION + GOAL)
+
+
+def test_trying_every_answer_earns_nothing_also_in_parallel():
+    work = Assigned(answer_attempts=2)
+    work.open()
+    assert "Attempt 2 of 2" in work.do("answer", "kubelet")
+    parallel = session_of(Cluster.objects.get())
+    work.do("answer", "scheduler")
+    parallel.answer("etcd")
+    work.do("over")
+    assert "used all your attempts" in work.do("answer", "etcd")
+    assert Student.objects.get().points == 0
+
+
+def test_assignment_keeps_its_edition_until_a_regrade(home, folder):
+    work = Assigned()
+    shutil.rmtree(folder)
+    work.open()
+    write_lab(home, QUESTION.replace("5", "20") + GOAL)
+    work.do("answer", "etcd")
+    work.configure("collect")
+    assert work.exported() == ("5", "7", "handed in")
+    assert "The files have changed" in work.configure("")
+    assert "5/7 → 20/22" in work.configure("regrade")
+    assert "of 20" in work.do("hint")
+
+    clusters.delete(Cluster.objects.get())
+    write_lab(home, QUESTION.replace("5", "1") + GOAL)
+    work.configure("regrade")
+    assert work.exported() == ("1", "3", "handed in")
+    used = [Classroom.objects.get().edition]
+    editions.delete_unused(used, time.time() + 2 * editions.GRACE)
+    assert [path.name for path in editions_folder().iterdir()] == used
+
+
+def test_assignment_of_an_earlier_release_is_pinned(folder):
+    work = Assigned()
+    work.open()
+    for model in (Classroom, LabRun):
+        model.objects.update(edition="")
+    pinning.pin_missing()
+    shutil.rmtree(folder)
+    assert "Correct." in work.do("answer", "etcd")
+
+
+def test_closing_makes_the_grade_final_unless_there_is_an_extension():
+    work = Assigned(closes=in_hours(-1))
+    assert "assignment is closed" in work.open()
+    work.configure(closes=in_hours(1))
+    work.open()
+    work.do("answer", "etcd")
+    work.configure(closes=in_hours(-1))
+    assert "assignment is closed" in work.do("answer", "kubelet")
+    work.do("on")
+    act(Cluster.objects.get(), "kill", "scheduler", by=STUDENT, now=WallClock().now)
+    assert "assignment is closed" in work.do("hint")
+    work.configure("regrade")
+    assert work.exported() == ("5", "7", "handed in")
+    work.change("extend", due=in_hours(1))
+    work.do("hint")
+    assert work.exported()[0] == "7"
+
+
+def test_ending_the_class_closes_only_work_with_a_deadline():
+    work = Assigned(due=in_hours(-1))
+    courses.close(Classroom.objects.get().course)
+    assert "assignment is closed" in work.open()
+    work.configure()
+    work.open()
+    assert "Correct." in work.do("answer", "etcd")
+
+
+def test_granted_attempt_starts_once_with_a_new_seed_and_keeps_the_best_result(settings):
+    settings.IS_SHARED = True
+    work = Assigned()
+    work.open()
+    work.do("answer", "etcd")
+    first = Cluster.objects.get()
+    assert work.browser.get(f"/api/clusters/{first.name}").json()["seed"] is None
+    assert "no attempts left" in work.open(after=1)
+    work.change("attempt")
+    work.change("attempt")
+    assert "Start another attempt" in work.browser.get("/me/labs/").text
+    assert work.open(after=1) == work.open(after=1)
+    assert Cluster.objects.get().seed != first.seed
+    assert "no attempts left" in work.open(after=2)
+    work.configure("regrade")
+    assert work.exported()[0] == "5"
+    roster.forget(Student.objects.get().enrollment)
+    assert (ArchivedRun.objects.count(), GradeChange.objects.count()) == (0, 0)
+
+
+def test_manual_grade_and_excuse_reach_the_export_and_the_history(settings):
+    settings.IS_SHARED = True
+    work = Assigned()
+    for _ in range(2):
+        assert "&lt;b&gt;oral" in work.change("override", points="3,5", note="<b>oral")
+    for bad in ("8", "-1", "nan", "inf", "good"):
+        assert "are saved" not in work.change("override", points=bad)
+    assert work.browser.post(work.page, {"action": "override", "points": "7"}).status_code != 200
+    assert list(GradeChange.objects.values_list("author", "detail")) == [("grace", "– → 3.5")]
+    assert "Points: 3.5 of 7" in work.browser.get("/me/labs/").text
+    work.open()
+    work.do("answer", "etcd")
+    scores.collect(Classroom.objects.get())
+    assert work.exported() == ("3.5", "7", "graded manually")
+    work.change("excuse")
+    assert work.exported() == ("", "0", "excused")
+    work.change("include")
+    work.change("override")
+    assert work.exported() == ("5", "7", "handed in")
+
+
+def test_invalid_policy_is_refused():
+    work = Assigned()
+    assert "must not be before" in work.configure(due=in_hours(2), closes=in_hours(1))
+    assert "from 1 to 100" in work.configure(attempts=0)
+    assert "from 1 to 100" in work.configure(answer_attempts=10**9)
+
+
+def test_finished_lab_outlives_its_cluster_in_private_practice(client, home):
+    write_lab(home, QUESTION)
+    client.post(reverse("begin-lab", args=["mine"]))
+    session_of(Cluster.objects.get()).answer("etcd")
+    clusters.delete(Cluster.objects.get())
+    assert client.get("/labs/").context["progress"].finished == 1
+    client.force_login(User.objects.create_user("bob"))
+    assert client.get("/labs/").context["progress"].finished == 0
