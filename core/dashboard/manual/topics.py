@@ -33,7 +33,8 @@ TOPICS: Mapping[str, str] = {
     "students": "classroom/#the-roster",
     "import-roster": "files/#rosters",
     "assignments": "classroom/#run-a-course",
-    "assignment": "classroom/#dates-and-extensions",
+    "assignment": "grades/#the-policy",
+    "grade": "grades/#change-a-grade",
     "gradebook": "classroom/#the-gradebook",
     "written-answers": "labs/#written-answers",
 }
