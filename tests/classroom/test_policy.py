@@ -122,6 +122,13 @@ def test_assignment_of_an_earlier_release_is_pinned(folder):
     assert "Correct." in work.do("answer", "etcd")
 
 
+def test_host_without_the_copy_uses_the_original():
+    work = Assigned()
+    shutil.rmtree(editions_folder())
+    work.open()
+    assert "Correct." in work.do("answer", "etcd")
+
+
 def test_closing_makes_the_grade_final_unless_there_is_an_extension():
     work = Assigned(closes=in_hours(-1))
     assert "assignment is closed" in work.open()

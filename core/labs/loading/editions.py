@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable
 from hashlib import sha256
 from pathlib import Path
 
-from core.labs.loading.registry import PARTS, editions_folder
+from core.labs.loading.registry import EMPTY_EDITION, PARTS, editions_folder
 
 FILE_MAX = 4 << 20  # bytes; no exercise reads a larger file
 GRACE = 3600.0  # wall seconds for which a new edition is kept without an assignment
@@ -72,4 +72,4 @@ def _is_part(path: Path, folder: Path) -> bool:
 
 def _digest(files: dict[Path, bytes]) -> str:
     hashes = sorted((str(path), sha256(content).hexdigest()) for path, content in files.items())
-    return sha256(repr(hashes).encode()).hexdigest()[:32]
+    return sha256(repr(hashes).encode()).hexdigest()[:32] if files else EMPTY_EDITION

@@ -34,6 +34,7 @@ GAME_DAYS = catalog_folder("game-day")
 PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
 RECHECK = 1.0  # wall seconds for which `is_current` relies on the last look at a lab's files
 LOOKUPS_MAX = 256
+EMPTY_EDITION = "empty"  # has no added exercises, and no folder
 FOLDERS_MAX = 10  # of one lab that are watched for changes
 NAME = re.compile(r"(\d+-)?[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")
 
@@ -155,13 +156,16 @@ def is_current(lab: Lab) -> bool:
 def folders(ending: str = "", edition: str = "") -> Iterator[Path]:
     """Yield every folder of a lab or drill whose name has this `ending`, in the order of the catalog.
 
-    A pinned `edition` takes the place of the added exercises.
+    A pinned `edition` takes the place of the added exercises, unless this host lacks its copy.
     """
     yield from builtin_folders(ending)
     for each in formats().values():
         if each.catalog:
             yield from _folders_in(each.catalog, ending)
-    yield from _folders_in(editions_folder() / edition, ending) if edition else _added_folders(ending)
+    if edition and (editions_folder() / edition).is_dir():
+        yield from _folders_in(editions_folder() / edition, ending)
+    elif edition != EMPTY_EDITION:
+        yield from _added_folders(ending)
 
 
 def _added_folders(ending: str) -> Iterator[Path]:
