@@ -4,7 +4,7 @@ import io
 
 import pytest
 
-from core.classroom import actions, answers, progress, roster
+from core.classroom import actions, answers, grade_changes, progress, roster
 from core.labs.loading.loader import read_lab, read_steps
 from core.labs.loading.registry import lab_named
 from core.labs.pages.views import session_of
@@ -93,6 +93,7 @@ def test_stored_data_survives_new_titles(folder, client):
 
     (folder / "lesson.md").write_text(RETITLED)
     (folder / "lab.yaml").write_text(CARD.replace("A lab", "A better title"))
+    grade_changes.regrade(classroom, grade_changes.Reason("grace"))
 
     run = session_of(Cluster.objects.get(student__enrollment__name="Eve"))
     assert set(run.run.steps) == {"Old question", "Old task", "Undo it"}
