@@ -4,7 +4,6 @@ import errno
 import posixpath
 import shlex
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from core.kernel.encoding import from_text, to_text
 from core.kernel.inodes import FILE
@@ -14,10 +13,7 @@ from core.programs.node.forwarding import EDITORS, NEW_FILE
 from core.workstation.events import OpenEditor, Output
 from core.workstation.limits import EDITED_BYTES
 from core.workstation.screen import printable
-from core.workstation.viewer import Viewer, viewing
-
-if TYPE_CHECKING:
-    from core.workstation.process import Program
+from core.workstation.viewer import TerminalProcess, Viewer, viewing
 
 VIMRC_LINES = 200
 DEFAULT_FLAGS = {"nano": ("-E", "-i", "-l", "-w"), "vim": ("-f", "-n", "-N")}
@@ -29,12 +25,12 @@ NOT_TEXT = marked("the editor opens only UTF-8 text of up to {size} KiB")
 EDITING = marked("Editing {path}. Close the editor to continue.")
 
 
-async def edit(process: "Program") -> int:
+async def edit(process: TerminalProcess) -> int:
     """Edit one file. A new file is created when you save it."""
     return await _edit(process, process.name, process.args)
 
 
-async def run_editor(process: "Program", editor: str, path: str) -> int:
+async def run_editor(process: TerminalProcess, editor: str, path: str) -> int:
     """Run the value of `$EDITOR` on a file. It can also be a command such as `sed -i s/a/b/`."""
     try:
         command, *arguments = shlex.split(editor)
@@ -59,7 +55,7 @@ async def save(viewer: Viewer, text: str, name: str, *, overwrites: bool) -> Non
     await process.perform("replace", path, from_text(text), NEW_FILE)
 
 
-async def _edit(process: "Program", program: str, arguments: Sequence[str]) -> int:
+async def _edit(process: TerminalProcess, program: str, arguments: Sequence[str]) -> int:
     if process.attachment is None:
         await process.write_error(f"{NO_EDITOR}\n".encode())
         return 1
@@ -81,7 +77,7 @@ async def _edit(process: "Program", program: str, arguments: Sequence[str]) -> i
     return status
 
 
-async def _show(process: "Program", name: str, keys: str, commands: list[str]) -> int:
+async def _show(process: TerminalProcess, name: str, keys: str, commands: list[str]) -> int:
     """Open the editor, and return the status with which it closes. After Ctrl-Z, the first call waits for `fg`."""
     await process.perform("locate", "/")
     path, text = await _read(process, name) if name else ("", "")
@@ -92,7 +88,7 @@ async def _show(process: "Program", name: str, keys: str, commands: list[str]) -
         return await closed
 
 
-async def _vimrc(process: "Program") -> list[str]:
+async def _vimrc(process: TerminalProcess) -> list[str]:
     try:
         _, text = await _read(process, f"{process.env.get('HOME', '')}/.vimrc")
     except OSError:
@@ -100,7 +96,7 @@ async def _vimrc(process: "Program") -> list[str]:
     return text.splitlines()[:VIMRC_LINES]
 
 
-async def _read(process: "Program", name: str) -> tuple[str, str]:
+async def _read(process: TerminalProcess, name: str) -> tuple[str, str]:
     """Return the absolute path and the text. Raises OSError."""
     real, kind = await process.perform("locate", from_text(name))
     if kind not in ("", FILE):

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
+from typing import Any
 
 from core.kernel.encoding import from_bytes
 from core.language import marked, tr
@@ -37,7 +38,8 @@ async def page(process: Program) -> int:
     async with viewing(process, "") as closed:
         sending = asyncio.create_task(_send(process, Page(printable(" ".join(names)), options), pieces))
         try:
-            await asyncio.wait([sending, closed], return_when=asyncio.FIRST_COMPLETED)
+            either: list[asyncio.Future[Any]] = [sending, closed]
+            await asyncio.wait(either, return_when=asyncio.FIRST_COMPLETED)
             if sending.done():
                 sending.result()
             return await closed

@@ -4,28 +4,41 @@ import asyncio
 import errno
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
-from typing import TYPE_CHECKING, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
+from core.kubectl.process import Process
 from core.language import marked, tr
 from core.workstation.events import CloseEditor
 from core.workstation.runner import Stopped
 
-if TYPE_CHECKING:
-    from core.workstation.process import Program
-
 IN_USE = marked("this works only in the foreground, and while no other editor or pager is open in this tab")
+
+
+class TerminalProcess(Process, Protocol):
+    """What an editor and a pager need of `core.workstation.process.Program`."""
+
+    name: str
+    node: str
+    attachment: Any
+    is_background: bool
+
+    async def perform(self, operation: str, /, *arguments: Any) -> Any:
+        """Run an operation in the simulated process."""
+
+    async def report(self, event: Any, /) -> None:
+        """Send an event to the page."""
 
 
 class Viewer(NamedTuple):
     """`closed` gets the exit status when the learner closes the editor or the pager."""
 
-    process: "Program"
+    process: TerminalProcess
     path: str
     closed: asyncio.Future[int]
 
 
 @asynccontextmanager
-async def viewing(process: "Program", path: str) -> AsyncIterator[asyncio.Future[int]]:
+async def viewing(process: TerminalProcess, path: str) -> AsyncIterator[asyncio.Future[int]]:
     """Provide `Viewer.closed`. If the program ends before that, tell the page. Raises OSError."""
     attachment = process.attachment
     if attachment.viewer is not None or process.is_background:
