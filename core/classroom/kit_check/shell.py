@@ -14,7 +14,7 @@ PLACEHOLDER = re.compile(r"<\w[^<>|]{0,60}(?<! )>|\{\{[^{}]{0,80}\}\}|`[^`]*`")
 SUBSTITUTION = re.compile(r"[$<]\(([^()]*)\)")
 HERE_DOCUMENT = re.compile(r"(?<!<)<<-? *['\"\\]?(\w+)")
 QUOTED = r"""'[^']*+'|"(?:[^"\\]|\\.)*+"|\\."""
-TOKEN = re.compile(rf"""(#.*)|(\d?[<>]++&?\s*+[^\s;|&]*)|([;|&()]+)|((?:{QUOTED}|[^\s;|&()<>'"\\])++)|(['"].*)""")
+TOKEN = re.compile(rf"""(#.*)|(\d?[<>]++&?\s*+[^\s;|&]*)|([;|&()]+)|((?:{QUOTED}|[^\s;|&()<>'"\\]|(?!))++)|(['"].*)""")
 OUTPUT = re.compile(r'\S+(?: {2,}|\t| = )\S|\S+ (?:"[^"]*"|\S+) [a-z]+ed$|[^|;&]*[a-z][,.:]$|\S+$')
 YAML_OR_PROSE = re.compile(r'[\w.-]+:|[-A-Z"|][^\s=]*\s')
 ASSIGNMENT = re.compile(r"\w+=")
