@@ -31,6 +31,8 @@ ENTRIES = {
     "core/dashboard/urls.py",
     "core/classroom/urls.py",
     "core/campus/urls.py",
+    "core/campus/tasks.py",  # Celery discovers it
+    "core/campus/templatetags.py",  # named in the settings
     "core/labs/urls.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",

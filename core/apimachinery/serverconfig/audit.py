@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from core.apimachinery.causes import Cause, aggregate, invalid_value, not_supported, required
 from core.apimachinery.formats import dns_subdomain
 from core.apimachinery.serverconfig.decoding import TYPE_META, ConfigError, check_kind, decode
+from core.apimachinery.validation.rbac import BOTH_SORTS
 from core.kube.objects import Obj
 
 API_VERSION = "audit.k8s.io/v1"
@@ -62,8 +63,7 @@ def _validate_rule(rule: Obj, path: str) -> Iterator[Cause]:
             yield invalid_value(f"{path}.resources.resourceNames", names, detail)
     yield from _validate_stages(rule, f"{path}.omitStages")
     if urls and (rule.get("resources") or rule.get("namespaces")):
-        detail = "rules cannot apply to both regular resources and non-resource URLs"
-        yield invalid_value(f"{path}.nonResourceURLs", urls, detail)
+        yield invalid_value(f"{path}.nonResourceURLs", urls, BOTH_SORTS)
 
 
 def _validate_url(url: str, path: str) -> Iterator[Cause]:

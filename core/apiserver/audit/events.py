@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 import orjson
 
 from core.apimachinery.serverconfig import audit
+from core.apimachinery.serverconfig.decoding import TYPE_META
 from core.apiserver.access.attributes import Attributes, Decision
 from core.apiserver.counting import CONNECTING
 from core.apiserver.section.trace import Trace
@@ -65,7 +66,8 @@ class AuditedRequest:
         request, answer = self.trace.request, self.answer
         status: Obj = {"metadata": {}, "code": request.code}
         if isinstance(answer, ApiError):
-            status |= {"status": "Failure", "message": self.trace.message, "reason": answer.reason, "code": answer.code}
+            status = {name: value for name, value in answer.status.items() if name not in TYPE_META}
+            status["message"] = self.trace.message
         fields: Obj = {"responseStatus": status}
         if isinstance(answer, Unauthorized):
             return fields
@@ -78,18 +80,17 @@ class AuditedRequest:
             "authorization.k8s.io/reason": self.decision.reason,
             **dict(self.trace.annotations),
         }
-        bodies = self._bodies(status)
+        bodies = self._bodies()
         if not _fits(bodies):
             bodies, annotations["audit.k8s.io/truncated"] = {}, "true"
         return fields | bodies | {"annotations": annotations}
 
-    def _bodies(self, status: Obj) -> Obj:
+    def _bodies(self) -> Obj:
         level, bodies = self.rule["level"], {}
         if level != audit.METADATA and self.decision.allowed:
             bodies["requestObject"] = self.trace.request.body
         if level == audit.REQUEST_RESPONSE:
-            is_error = isinstance(self.answer, ApiError)
-            bodies["responseObject"] = {"kind": "Status", "apiVersion": "v1", **status} if is_error else self.answer
+            bodies["responseObject"] = self.answer.status if isinstance(self.answer, ApiError) else self.answer
         omitted = {FIELD, "managedFields"} if self.rule.get("omitManagedFields") else {FIELD}
         return {name: _without(body, omitted) for name, body in bodies.items() if body}
 

@@ -16,6 +16,7 @@ from core.kube.consumption import METRICS
 from core.kube.controlplane import APISERVER, CONTROLLER_MANAGER, SCHEDULER, node_of, target_on
 from core.kube.customresources import CustomResource
 from core.kube.errors import CLIENT_TIMEOUT, not_found
+from core.kube.health import ETCD_CHECK_ERROR
 from core.kube.objects import Obj
 from core.kube.requests import Request
 from core.kube.resources import API_SERVICES, COMPONENT_STATUSES, Resource
@@ -26,7 +27,6 @@ PROBE_ERRORS: dict[str, str] = {
     State.STOPPED: "dial tcp 127.0.0.1:{port}: connect: connection refused",
     State.PAUSED: CLIENT_TIMEOUT,
 }
-NO_QUORUM = "error getting data from etcd: context deadline exceeded"
 
 AUTOMANAGED = "kube-aggregator.kubernetes.io/automanaged"
 GROUP_PRIORITIES = {
@@ -79,7 +79,7 @@ def component_statuses(row: Resource, view: ReadSource) -> Iterator[Obj]:
         if error := PROBE_ERRORS.get(states.get(target_on(kind, node), State.STOPPED)):
             failures[kind] = {"message": f'Get "https://127.0.0.1:{port}/healthz": {error.format(port=port)}'}
     if not group_status(view.cache.cluster_id)["quorum"]:
-        failures["etcd-0"] = {"error": NO_QUORUM}
+        failures["etcd-0"] = {"error": ETCD_CHECK_ERROR}
     for name in (*HEALTH_PORTS, "etcd-0"):
         result = {"status": "False", **failures[name]} if name in failures else {"status": "True", "message": "ok"}
         conditions = [{"type": "Healthy", **result}]
