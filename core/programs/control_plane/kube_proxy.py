@@ -36,7 +36,7 @@ def metrics_connection(system: System) -> None:
 
 
 def _metrics_page(system: System, request: Request) -> Response:
-    return web.text("iptables") if request.path == "/proxyMode" else component.health(system, request, ("/proxyMode",))
+    return web.text("iptables") if request.path == "/proxyMode" else component.health(system, request)
 
 
 def _start(system: System) -> None:
