@@ -119,6 +119,15 @@ def test_the_real_port_accepts_a_token_only_for_the_cluster_that_issued_it():
             user_of(copy, rejected)
 
 
+@pytest.mark.parametrize("key", ["rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-256", "ed25519"])
+def test_the_real_port_rejects_a_key_from_the_simulated_openssl(key):
+    world = World(workers=0)
+    pem, _ = on_workstation(world, f"openssl req -x509 -nodes -newkey {key} -keyout k -subj /CN=a 2> /dev/null")
+    incoming = Incoming("GET", b"/api", b"", [], certificate=pem)
+    with pytest.raises(Unauthorized, match="simulated openssl"):
+        Identities(time.time).user_of(Client.of(world.cluster).entry, incoming)
+
+
 def test_a_real_kubectl_gets_a_token_for_the_selected_user_and_none_of_the_flags(tmp_path, monkeypatch):
     recorder = Recorder(tmp_path / "kubectl")
     monkeypatch.setattr(sandbox, "revoke_token", lambda token: None)  # so that the row outlives the command

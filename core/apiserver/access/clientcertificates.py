@@ -12,6 +12,7 @@ from cryptography import x509
 from cryptography.x509.oid import NameOID
 
 from core.kube.requests import AUTHENTICATED, User
+from core.kubeadm.known_keys import is_known
 
 MADE_FOR = x509.ObjectIdentifier("2.999.1")  # below the arc for examples: nobody else gives it a meaning
 TEXT = 0x0C  # ASN.1 UTF8String
@@ -30,6 +31,11 @@ def cluster_of(pem: str) -> int | None:
     if not found or not isinstance(found[0], x509.UnrecognizedExtension):
         return None
     return int(found[0].value[2:])
+
+
+def has_known_key(pem: str) -> bool:
+    """Return whether the simulated openssl generated the key, so that anyone who sees the certificate can use it."""
+    return is_known(x509.load_pem_x509_certificate(pem.encode()).public_key())
 
 
 @lru_cache(maxsize=1024)

@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable
 
 from core.apiserver.access.authorization import Attributes
+from core.apiserver.access.clientcertificates import has_known_key
 from core.apiserver.access.impersonation import impersonate
 from core.apiserver.access.tokens import is_foreign
 from core.apiserver.http.directory import Entry
@@ -18,6 +19,7 @@ from core.kube.requests import User
 REMEMBERED = 10.0  # wall seconds: --authentication-token-webhook-cache-ttl and its kin
 REMEMBERED_MAX = 1000
 EXTRA = b"impersonate-extra-"
+KNOWN_KEY = "cluster-viz: a key from the simulated openssl works only in the terminal; generate one on your computer"
 NO_EXTRA = "impersonating extra fields is not supported"
 
 
@@ -36,6 +38,8 @@ class Identities:
         found = self._known.get(key)
         if found is not None and found[0] > now:
             return found[1]
+        if incoming.certificate and has_known_key(incoming.certificate):
+            raise Unauthorized(KNOWN_KEY)
         user = entry.server.authenticate({"Authorization": header}, self.wall(), incoming.certificate)
         if is_foreign(entry.cluster, header.strip().partition(" ")[2].strip()):
             raise Unauthorized("Unauthorized")

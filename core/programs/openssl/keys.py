@@ -1,14 +1,6 @@
-"""Generates, reads and writes private keys.
+"""Generates, reads and writes private keys."""
 
-The library cannot generate a key from a seed, and a search for large primes takes seconds in Python. An RSA key therefore
-combines two of 64 fixed primes for its size. `primes.toml` has each prime's distance from the number that `_prime` derives.
-"""
-
-import hashlib
-import tomllib
-from functools import cache
 from math import lcm
-from pathlib import Path
 from random import Random
 
 from cryptography.hazmat.primitives import serialization
@@ -16,6 +8,7 @@ from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from core.kernel.encoding import from_bytes, to_bytes
+from core.kubeadm.known_keys import ED25519, KEYS_PER_CURVE, curve_key, primes
 from core.kubeadm.pki import MALFORMED, PEM_MAX
 from core.programs.openssl.invocation import Invocation, OpensslError, new_random
 
@@ -43,15 +36,15 @@ def generate(call: Invocation, algorithm: str, parameter: str = "") -> PrivateKe
     key: PrivateKey
     match algorithm.lower():
         case "rsa":
-            if (bits := call.number(parameter or "2048")) not in prime_offsets():
+            if (bits := call.number(parameter or "2048")) not in primes():
                 system.not_simulated("an RSA key size other than 1024, 2048, 3072 or 4096 bits")
             key = _rsa_key(bits, draw)
         case "ec":
             if parameter not in CURVES:
                 system.not_simulated("a curve other than P-256, P-384 or P-521")
-            key = ec.derive_private_key(1 + draw.getrandbits(248), CURVES[parameter])
+            key = curve_key(CURVES[parameter].name, draw.randrange(KEYS_PER_CURVE))
         case "ed25519":
-            key = ed25519.Ed25519PrivateKey.from_private_bytes(draw.randbytes(32))
+            key = curve_key(ED25519, draw.randrange(KEYS_PER_CURVE))
         case _:
             system.not_simulated("a key algorithm other than RSA, EC or ED25519")
     if system.isatty(2):
@@ -83,20 +76,8 @@ def encode(key: PrivateKey, *, is_traditional: bool = False, encoding: Encoding 
     return from_bytes(key.private_bytes(encoding, form, NoEncryption()))
 
 
-@cache
-def prime_offsets() -> dict[int, list[int]]:
-    """Return the content of `primes.toml`, by key size."""
-    sizes = tomllib.loads(Path(__file__).with_name("primes.toml").read_text("ascii"))
-    return {int(bits): offsets for bits, offsets in sizes.items()}
-
-
-def _prime(bits: int, index: int) -> int:
-    start = int.from_bytes(hashlib.shake_256(f"{bits} {index}".encode()).digest(bits // 16))
-    return (start | 3 << bits // 2 - 2) + prime_offsets()[bits][index]
-
-
 def _rsa_key(bits: int, draw: Random) -> rsa.RSAPrivateKey:
-    p, q = (_prime(bits, index) for index in draw.sample(range(len(prime_offsets()[bits])), 2))
+    p, q = draw.sample(primes()[bits], 2)
     d = pow(EXPONENT, -1, lcm(p - 1, q - 1))
     return _numbers(p, q, d, EXPONENT).private_key(unsafe_skip_rsa_key_validation=True)
 
