@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from tests.kits.course import CHARTS, COURSE, RAW, REMOTE, with_kit
+from tests.kits.course import CHARTS, COURSE, RAW, REMOTE, chart, with_kit
 from tests.kubectl.programs import Recorder
 from tests.workstation.learner import learner_at
 from tests.world import World
@@ -102,6 +102,17 @@ def test_helm_repositories(settings, tmp_path):
     (call,) = recorder.calls()
     assert len(call.args) == 3, "the real Helm must get no flag that makes it use the network"
     assert "1.9.0" in call.read(f"{call.args[2]}/Chart.yaml")
+
+
+def test_updating_dependencies_keeps_an_archive_that_has_no_repository(settings, tmp_path):
+    settings.HELM = str(Recorder(tmp_path).program)
+    files = {
+        "shop/Chart.yaml": chart("shop", "1.0.0", "cache") + "- {name: web, version: 1.9.0}\n",
+        "shop/charts/web-1.9.0.tgz": COURSE["charts/web-1.9.0.tgz"],
+    }
+    with learner_at(with_kit(World(workers=0), COURSE | files)) as shell:
+        result = shell.run("cp -r /kit/shop .; helm dep up shop > /dev/null; ls shop/charts | xargs")
+    assert result.out == "cache-1.0.0.tgz web-1.9.0.tgz\n"
 
 
 @pytest.mark.system

@@ -65,7 +65,10 @@ async def update(files: Files, path: str, *, keeps_versions: bool = False) -> st
         subchart = await dependency_chart(files, path, each)
         each["version"] = identity(subchart)[1]
         archives.update([await compute(partial(package, subchart))])
-    await _replace_archives(files, f"{path}/charts", archives)
+    vendored = {each["name"] for each in locked if not each["repository"]}
+    subcharts = await compute(partial(subcharts_of, chart))
+    kept = {f"{directory}.tgz" for directory, (name, _) in subcharts.items() if name in vendored}
+    await _replace_archives(files, f"{path}/charts", archives, kept)
     if not is_locked:
         await files.write(f"{path}/{lock_name}", _lock_file(declared, locked))
     remote = (each for each in locked if each["repository"] and not each["repository"].startswith("file:"))
@@ -96,11 +99,11 @@ async def _list(files: Files, path: str) -> str:
     return table([("NAME", "VERSION", "REPOSITORY", "STATUS"), *rows]) + "\n"
 
 
-async def _replace_archives(files: Files, directory: str, archives: dict[str, bytes]) -> None:
+async def _replace_archives(files: Files, directory: str, archives: dict[str, bytes], kept: set[str]) -> None:
     for name, content in archives.items():
         await files.write(f"{directory}/{name}", content)
     for name in await files.names(directory) or () if archives else ():
-        if name.endswith(".tgz") and name not in archives:
+        if name.endswith(".tgz") and name not in archives and name not in kept:
             await files.process.remove_file(f"{directory}/{name}")
 
 
