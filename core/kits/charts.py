@@ -1,6 +1,5 @@
 """Lists the charts of the Helm repositories in a kit. A repository is a directory with charts or their archives."""
 
-import io
 import posixpath
 import tarfile
 import zlib
@@ -12,6 +11,7 @@ from weakref import WeakKeyDictionary
 import yaml
 
 from core.engine.files import decode_text
+from core.engine.tar_archives import tar_members
 from core.kits.addresses import address_of
 from core.kits.folders import ARCHIVES, parents_of
 from core.kits.kit import Kit
@@ -81,10 +81,9 @@ def _chart_at(kit: Kit, path: str) -> ChartVersion | None:
 
 
 def _metadata_in(content: bytes) -> bytes:
-    with suppress(tarfile.TarError, zlib.error, ValueError, OverflowError, RecursionError):
+    with suppress(tarfile.TarError, zlib.error):
         data = zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(content, UNPACKED_MAX)
-        with tarfile.open(fileobj=io.BytesIO(data), mode="r:") as archive:
-            for member in archive:
-                if member.name.removeprefix("./").partition("/")[2] == METADATA:
-                    return data[member.offset_data : member.offset_data + member.size]
+        for member, text in tar_members(data):
+            if member.name.removeprefix("./").partition("/")[2] == METADATA:
+                return text
     return b""

@@ -4,7 +4,6 @@ Helm never gets an archive: archives are unpacked here, within the command's lim
 rewritten form that has no reference to another document, because Helm would open that file or URL.
 """
 
-import io
 import json
 import posixpath
 import re
@@ -17,6 +16,7 @@ from typing import Any
 
 from core.apimachinery import plainyaml
 from core.apimachinery.decode import decode_body
+from core.engine.tar_archives import tar_members
 from core.kube.errors import ApiError
 from core.kube.nesting import DEPTH_MAX
 from core.kubectl.cli.files import BYTES_MAX, URL, Files, as_text
@@ -96,18 +96,15 @@ def unpack(files: Files, path: str, content: bytes) -> Chart:
     try:
         data = zlib.decompressobj(GZIP).decompress(content, BYTES_MAX + 1)
         files.charge(len(data))
-        with tarfile.open(fileobj=io.BytesIO(data), mode="r:") as archive:
-            for member in archive:
-                files.charge()
-                if member.isdir():
-                    continue
-                name = member.name.removeprefix("./")
-                if not member.isfile() or member.issparse() or not is_plain(name) or "/" not in name:
-                    raise tarfile.TarError
-                chart[name.partition("/")[2]] = data[member.offset_data : member.offset_data + member.size]
-    except Refused:
-        raise
-    except (tarfile.TarError, zlib.error, ValueError, OverflowError, RecursionError):
+        for member, text in tar_members(data):
+            files.charge()
+            if member.isdir():
+                continue
+            name = member.name.removeprefix("./")
+            if not member.isfile() or member.issparse() or not is_plain(name) or "/" not in name:
+                raise tarfile.TarError
+            chart[name.partition("/")[2]] = text
+    except (tarfile.TarError, zlib.error):
         raise Refused(tr(BAD_ARCHIVE, path=path)) from None
     return chart
 

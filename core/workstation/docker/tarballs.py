@@ -5,6 +5,7 @@ import tarfile
 import zlib
 from posixpath import normpath
 
+from core.engine.tar_archives import tar_members
 from core.kernel.encoding import from_bytes, to_bytes
 from core.kernel.inodes import DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Tree, child_of, parent_of
 from core.kernel.limits import INODES_MAX
@@ -49,12 +50,11 @@ def unpack(data: bytes) -> Tree | None:
     """Return the files of an archive, or None if the data is not one. Raises DockerError."""
     tree = Tree()
     try:
-        with tarfile.open(fileobj=io.BytesIO(decompress(data)), mode="r:", encoding="latin-1") as archive:
-            for count, member in enumerate(archive):
-                if count >= INODES_MAX:
-                    raise DockerError(TOO_LARGE)
-                tree[normpath(f"/{member.name.lstrip('/')}")] = _inode_of(archive, member)
-    except (tarfile.TarError, zlib.error, ValueError, OverflowError, RecursionError):
+        for count, (member, content) in enumerate(tar_members(decompress(data), "latin-1")):
+            if count >= INODES_MAX:
+                raise DockerError(TOO_LARGE)
+            tree[normpath(f"/{member.name.lstrip('/')}")] = _inode_of(member, content)
+    except (tarfile.TarError, zlib.error, ValueError, OverflowError):
         return None
     return tree or None
 
@@ -68,10 +68,9 @@ def _add(archive: tarfile.TarFile, path: str, inode: Inode) -> None:
     archive.addfile(member, io.BytesIO(to_bytes(inode.data) + bytes(inode.zeros)))
 
 
-def _inode_of(archive: tarfile.TarFile, member: tarfile.TarInfo) -> Inode:
+def _inode_of(member: tarfile.TarInfo, content: bytes) -> Inode:
     if member.type not in KINDS or member.issparse():
         raise not_simulated("an archive with hard links, devices or sparse files")
-    file = archive.extractfile(member) if member.isfile() else None
-    data = from_bytes(file.read()) if file else member.linkname
+    data = from_bytes(content) if member.isfile() else member.linkname
     uid, gid, mtime = (int(number) % (1 << 32) for number in (member.uid, member.gid, member.mtime))
     return Inode(KINDS[member.type], data, member.mode & 0o7777, uid, gid, mtime)

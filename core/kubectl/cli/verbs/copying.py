@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import partial
 
 from core.apimachinery.logoptions import container_meant
+from core.engine.tar_archives import tar_members
 from core.kube.objects import key_of
 from core.kube.pods import is_finished, phase_of
 from core.kube.streams import STDERR, End, Exec, Open, connect_options
@@ -63,19 +64,18 @@ async def download(target: Exec, path: str, local: str, process: Process, open_s
     data, end = await capture(replace(target, command=(*PACK, path)), b"", process, open_stream)
     root = member_path(path)
     try:
-        with tarfile.open(fileobj=io.BytesIO(data or bytes(tarfile.RECORDSIZE)), mode="r:") as archive:
-            for member in archive:
-                relative = posixpath.relpath(f"/{member_path(member.name)}", f"/{root}")
-                name = posixpath.normpath(posixpath.join(local, relative))
-                if relative.partition("/")[0] == "..":
-                    await process.write_error(OUTSIDE.format(name=member.name).encode(errors="replace"))
-                elif member.issym():
-                    await process.write_error(SYMLINK.format(name=name, link=member.linkname).encode(errors="replace"))
-                elif member.isdir():
-                    await process.make_directory(name)
-                elif member.isreg():
-                    await process.write_file(name, data[member.offset_data : member.offset_data + member.size])
-    except (tarfile.TarError, RecursionError):
+        for member, content in tar_members(data or bytes(tarfile.RECORDSIZE)):
+            relative = posixpath.relpath(f"/{member_path(member.name)}", f"/{root}")
+            name = posixpath.normpath(posixpath.join(local, relative))
+            if relative.partition("/")[0] == "..":
+                await process.write_error(OUTSIDE.format(name=member.name).encode(errors="replace"))
+            elif member.issym():
+                await process.write_error(SYMLINK.format(name=name, link=member.linkname).encode(errors="replace"))
+            elif member.isdir():
+                await process.make_directory(name)
+            elif member.isreg():
+                await process.write_file(name, content)
+    except tarfile.TarError:
         raise Failed(CORRUPTED) from None
     except OSError as error:
         raise failure("open", local, error) from None
