@@ -10,12 +10,13 @@ RAW_HOST = "raw.githubusercontent.com"
 FORGES = ("github.com", "gitlab.com", "bitbucket.org", "codeberg.org", RAW_HOST)
 RAW_FILE = re.compile(r"(.+?)/(?:-/)?raw/(?:refs/heads/|refs/tags/|branch/|tag/)?(.+)")
 DEFAULT_REFS = ("", "main", "master", "HEAD")
+ADDRESS_MAX = 4096  # characters that are compared, because a lookup tries every prefix
 REF_NAMES_MAX = 3  # a branch can have slashes in its name
 
 
 def address_of(url: str) -> str:
     """Return `host/path`, without scheme, user, query and final slash. `git@host:path` has the same address."""
-    found = ADDRESS.match(url.strip())
+    found = ADDRESS.match(url.strip()[:ADDRESS_MAX])
     assert found is not None  # every part is optional
     return "/".join([found[1].lower(), *filter(None, unquote(found[2]).split("/"))])
 

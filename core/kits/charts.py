@@ -57,7 +57,9 @@ def select(charts: Iterable[ChartVersion], name: str, constraint: str) -> ChartV
 def read_metadata(content: bytes) -> dict[str, Any]:
     """Return a YAML object, or an empty one if it is invalid. Scalars stay strings, so that 1.10 is not 1.1."""
     with suppress(yaml.YAMLError, ValueError, RecursionError):
-        if len(content) <= METADATA_MAX and isinstance(found := yaml.load(decode_text(content), yaml.BaseLoader), dict):
+        text = decode_text(content) if len(content) <= METADATA_MAX else ""
+        found = yaml.load(text, yaml.BaseLoader)
+        if isinstance(found, dict) and not _has_alias(text):
             return found
     return {}
 
@@ -66,6 +68,11 @@ def text_field(fields: dict[str, Any], name: str) -> str:
     """Return a field if it is a string, and otherwise nothing."""
     value = fields.get(name)
     return value if isinstance(value, str) else ""
+
+
+def _has_alias(text: str) -> bool:
+    """With aliases, a small file can stand for a huge object."""
+    return "*" in text and any(isinstance(event, yaml.AliasEvent) for event in yaml.parse(text, yaml.BaseLoader))
 
 
 def _chart_at(kit: Kit, path: str) -> ChartVersion | None:

@@ -109,11 +109,12 @@ def parents_of(path: str) -> Iterator[str]:
 
 def check_paths(paths: list[str]) -> None:
     """Raise BadFiles unless the paths can all be files of one folder."""
+    taken: set[str] = set()
     for path in paths:
         if not _is_valid(path):
             raise BadFiles(tr(BAD_PATH, path=repr(path[:200])))
-    taken = {parent for path in paths for parent in parents_of(path)}
-    check_size(len(taken), 0, FILES_MAX, BYTES_MAX)
+        taken.update(parents_of(path))
+        check_size(len(taken), 0, FILES_MAX, BYTES_MAX)
     for path in paths:
         if path in taken:
             raise BadFiles(tr(DUPLICATE, path=path))

@@ -16,6 +16,7 @@ from core.kubectl.threads import compute
 CONFIG = ".config/helm/repositories.yaml"
 ANY_PRERELEASE = ">0.0.0-0"
 COLUMN_MAX = 50
+PADDING_MAX = 200  # so that one long cell does not lengthen every row
 
 
 async def repo(files: Files, command: Command) -> str:
@@ -92,7 +93,7 @@ def formatted(command: Command, fields: Sequence[str], rows: Sequence[Sequence[s
 
 def table(rows: Sequence[Sequence[str]]) -> str:
     """Return padded columns with tabs between them, as Helm prints them."""
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    widths = [min(max(map(len, column)), PADDING_MAX) for column in zip(*rows, strict=True)]
     return "".join("\t".join(map(str.ljust, row, widths)) + "\n" for row in rows)
 
 
