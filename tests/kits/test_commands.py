@@ -63,6 +63,7 @@ def test_git():
                 0,
             ),
             ("git diff ä", r"diff --git a/labs/ä/notes .* b\n\+c\n", 0),
+            ("seq 2001 > two.yaml; git diff two.yaml; git restore two.yaml", "diff .*up to 2000 lines\n", 0),
             ("git checkout -- ../base; git status -s | wc -l", "2\n", 0),
             ("git checkout solved", "error: .*git clone -b solved URL\n", 1),
             ("git commit", "error: .*not its history\n", 1),

@@ -80,8 +80,10 @@ class Worktree:
             name, now = path.removeprefix(self.root), self.current.get(path)
             old, new = _lines(self.original[path].data), _lines(now.data if now else "")
             lines.append(f"diff --git a{name} b{name}")
-            if max(len(old), len(new)) > DIFF_LINES_MAX or "\0" in self.original[path].data:
+            if "\0" in self.original[path].data:
                 lines.append(f"Binary files a{name} and b{name} differ")
+            elif max(len(old), len(new)) > DIFF_LINES_MAX:
+                lines.append(f"cluster-viz: git diff shows the changes in files of up to {DIFF_LINES_MAX} lines")
             else:
                 lines += difflib.unified_diff(old, new, f"a{name}", f"b{name}" if now else "/dev/null", lineterm="")
         return "".join(f"{line}\n" for line in lines)
