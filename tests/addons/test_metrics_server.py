@@ -41,7 +41,9 @@ def test_metrics_discovery_and_namespace_deletion_depend_on_the_pod(without):
     assert "False (MissingEndpoints)" in kubectl(world, "get apiservices")
     assert "Metrics API not available" in kubectl(world, "top nodes")
     assert "ServiceUnavailable" in kubectl(world, "get nodes.metrics.k8s.io")
-    assert "metrics.k8s.io" not in kubectl(world, "api-resources")
+    listed, _, error = kubectl(world, "api-resources").partition("error: ")
+    assert ("apps/v1" in listed, "metrics.k8s.io" in listed) == (True, False)
+    assert error.startswith("unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1")
     assert "reason: DiscoveryFailed" in kubectl(world, "get namespace old -o yaml")
     assert f"The APIService {NAME} is not available" in str(asked(moment_of(world), "object/namespaces/old"))
 

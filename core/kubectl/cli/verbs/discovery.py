@@ -7,6 +7,7 @@ from core.apiserver.http import discovery
 from core.apiserver.http.endpoints import VERSION, version_of
 from core.apiserver.store import aggregation
 from core.engine.lifecycle.addresses import api_url
+from core.kube.apiservices import discovery_error
 from core.kube.resources import Resource, resource
 from core.kube.wellknown import DISPLAY_NAME
 from core.kubeadm.versions import NOTICE
@@ -47,9 +48,11 @@ def api_resources(call: Invocation) -> Output:
     ]
     if output == "name":
         yield "".join(f"{row.title}\n" for row in rows)
-        return
-    lines = [HEADER] * (not command.has("no-headers")) + [cells_of(row) for row in rows]
-    yield Printer().lines(line if output == "wide" else line[:5] for line in lines)
+    else:
+        lines = [HEADER] * (not command.has("no-headers")) + [cells_of(row) for row in rows]
+        yield Printer().lines(line if output == "wide" else line[:5] for line in lines)
+    if stale := aggregation.stale(call.client.entry.server.cache):
+        raise Failed(f"error: {discovery_error(stale)}")
 
 
 def group_versions(call: Invocation) -> list[tuple[str, str]]:
