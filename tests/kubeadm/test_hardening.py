@@ -65,6 +65,13 @@ def test_the_audit_log_has_the_requests_that_the_policy_selects(world):
     assert not AuditBatch.objects.exists()
 
 
+def test_an_exec_is_logged_as_a_switch_of_protocols(world):
+    run(world, "", "kubectl run web --image=nginx:1.27")
+    configure(world, {"audit-policy-file": POLICY.replace("secrets", "pods/exec")}, {"audit-log-path": LOG})
+    run(world, "", "kubectl exec web -- true")
+    assert [event["responseStatus"]["code"] for event in audited(world)] == [101]
+
+
 def test_a_full_audit_log_keeps_whole_new_lines(world, monkeypatch):
     monkeypatch.setattr("core.engine.nodes.audit_log.LOG_MAX", 20_000)
     configure(world, {"audit-policy-file": POLICY + "  - level: RequestResponse\n"}, {"audit-log-path": LOG})

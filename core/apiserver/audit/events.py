@@ -19,6 +19,8 @@ from core.kube.timerecord import FIELD
 from core.kube.times import micro_timestamp
 
 BODIES_MAX = 100 << 10  # bytes; the default of --audit-log-truncate-max-event-size
+SWITCHING_PROTOCOLS = 101
+UPGRADING = frozenset({"attach", "exec", "portforward"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +66,8 @@ class AuditedRequest:
 
     def _response_fields(self) -> Obj:
         request, answer = self.trace.request, self.answer
-        status: Obj = {"metadata": {}, "code": request.code}
+        code = SWITCHING_PROTOCOLS if self.asked.subresource in UPGRADING else request.code
+        status: Obj = {"metadata": {}, "code": code}
         if isinstance(answer, ApiError):
             status = {name: value for name, value in answer.status.items() if name not in TYPE_META}
             status["message"] = self.trace.message
