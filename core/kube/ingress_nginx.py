@@ -11,6 +11,14 @@ from core.kube.wellknown import INGRESS_CLASS
 
 Flags = Mapping[str, Any]
 PLAIN_PATH = re.compile(r"/[\w./-]*", re.ASCII)
+RISK_LEVEL, CRITICAL = "annotations-risk-level", "critical"
+CRITICAL_GROUPS = {
+    "auth-snippet": "ExternalAuth",
+    "configuration-snippet": "ConfigurationSnippet",
+    "modsecurity-snippet": "ModSecurity",
+    "server-snippet": "ServerSnippet",
+    "stream-snippet": "StreamSnippet",
+}
 
 
 def owns_class(flags: Flags, ingress_class: Obj) -> bool:
@@ -41,9 +49,7 @@ def denials(ingress: Obj, served: Iterable[Obj], config: Mapping[str, str]) -> I
     for _, path, kind in _paths(ingress) if config.get("strict-validate-path-type") not in FALSE else ():
         if kind != "ImplementationSpecific" and not PLAIN_PATH.fullmatch(path):
             yield f"ingress contains invalid paths: path {path} cannot be used with pathType {kind}"
-    for name in given(ingress) if config.get("allow-snippet-annotations") not in TRUE else ():
-        if name.endswith("-snippet"):
-            yield f"{PREFIX}{name} annotation cannot be used. Snippet directives are disabled by the Ingress administrator"
+    yield from _snippet_denials(ingress, config)
     for name in invalid_names(ingress):
         yield f"annotation {PREFIX}{name} contains invalid value"
     own = {(host, path) for host, path, _ in _paths(ingress)}
@@ -52,6 +58,14 @@ def denials(ingress: Obj, served: Iterable[Obj], config: Mapping[str, str]) -> I
         for host, path, _ in _paths(rival):
             if (host, path) in own:
                 yield f'host "{host}" and path "{path}" is already defined in ingress {key_of(rival)}'
+
+
+def _snippet_denials(ingress: Obj, config: Mapping[str, str]) -> Iterator[str]:
+    for name in given(ingress):
+        if name.endswith("-snippet") and config.get("allow-snippet-annotations") not in TRUE:
+            yield f"{PREFIX}{name} annotation cannot be used. Snippet directives are disabled by the Ingress administrator"
+        elif name in CRITICAL_GROUPS and config.get(RISK_LEVEL, "").lower() != CRITICAL:
+            yield f"annotation group {CRITICAL_GROUPS[name]} contains risky annotation based on ingress configuration"
 
 
 def _paths(ingress: Obj) -> Iterator[tuple[str, str, str]]:

@@ -72,6 +72,18 @@ def test_the_webhook_checks_only_ingresses_of_its_class():
     assert "400 Bad" in curl(world, """-k -d '{"request": {"uid": 1, "object": []}}'""", "https://edge:8443")
 
 
+def test_a_snippet_also_needs_the_critical_risk_level():
+    world = installed()
+    annotate = "annotate ingress main nginx.ingress.kubernetes.io/server-snippet=x"
+    kubectl(world, "create configmap edge --from-literal=allow-snippet-annotations=true")
+    world.run(1)
+    assert "group ServerSnippet contains risky annotation" in kubectl(world, annotate)
+    world.patch("configmaps", "default", "edge", {"data": {"annotations-risk-level": "Critical"}})
+    world.run(11)
+    assert "main annotated" in kubectl(world, annotate)
+    assert "annotations-risk-level" not in kubectl(world, "logs deploy/edge")
+
+
 def test_the_config_map_and_network_policies_apply_to_the_pod():
     world = installed()
     kubectl(world, "create configmap edge --from-literal=proxy-body-size=1 --from-literal=use-gzip=true")

@@ -76,7 +76,10 @@ def _ingresses(call: Call) -> list[Obj]:
 
 
 def _messages(call: Call, proxy: Proxy) -> Iterator[str]:
-    if unused := sorted(proxy.config.keys() - READ_KEYS):
+    unused = sorted(proxy.config.keys() - READ_KEYS)
+    if proxy.config.get(ingress_nginx.RISK_LEVEL, "").lower() in ("high", ingress_nginx.CRITICAL):
+        unused.remove(ingress_nginx.RISK_LEVEL)  # the lower levels are not simulated
+    if unused:
         yield f"cluster-viz: these keys of the ConfigMap have no effect in the simulator: {', '.join(unused)}"
     for ingress in _ingresses(call):
         key = key_of(ingress)
