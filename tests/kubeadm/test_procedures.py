@@ -58,6 +58,18 @@ def test_repair_an_expired_certificate():
     expect_pod_on(world, "worker-1")
 
 
+def test_replace_the_lost_certificate_of_a_kubelet():
+    world = World(layout="kubeadm", members=1, workers=1)
+    run(world, "worker-1", "rm /var/lib/kubelet/pki/kubelet-client*; systemctl restart kubelet")
+    command = "kubeadm kubeconfig user --org system:nodes --client-name system:node:worker-1"
+    assert "ca.key: no such file" in refused(world, "worker-1", command)
+    assert "more than 64 characters" in refused(world, FIRST, command + "x" * 64)
+    assert "invalid duration" in refused(world, FIRST, f"{command} --validity-period soon")
+    assert "does not recreate" in run(world, FIRST, f"{command} > new.conf")
+    run(world, "worker-1", "cat > /etc/kubernetes/kubelet.conf", run(world, FIRST, "cat new.conf"))
+    expect_pod_on(world, "worker-1")
+
+
 def test_upgrade_a_cluster_node_by_node():
     world = World(layout="kubeadm", members=2, workers=1)
     assert "(38 > 37)" in refused(world, FIRST, "kubeadm upgrade apply -y v1.38.2")

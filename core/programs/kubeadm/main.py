@@ -8,7 +8,7 @@ from core.kernel.calls import System
 from core.kernel.encoding import to_text
 from core.kube.go.flags import FlagError, FlagSet, Syntax, UnknownFlag, declare
 from core.kubeadm import documents, packages, paths
-from core.programs.kubeadm import certs, join, node, reconfigure, reset, shared_certs, tokens, upgrade
+from core.programs.kubeadm import certs, join, node, reconfigure, reset, shared_certs, tokens, upgrade, user_kubeconfig
 from core.programs.kubeadm.node import KubeadmError
 from core.programs.options import Options
 from core.programs.tool import NOT_FOUND
@@ -70,6 +70,11 @@ COMMANDS = {
         f"control-plane certificate-key=KEY {IGNORE}",
         "HOST:PORT",
     ),
+    "kubeconfig user": Command(
+        user_kubeconfig.print_kubeconfig,
+        "Print a kubeconfig for a user or a kubelet",
+        "client-name=NAME org=GROUPS validity-period=DURATION config=FILE",
+    ),
     "reset": Command(reset.reset, "Undo what init or join did to this machine", "force/f"),
     "token create": Command(
         tokens.create,
@@ -87,7 +92,7 @@ COMMANDS = {
     "upgrade plan": Command(upgrade.plan, "Show the versions that you can upgrade to", operands="[VERSION]"),
     "version": Command(version, "Print the version of kubeadm", "output/o=FORMAT"),
 }
-NOT_SIMULATED = ("alpha", "completion", "config", "init", "kubeconfig", "certs generate-csr", "upgrade diff")
+NOT_SIMULATED = ("alpha", "completion", "config", "init", "certs generate-csr", "upgrade diff")
 
 
 def main(system: System) -> int:
