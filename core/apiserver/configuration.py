@@ -18,6 +18,7 @@ SETTINGS = {
     "image_policy": {"url": str, "ca_bundle": str, "default_allow": bool},
     "node_ports": [int],
     "pod_security": admission.POD_SECURITY_SHAPE,
+    "rejects_anonymous": bool,
 }
 
 
@@ -31,6 +32,7 @@ class Configuration:
     image_policy: Obj = field(default_factory=dict)
     node_ports: range = NODE_PORTS
     pod_security: Obj = field(default_factory=dict)
+    rejects_anonymous: bool = False
 
 
 DEFAULT = Configuration()

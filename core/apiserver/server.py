@@ -44,9 +44,9 @@ from core.journal import announce
 from core.journal.tail import Tail
 from core.kube.controlplane import ETCD_MEMBER
 from core.kube.customresources import has_conversion_webhook
-from core.kube.errors import ApiError, StoreTimeout
+from core.kube.errors import ApiError, StoreTimeout, Unauthorized
 from core.kube.objects import Obj
-from core.kube.requests import Request, User
+from core.kube.requests import ANONYMOUS, Request, User
 from core.kube.resources import CRDS
 from core.kube.webhooks import WEBHOOK_CONFIGURATIONS, Outcome, Post
 from core.models import NO_PREVOTE, PARTITION, Cluster, Component, State
@@ -323,9 +323,12 @@ class ApiServer:
         seconds since the Unix epoch. Raises Unauthorized."""
         cluster = Cluster.read(self.cluster_id)
         self.cache.catch_up(cluster.revision)
-        return by_certificate(cluster, certificate) or authenticate(
+        user = by_certificate(cluster, certificate) or authenticate(
             cluster, headers, cache=self.cache, now=self.now(cluster), wall=wall
         )
+        if user == ANONYMOUS and self.configuration.of(cluster).rejects_anonymous:
+            raise Unauthorized("Unauthorized")
+        return user
 
     def _answer(
         self, requests: Sequence[Request], also: Callable[[Section], None] | None, attempt: int = 0

@@ -25,6 +25,7 @@ from core.kube.controlplane import (
     node_at,
     target_on,
 )
+from core.kube.errors import Unauthorized
 from core.kube.health import (
     API_SERVER_CHECKS,
     ETCD_CHECK_ERROR,
@@ -79,9 +80,25 @@ def connection(system: System) -> None:
         web.send(system, request, response)
         return
     with suppress(SystemCallError):
-        fd = system.connect(API_SERVER_ADDRESS, API_SERVER_PORT, tls="kubernetes")
-        system.write(request.encode(), fd)
-        system.write(system.read_all(fd, timeout=web.IDLE_SECONDS), CONNECTION_FD)
+        system.write(_forward(system, request), CONNECTION_FD)
+
+
+def _forward(system: System, request: Request) -> str:
+    fd = system.connect(API_SERVER_ADDRESS, API_SERVER_PORT, tls="kubernetes")
+    system.write(request.encode(), fd)
+    return system.read_all(fd, timeout=web.IDLE_SECONDS)
+
+
+def _is_unauthorized(system: System, request: Request) -> bool:
+    """Return whether `--anonymous-auth=false` rejects a health check. Only the simulator's API server knows tokens."""
+    if not (published(system, "configuration") or {}).get("rejects_anonymous"):
+        return False
+    if not request.header("Authorization"):
+        return True
+    try:
+        return _forward(system, request).startswith(f"HTTP/1.1 {Unauthorized.code}")
+    except SystemCallError:
+        return False
 
 
 def _health(system: System, request: Request) -> Response | None:
@@ -91,6 +108,8 @@ def _health(system: System, request: Request) -> Response | None:
     found = report(API_SERVER_CHECKS, path, component.query_of(request), lambda name: errors.get(name, ""))
     if found is None:
         return None
+    if _is_unauthorized(system, request):
+        return web.text(web.to_json(Unauthorized("Unauthorized").status), Unauthorized.code, "application/json")
     status, text = found
     if status != 200:
         system.sleep(ETCD_CHECK_SECONDS)

@@ -35,6 +35,7 @@ def read_settings(system: System, flags: Flags, plugins: Mapping[str, bool]) -> 
         "audit": _read_audit(system, flags),
         "encryption": _read_encryption(system, flags.get("encryption-provider-config", "")),
         "node_ports": _node_ports(flags.get("service-node-port-range", "").strip()),
+        "rejects_anonymous": flags.get("anonymous-auth") == "false",
         **_read_admission(system, flags.get("admission-control-config-file", ""), plugins),
     }
     return {name: value for name, value in settings.items() if value}
