@@ -108,4 +108,4 @@ def _sign_in(request: HtmxHttpRequest, login: VerifiedLogin, enrollments: Iterab
         student_sessions.sign_out(request)
         auth.logout(request)
     for enrollment in enrollments:
-        student_sessions.sign_in(request.session, enrollment)
+        student_sessions.sign_in(request.session, enrollment, until_reset=True)

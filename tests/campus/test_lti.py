@@ -10,6 +10,7 @@ from django.test import Client
 from core.campus import lti, outbox
 from core.campus.lti import CLAIM
 from core.classroom import assignments, courses, runs
+from core.dashboard.access import student_sessions
 from core.models import Enrollment, IdentityProvider, OutgoingScore, Student
 from tests.campus.platform import running_platform
 
@@ -79,6 +80,18 @@ def test_only_the_word_connects_a_namesake_to_existing_work(platform, exam):
     namesake.post(ENTER, {"code": exam.code, "name": "Student", "word": "amber oak"})
     assert browser.session["student"] == launch(platform, exam, name="Renamed").session["student"] == entry.pk
     assert namesake.session.get("student") != entry.pk
+
+
+def test_a_disconnected_account_loses_the_work_of_a_student_who_joined_by_name(platform, exam):
+    entry = exam.course.enrollments.create(name="Student", word="amber oak", joined=1)
+    browser = launch(platform, exam)
+    browser.post(ENTER, {"code": exam.code, "name": "Student", "word": "amber oak"})
+    assert student_sessions.enrollments_of(browser.session) == [entry]
+    Client().post(f"/class/{exam.code}/campus/", {"disconnect": entry.identities.get().pk})
+    session = browser.session
+    assert not student_sessions.enrollments_of(session)
+    student_sessions.sign_in(session, Enrollment.objects.get())
+    assert student_sessions.enrollments_of(session) == [entry]
 
 
 def test_a_student_id_counts_only_if_the_operator_trusts_it(platform, exam):

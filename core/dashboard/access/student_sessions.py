@@ -90,11 +90,14 @@ def record_seen(enrollment: Enrollment, student: Student | None) -> None:
             Student.objects.filter(pk=student.pk, seen=student.seen).update(seen=now, active_seconds=seconds)
 
 
-def sign_in(session: SessionBase, enrollment: Enrollment) -> None:
-    """Add the person, in place of any other person of the same class."""
+def sign_in(session: SessionBase, enrollment: Enrollment, *, until_reset: bool = False) -> None:
+    """Add the person, in place of any other person of the same class.
+
+    A new word signs out a person on the roster, and with `until_reset` any person.
+    """
     others = [other.pk for other in enrollments_of(session) if other.course_id != enrollment.course_id]
     session[KEY], session[OTHERS] = enrollment.pk, others
-    if enrollment.is_on_roster:
+    if until_reset or enrollment.is_on_roster or str(enrollment.pk) in session.get(WORDS, {}):
         session[WORDS] = session.get(WORDS, {}) | {str(enrollment.pk): _digest(enrollment.word)}
     session.set_expiry(LIFETIME)
 
