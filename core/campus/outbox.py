@@ -3,6 +3,7 @@
 Each round compares the two, so no way of changing a grade has to remember the platform.
 """
 
+import logging
 from collections.abc import Iterator
 
 from django.db import transaction
@@ -15,8 +16,10 @@ from core.engine.clock import WallClock
 from core.models import Course, Identity, IdentityProvider, OutgoingScore, ResourceLink
 from core.models.turns import turn
 
+logger = logging.getLogger(__name__)
+
 ROUND_EVERY = 15  # wall seconds
-ROUND_SECONDS = 30  # after which a round starts no further request
+ROUND_SECONDS = 30  # of sending, after which a round starts no further request
 LEASE_SECONDS = 60  # after which the round of a killed worker is repeated
 BACKOFF_MAX = 900
 
@@ -52,8 +55,15 @@ def deliver_due() -> None:
         with turn():
             if not row.filter(next_delivery__lte=now).update(next_delivery=now + LEASE_SECONDS):
                 continue
-        for course in Course.objects.filter(pk__in=platform.links.values("assignment__course")):
-            enqueue(course)
+        graded = platform.links.exclude(line_item="")
+        for course in Course.objects.filter(pk__in=graded.values("assignment__course")):
+            try:
+                enqueue(course)
+            except Exception:  # one class must not hold back the scores of the others
+                logger.exception("cannot read the grades of class %s", course.pk)
+        now = WallClock().wall()
+        with turn():
+            row.update(next_delivery=now + LEASE_SECONDS)
         _deliver(platform, now)
         with turn():
             row.update(next_delivery=WallClock().wall() + ROUND_EVERY)
