@@ -23,6 +23,7 @@ from core.programs.servers.passwords import credentials_of, has_hash
 
 SERVICE_URL = re.compile(r"http://([a-z0-9-]+)\.([a-z0-9-]+)\.svc\.cluster\.local\.?(?::([0-9]{1,5}))?(/.*)?")
 ONLY_SERVICES = "auth-url is simulated only for http://SERVICE.NAMESPACE.svc.cluster.local"
+NO_CERTIFICATE = ("off", "optional", "optional_no_ca")  # ingress-nginx takes any other value for `on`
 NO_HASH = "this password hash is not simulated; use htpasswd -m or -s"
 
 
@@ -44,7 +45,7 @@ class Access:
         annotations = given(self.ingress)
         if self.settings.get("auth-type") == "digest":
             return notice("digest authentication is not simulated")
-        if "auth-tls-secret" in annotations and annotations.get("auth-tls-verify-client", "on") == "on":
+        if "auth-tls-secret" in annotations and annotations.get("auth-tls-verify-client") not in NO_CERTIFICATE:
             return notice("client certificates are not simulated at an Ingress")
         results = list(self._results())
         if self.settings.get("satisfy") == "any":

@@ -31,8 +31,18 @@ VARIABLE, VARIABLES_MAX = re.compile(r"\$(\w+)"), 8
 
 def settings_of(ingress: Obj, config: Settings) -> Settings:
     """Return the valid annotations as byte strings, over the defaults and the controller's ConfigMap."""
-    chosen = [*((name, config[name]) for name in GLOBAL if name in config), *ingress_annotations.given(ingress).items()]
+    chosen = [*_defaults_in(config).items(), *ingress_annotations.given(ingress).items()]
     return DEFAULTS | {name: from_text(value) for name, value in chosen if is_valid(name, value)}
+
+
+def invalid_range(config: Settings) -> str:
+    """Return the key of a malformed source range in the controller's ConfigMap, or an empty string."""
+    invalid = (name for name, value in _defaults_in(config).items() if not is_valid(name, value))
+    return next((name for name in invalid if name.endswith("-source-range")), "")
+
+
+def _defaults_in(config: Settings) -> Settings:
+    return {name: value for name in GLOBAL if (value := config.get(name, "").strip(", \n"))}
 
 
 def is_too_large(settings: Settings, size: int) -> bool:

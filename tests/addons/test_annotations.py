@@ -69,6 +69,7 @@ def test_basic_authentication(world):
         (f"{BASIC} auth-secret=missing", "-u ada:test", "503 Service"),
         (f"{BASIC} auth-type=Basics", "", "503 Service"),
         ("auth-tls-secret=default/ca", "", "cluster-viz: client certificates"),
+        ("auth-tls-secret=default/ca auth-tls-verify-client=true", "", "cluster-viz: client certificates"),
     ]
     check(world, rows)
 
@@ -96,6 +97,12 @@ def test_source_ranges(world):
         (f"{BASIC} allowlist-source-range=192.0.2.1 satisfy=any", "", "401 Unauthorized"),
     ]
     check(world, rows)
+
+
+def test_a_malformed_range_in_the_configmap_admits_no_client(world, monkeypatch):
+    for ranges, expected in (("192.0.2.0/24,", "403 Forbidden"), ("192.0.2.0/99", "503 Service"), ("", "200 OK")):
+        monkeypatch.setattr("core.network.ingress.Proxy.config", {"whitelist-source-range": ranges})
+        check(world, [("", "", expected)])
 
 
 def test_redirects_and_headers(world):

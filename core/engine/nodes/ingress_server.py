@@ -19,6 +19,7 @@ from core.programs.servers.web import LOG_TIME
 
 BODY_MAX = STRING_MAX - HEAD_MAX
 LINE_MAX = 1024
+INVALID_RANGE = "{key} in the controller's ConfigMap is invalid; a real controller would fail to reload"
 TOO_LARGE = f"a request must be smaller than {STRING_MAX >> 20} MiB in the simulator"
 
 
@@ -71,6 +72,8 @@ class IngressServer:
             return page(redirect[0], ("Location", rules.expand(redirect[1], variables)))
         if request.method == "OPTIONS" and (cors := rules.cors_headers(settings, request)):
             return Response(204, cors)
+        if key := rules.invalid_range(self.proxy.config):
+            return ingress.notice(INVALID_RANGE.format(key=key), 503)
         access = Access(self.proxy.objects, owner, settings, request, variables, subresponse)
         result = access.check()
         if isinstance(result, Backend):
