@@ -26,7 +26,7 @@ AUDIT_NOTICE = (
     "the audit log keeps its newest records in one file. It has no sourceIPs, no lists and watches of the cluster's own "
     "components, and no end of a watch or stream"
 )
-IMAGE_POLICY_NOTICE = "ImagePolicyWebhook calls its backend once for each Pod, without a cache or retries"
+IMAGE_POLICY_NOTICE = "ImagePolicyWebhook calls its backend for each request, without a cache or retries"
 
 
 def read_settings(system: System, flags: Flags, plugins: Mapping[str, bool]) -> Obj:
