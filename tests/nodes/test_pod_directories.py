@@ -11,6 +11,7 @@ EXPECTED = {
     "ls /opt/cni/bin": "portmap",
     "crictl images": "registry.k8s.io/pause",
     "curl -s localhost:10249/proxyMode": "iptables",
+    "curl -s localhost:10249/metrics": "simulated on this port",
     "openssl x509 -noout -issuer -in /var/lib/kubelet/pki/kubelet.crt": "worker-1-ca@",
 }
 
