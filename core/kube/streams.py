@@ -71,7 +71,7 @@ class ExternalDial:
     """A TCP connection from outside the cluster to a node port, a host port, a load balancer or an Ingress.
 
     It does not need the API server. `tls` is the server name of a TLS connection. The stream's first output is on
-    STDERR: a `DialResult` as a JSON array.
+    STDERR: a `DialResult` as a JSON array. The address 127.0.0.1 stands for whichever of them has the port.
     """
 
     address: str

@@ -17,7 +17,7 @@ from core.kernel.calls.processes import Descriptors
 from core.kernel.calls.replay import Blocked
 from core.kernel.clock import microseconds
 from core.kernel.errors import Errno, SystemCallError
-from core.kernel.interfaces import TCP, Certificate
+from core.kernel.interfaces import TCP, Certificate, Route
 from core.kernel.scheduler import Kernel, Program
 from core.kernel.spec import Spec
 from core.kernel.state import SOCKET, Connection, Json, OpenFile, Process, TaskState
@@ -151,10 +151,10 @@ class WorkstationSystem(LimitedSystem):
         source: str = "",
     ) -> int:
         """Connect to a program of the workstation, to a forwarded port, or to the cluster."""
-        is_local = sockets.local_route(self.task.pod, address, port) is not None
-        if address == NAME_SERVER or (protocol != TCP and not is_local):
+        local = sockets.local_route(self.task.pod, address, port)
+        if address == NAME_SERVER or (protocol != TCP and local is None):
             self.once(lambda: _fail(Errno.ENETUNREACH, NO_NAMES if address == NAME_SERVER else ONLY_TCP), "connect")
-        if is_local and not self.once(lambda: protocol == TCP and port in self.kernel.forwarded, "forwarded"):
+        if local is not None and not self.once(lambda: protocol == TCP and self._is_forwarded(local), "forwarded"):
             return super().connect(address, port, protocol=protocol, timeout=timeout, tls=tls, source=source)
         fd = self.once(lambda: self._open_outgoing(f"{address}:{port}", tls), "socket")
         try:
@@ -177,6 +177,11 @@ class WorkstationSystem(LimitedSystem):
 
         fields = self.once(read, "handshake")
         return None if fields is None else Certificate(*fields)
+
+    def _is_forwarded(self, local: Route) -> bool:
+        """The cluster can publish any port on which no program listens."""
+        listener = sockets.find_listener(self.kernel, self.task.pod, TCP, local.address, local.port)
+        return listener is None or local.port in self.kernel.forwarded
 
     def _open_outgoing(self, remote: str, tls: str | None) -> int:
         fd, local = self._free_fd(), f"{self.address}:{FIRST_PORT + self.task.state.last_key % PORTS}"

@@ -6,6 +6,7 @@ from functools import partial
 
 import orjson
 
+from core.engine.streams.opening import LOCALHOST
 from core.kernel import outside, sockets
 from core.kernel.calls.replay import Blocked
 from core.kernel.encoding import from_bytes, from_text, to_bytes
@@ -53,13 +54,14 @@ async def _open(
     """Return the far end, and what the program is told. It is told nothing if its packets are dropped."""
     address, _, number = new.connection.remote.rpartition(":")
     port = int(number)
-    if sockets.local_route(kernel.task.pod, address, port) is not None:
+    is_local = sockets.local_route(kernel.task.pod, address, port) is not None
+    if is_local and port in kernel.forwarded:
         try:
             return await kernel.forwarded[port](), DialResult()
-        except (KeyError, ApiError):  # kubectl accepts the connection, reports the error itself, and closes it
+        except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
             return None, DialResult()
     try:
-        far = await open_stream(ExternalDial(address, port, new.connection.tls))
+        far = await open_stream(ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls))
     except ApiError as error:
         return None, DialResult(Errno.ECONNREFUSED, from_text(error.message.removeprefix("cluster-viz: ")))
     try:
@@ -71,7 +73,7 @@ async def _open(
     if not result.errno:
         return far, result
     far.close()
-    return None, _explain_timeout(address) if result.errno == Errno.ETIMEDOUT else result
+    return None, _explain_timeout(address) if result.errno == Errno.ETIMEDOUT and not is_local else result
 
 
 def _explain_timeout(address: str) -> DialResult | None:

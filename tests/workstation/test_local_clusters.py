@@ -32,6 +32,10 @@ TRANSCRIPT = [
     ("curl -s shop.test", "/etc/hosts", 6),
     ('echo "$(minikube ip) shop.test" | sudo tee -a /etc/hosts; curl -s shop.test', PAGE, 0),
     ("curl -s shop.$(minikube ip).nip.io", PAGE, 0),
+    ("curl -s localhost:$(kubectl get service public -o jsonpath={..nodePort})", PAGE, 0),
+    ("curl -s localhost:8010", PAGE, 0),
+    ("curl -s -H 'Host: shop.test' 127.0.0.1", PAGE, 0),
+    ("curl -s localhost:8080", "^$", 7),  # the port of a ClusterIP Service
     ("getent hosts a-198-51-100-1.sslip.io", "^198.51.100.1 ", 0),
     ("kubectl exec box -- nslookup a.198.51.100.1.nip.io", "Address: 198.51.100.1", 0),
     (f"{HTTPS} --cacert ca.crt", PAGE, 0),
@@ -48,6 +52,7 @@ def test_commands_for_local_clusters():
     with learner_at(world) as shell:
         shell.run("kubectl expose pod web --name=public --type=NodePort --port=80")
         shell.run("kubectl create ingress shop --rule={shop.test,shop.192.168.49.2.nip.io}/=public:80")
+        shell.run("kubectl expose pod web --name=balanced --type=LoadBalancer --port=8010 --target-port=80")
         shell.run(TLS_INGRESS)
         world.run(30)
         check(shell, TRANSCRIPT)

@@ -23,6 +23,7 @@ from core.kube.streams import NO_HOST, Attach, Channel, Dial, DialResult, Exec, 
 from core.kubelet.node import internal_ip
 from core.kubelet.serving import PORT
 from core.network.addresses import MINIKUBE_ADDRESS
+from core.network.published import INGRESS_PORTS, published_address
 from core.programs.kubelet.runc import exec_error
 from core.runtime.records import Container, State
 from core.runtime.tasks import Tasks
@@ -147,7 +148,9 @@ class Opener:
 
     def _dial_from_outside(self, target: ExternalDial) -> Stream:
         kernel = self.tasks.kernel
-        route = self.network.route_from_outside(self._destination(target), target.port, kernel.outside.random())
+        if not (address := self._destination(target)):
+            return FailedDial(DialResult(Errno.ECONNREFUSED))
+        route = self.network.route_from_outside(address, target.port, kernel.outside.random())
         try:
             socket = self._connect(route, target.tls)
         except SystemCallError as error:
@@ -157,10 +160,13 @@ class Opener:
 
     def _destination(self, target: ExternalDial) -> str:
         """In minikube, one machine has the node ports and the ingress controller. Its address stands for both."""
-        if target.address != MINIKUBE_ADDRESS:
-            return target.address
+        address = target.address
+        if address == LOCALHOST:
+            address = published_address(self.network.objects, target.port)
+        if address != MINIKUBE_ADDRESS:
+            return address
         nodes = self.network.running_nodes
-        return internal_ip(nodes[0]) if nodes and target.port not in (80, 443) else CONTROLLER_ADDRESS
+        return internal_ip(nodes[0]) if nodes and target.port not in INGRESS_PORTS else CONTROLLER_ADDRESS
 
     def _connect(self, route: Route, tls: str | None = None) -> outside.Stream:
         kernel = self.tasks.kernel

@@ -1,0 +1,34 @@
+"""The ports that a cluster publishes on the workstation's localhost, as Docker Desktop does."""
+
+from collections.abc import Iterable
+
+from core.kube.ingresses import INGRESSES
+from core.kube.objects import Obj
+from core.network.addresses import MINIKUBE_ADDRESS
+from core.network.objects import Objects, services_by_address
+
+INGRESS_PORTS = (80, 443)
+
+
+def published_address(objects: Objects, port: int) -> str:
+    """Return the address to which a port leads, or nothing. The oldest load balancer gets a contested port."""
+    if balancers := objects.find("services", _load_balancers_by_port, str(port)):
+        oldest = min(balancers, key=lambda service: service["metadata"]["creationTimestamp"])
+        return _external_address(oldest)
+    has_ingress = objects.find(INGRESSES, _ingresses_by_port, str(port))
+    has_node_port = objects.find("services", services_by_address, f":{port}")
+    return MINIKUBE_ADDRESS if has_ingress or has_node_port else ""
+
+
+def _external_address(service: Obj) -> str:
+    entries = ((service.get("status") or {}).get("loadBalancer") or {}).get("ingress") or ()
+    return next((each["ip"] for each in entries if each.get("ip")), "")
+
+
+def _load_balancers_by_port(service: Obj) -> Iterable[str]:
+    ports = service["spec"].get("ports") if _external_address(service) else None
+    return {str(each["port"]) for each in ports or () if each.get("protocol", "TCP") == "TCP"}
+
+
+def _ingresses_by_port(ingress: Obj) -> Iterable[str]:
+    return [str(port) for port in INGRESS_PORTS]
