@@ -20,6 +20,7 @@ from core.workstation.docker.main import docker
 from core.workstation.download import download
 from core.workstation.editor import edit
 from core.workstation.git.main import git
+from core.workstation.kubectx import kubectx, kubens
 from core.workstation.limits import CLIENT_WAIT_SECONDS, CLIENTS_MAX, CLIENTS_PER_SECOND, HOME_BYTES, HOME_FILES
 from core.workstation.minikube.main import ALREADY_RUNNING, minikube
 from core.workstation.pager import page
@@ -49,7 +50,6 @@ ON_CONTROL_PLANE = marked(
 )
 ON_NODE = marked("this tool is on the nodes. To log in to one, use: ssh NODE")
 NO_TMUX = marked("this terminal has tabs instead. To open another shell, click New tab.")
-NO_KUBECTX = marked("use kubectl config use-context NAME, or kubectl config set-context --current --namespace=NAME")
 
 
 async def run_client(process: Program) -> None:
@@ -189,7 +189,8 @@ PROGRAMS: dict[str, Callable[[Any], Awaitable[int]]] = {
     "ssh": partial(_paced, ssh),
     "scp": partial(_paced, scp),
     **dict.fromkeys(("tmux", "screen"), partial(_explain, NO_TMUX)),
-    **dict.fromkeys(("kubectx", "kubens"), partial(_explain, NO_KUBECTX)),
+    "kubectx": partial(_limited, kubectx),
+    "kubens": partial(_limited, kubens),
     "minikube": partial(_limited, minikube),
     "kind": partial(_limited, _kind),
     "k3d": partial(_explain, ALREADY_RUNNING),
