@@ -50,6 +50,7 @@ TRANSCRIPT = [
     ("kubectl config set-context other; kubectx other; kubectl config current-context", "\nother\n$", 0),
     ("kubectx - && kubectx -c", "@test\n$", 0),
     ("kubectx -d other", "simulates these forms", 1),
+    ("kubectl get namespace default -o YAML", "^apiVersion: v1", 0),
     ("tmux", "New tab", 127),
     ("ssh --help; man kubectl-get", "Usage: ssh .*kubectl get", 0),
     ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),
