@@ -15,6 +15,7 @@ TLS_INGRESS = f"""openssl req -x509 -nodes -newkey rsa:2048 -keyout ca.key -out 
 openssl req -CA ca.crt -CAkey ca.key -nodes -keyout a.key -out a.crt -subj /CN=a -addext subjectAltName=DNS:a.{HOST}
 kubectl create secret tls a --key a.key --cert a.crt
 kubectl create ingress tls --rule={{a,b}}.{HOST}/=public:80,tls=a"""
+LIMITS = "apiVersion: v1\nkind: LimitRange\nmetadata: {name: a}\nspec: {limits: [{type: Container, max: {cpu: 2}}]}"
 TRANSCRIPT = [
     ("minikube start --cpus=4", "already running.*no effect: --cpus=4", 0),
     ("curl -s $(minikube service public --url)", PAGE, 0),
@@ -51,6 +52,7 @@ TRANSCRIPT = [
     ("kubectx - && kubectx -c", "@test\n$", 0),
     ("kubectx -d other", "simulates these forms", 1),
     ("kubectl get namespace default -o YAML", "^apiVersion: v1", 0),
+    (f"echo '{LIMITS}' | kubectl create -f -; kubectl describe limits a", r"\nContainer +cpu +- +2 +2 +2 +-\n", 0),
     ("tmux", "New tab", 127),
     ("ssh --help; man kubectl-get", "Usage: ssh .*kubectl get", 0),
     ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),

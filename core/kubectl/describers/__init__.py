@@ -40,6 +40,7 @@ DESCRIBERS: dict[str, Callable[[Context, Obj], Lines]] = {
     "HorizontalPodAutoscaler": autoscalers.describe_autoscaler,
     "Ingress": network.describe_ingress,
     "Job": batch.describe_job,
+    "LimitRange": namespaces.describe_limit_range,
     "Namespace": namespaces.describe_namespace,
     "NetworkPolicy": policies.describe_network_policy,
     "Node": nodes.describe_node,

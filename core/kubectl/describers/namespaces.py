@@ -1,4 +1,6 @@
-"""The describers of Namespaces and ResourceQuotas."""
+"""The describers of Namespaces, LimitRanges and ResourceQuotas."""
+
+from collections.abc import Iterable
 
 from core.apiserver.tables.columns import at
 from core.kube.objects import Obj, key_of
@@ -29,10 +31,21 @@ def describe_namespace(context: Context, obj: Obj) -> Lines:
         yield "\nNo LimitRange resource."
         return
     yield "\nResource Limits"
-    yield from heading(" ", *LIMITS_HEADER)
+    yield from limits_table(ranges, " ")
+
+
+def describe_limit_range(context: Context, limit_range: Obj) -> Lines:
+    """Describe a LimitRange."""
+    yield from identity(limit_range)
+    yield from limits_table([limit_range], "")
+
+
+def limits_table(ranges: Iterable[Obj], indent: str) -> Lines:
+    """Yield a row for each type and resource of the LimitRanges."""
+    yield from heading(indent, *LIMITS_HEADER)
     for limit in (limit for each in ranges for limit in at(each, "spec", "limits", default=())):
         for resource in sorted({resource for field in LIMITS for resource in limit.get(field, ())}):
-            yield " " + "\t".join(
+            yield indent + "\t".join(
                 (limit["type"], resource, *(at(limit, field, resource, default="-") for field in LIMITS))
             )
 
