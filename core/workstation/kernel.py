@@ -17,6 +17,7 @@ from core.kernel.calls.processes import Descriptors
 from core.kernel.calls.replay import Blocked
 from core.kernel.clock import microseconds
 from core.kernel.errors import Errno, SystemCallError
+from core.kernel.inodes import Tree
 from core.kernel.interfaces import TCP, Certificate, Route
 from core.kernel.scheduler import Kernel, Program
 from core.kernel.spec import Spec
@@ -224,6 +225,7 @@ class WorkstationKernel(Kernel):
     """A kernel with one task, and one more for each container that docker runs.
 
     containers  those of `docker run`, by name
+    volumes     the files of their named volumes
     prompts     by the key of the terminal that they are for
     forwarded   the ports on which client programs listen
     """
@@ -234,6 +236,7 @@ class WorkstationKernel(Kernel):
         self.forwarded: dict[int, Connect] = {}
         self.has_web_host: Callable[[str], bool] = lambda name: False
         self.containers: dict[str, Any] = {}
+        self.volumes: dict[str, Tree] = {}
         self.new_clients: list[Process] = []
         self.new_connections: list[NewConnection] = []
         self._wall_clock = 0

@@ -142,6 +142,17 @@ def test_a_container_serves_on_a_published_port(shell):
     assert shell.ok("docker ps -aq") == ""
 
 
+def test_a_named_volume_starts_with_the_files_of_the_image_and_outlives_its_container(shell):
+    shell.build("FROM alpine\nRUN mkdir /data && echo one > /data/a")
+    shell.ok("docker volume create other; docker run --name first -v data:/data app sh -c 'echo two >> /data/a'")
+    assert "volume is in use" in shell.fails("docker volume rm data")
+    shell.ok("docker rm first")
+    assert shell.ok("docker run --rm -v data:/data:ro app cat /data/a") == "one\ntwo\n"
+    assert shell.ok("docker run --rm -v other:/data app cat /data/a") == "one\n"
+    assert shell.ok("docker volume rm data; docker volume ls -q") == "data\nother\n"
+    assert "can keep" in shell.fails("for i in 1 2 3 4; do docker volume create v$i; done")
+
+
 def test_packages_in_a_build_and_on_the_workstation(shell):
     shell.build("FROM debian\nRUN apt-get update && apt-get install -y jq && rm -rf /var/lib/apt/lists/*")
     assert shell.ok("docker run --rm app jq -n 1+1") == "2\n"

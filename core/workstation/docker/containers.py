@@ -3,6 +3,7 @@
 Each is a task of the workstation's kernel, described as a node's runtime would. Use its methods only in a slice.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
@@ -30,7 +31,7 @@ from core.runtime.built.registry import Registry
 from core.runtime.disk import Disk
 from core.runtime.specs import command_line, spec_of
 from core.runtime.tasks import create_working_directory
-from core.runtime.trees import is_within, real_path
+from core.runtime.trees import is_within, real_path, subtree
 from core.runtime.volumes import volumes_of
 from core.workstation.docker.connection import LocalConnection
 from core.workstation.docker.copying import view_of
@@ -41,6 +42,8 @@ from core.workstation.limits import RUNNING_CONTAINERS_MAX
 from core.workstation.process import Host
 
 ADDRESS, GATEWAY = "172.17.0.2", "172.17.0.1"
+NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]{1,127}")
+VOLUME = "volume"  # the name of a named volume's mount
 LOG_MAX = 256 << 10
 CANNOT_START = "runc run failed: unable to start container process: {why}"
 
@@ -116,6 +119,17 @@ class LocalContainer:
         mounted = ["/dev", *self.task.overlay.mounts]
         files = self.task.state.files
         return {path: files[path] for path in files if not any(is_within(path, each) for each in mounted)}
+
+    def has_mounted(self, files: Tree) -> bool:
+        """Return whether the container uses a volume, even if it has exited."""
+        return any(each.tree() is files for each in self._mounts)
+
+    def populate_volumes(self) -> None:
+        """Copy the image's files into each empty named volume that hides them. Kubernetes does not do this."""
+        image_files = view_of(self.task.spec.layers)
+        for mount in self.task.spec.mounts:
+            if mount.name == VOLUME and len(mount.tree()) == 1 and image_files.get(mount.path):
+                mount.tree().update(subtree(dict(image_files.walk(mount.path)), mount.path))
 
     def _new_task(self, files: Tree) -> Task:
         return Task(self.id, Pod(self.id, "", HOSTNAME, ADDRESS), TaskState(files=files), self._spec)

@@ -8,7 +8,7 @@ from core.programs.options import Options
 from core.programs.shell.flavors import names
 from core.runtime.images import PullError
 from core.workstation.docker.client import Client
-from core.workstation.docker.commands import archives, build, containers, images, inspect, registry, run
+from core.workstation.docker.commands import archives, build, containers, images, inspect, registry, run, volumes
 from core.workstation.docker.errors import DockerError, not_simulated
 from core.workstation.process import ClientProcess
 
@@ -95,6 +95,9 @@ COMMANDS = {
     "system prune": Command(
         images.prune_system, "Remove stopped containers, unused images and the build cache", "", "all/a force/f"
     ),
+    "volume create": Command(volumes.create, "Create a volume", "VOLUME"),
+    "volume ls": Command(volumes.list_volumes, "List volumes", "", "format=TEMPLATE quiet/q"),
+    "volume rm": Command(volumes.remove, "Remove volumes", "VOLUME...", "force/f"),
     "version": Command(_version, "Show the version"),
 }
 ALIASES = {

@@ -16,8 +16,9 @@ from core.runtime.built.manifest import Manifest
 from core.runtime.records import Config
 from core.workstation.docker.client import Client, LocalImage, parsed_name
 from core.workstation.docker.commands.registry import pull_image
+from core.workstation.docker.commands.volumes import ensure_volume
 from core.workstation.docker.connection import relay
-from core.workstation.docker.containers import LocalContainer
+from core.workstation.docker.containers import NAME, VOLUME, LocalContainer
 from core.workstation.docker.dockerfile import lines_of
 from core.workstation.docker.errors import DockerError, daemon_error, not_simulated
 from core.workstation.docker.inputs import read_input, variables_in
@@ -27,7 +28,6 @@ from core.workstation.limits import CONTAINERS_MAX
 from core.workstation.runner import Stopped
 
 PORTS = re.compile(r"(?:(?:127\.0\.0\.1:|0\.0\.0\.0:)?([0-9]{1,5}):)?([0-9]{1,5})(?:/tcp)?")
-NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]{1,127}")
 
 
 async def run(client: Client, options: Options) -> int:
@@ -42,7 +42,7 @@ async def run(client: Client, options: Options) -> int:
         await client.warn("cluster-viz: the image's HEALTHCHECK does not run here. Kubernetes also ignores it")
     ports = _ports(client, options, manifest)
     config = await _config(client, options, manifest, ports)
-    mounts = [await client.process.call(partial(_bind_mount, each)) for each in options.all("volume")]
+    mounts = [await client.process.call(partial(_mount, each)) for each in options.all("volume")]
     container = await client.call(partial(_create, client, options, config, mounts))
     container.ports = ports
     if "detach" in options:
@@ -105,6 +105,7 @@ def _create(client: Client, options: Options, config: Config, mounts: list[Mount
             f'Conflict. The container name "/{name}" is already in use by container "{existing[name].id}".'
         )
     container.name, container.is_temporary = name, "rm" in options
+    container.populate_volumes()
     return container
 
 
@@ -119,13 +120,14 @@ def _ports(client: Client, options: Options, manifest: Manifest) -> dict[int, in
     return ports
 
 
-def _bind_mount(text: str, system: DirectSystem) -> Mount:
+def _mount(text: str, system: DirectSystem) -> Mount:
     source, _, rest = from_text(text).partition(":")
     target, _, mode = rest.partition(":")
-    if not (
-        source.startswith(("/", ".")) and target.startswith("/") and target.strip("/") and mode in ("", "ro", "rw")
-    ):
-        raise not_simulated(f"the volume {text}, which is not PATH:PATH[:ro],")
+    if not (target.startswith("/") and target.strip("/") and mode in ("", "ro", "rw")):
+        raise not_simulated(f"the volume {text}, which is not SOURCE:PATH[:ro],")
+    if not source.startswith(("/", ".")):
+        files = ensure_volume(system.kernel, source)
+        return Mount(normpath(target), VOLUME, lambda: files, source=f"{VOLUME}/{source}", read_only=mode == "ro")
     path = system.realpath(source)
     home = system.task.overlay.mount_of(path)
     if home is None or home.path != HOME:
