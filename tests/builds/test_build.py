@@ -136,6 +136,7 @@ def test_a_container_serves_on_a_published_port(shell):
     assert "GET /" in shell.ok("docker logs --tail 1 web")
     assert "already allocated" in shell.fails("docker run -d -p 8080:80 nginx")
     assert "Exited (0)" in shell.ok("docker stop web; docker ps -a")
+    assert "Running: 0\n  Stopped: 1\n Images: 1" in shell.ok("docker info")
     shell.fails("curl -s localhost:8080")
     shell.ok("docker start web && sleep 1 && curl -s localhost:8080 && docker rm -f web")
     assert shell.run("echo 'exit 7' | docker run -i --rm nginx sh").status == 7

@@ -16,7 +16,7 @@ USAGE_ERROR = 125
 ARGUMENTS_MAX = 256
 NOT_SIMULATED = names(
     "attach builder buildx commit compose config container context cp create diff events export generate image import "
-    "info init kube machine manifest network node pause play plugin pod port rename restart scout search secret service "
+    "init kube machine manifest network node pause play plugin pod port rename restart scout search secret service "
     "stack stats swarm system top trust unpause update volume wait"
 )
 NOT_SIMULATED_FLAGS = names(
@@ -41,6 +41,19 @@ class Command(NamedTuple):
 async def _version(client: Client, options: Options) -> None:
     version = "podman version 5.4.2" if client.is_podman else "Docker version 28.1.1"
     await client.print(f"{version} (simulated by cluster-viz)")
+
+
+async def _info(client: Client, options: Options) -> None:
+    statuses = [each.status for each in list(client.host.kernel.containers.values())]
+    running = statuses.count(None)
+    image_ids = {each.manifest.id for each in await client.images()}
+    await _version(client, options)
+    await client.print(
+        f" Containers: {len(statuses)}",
+        f"  Running: {running}",
+        f"  Stopped: {len(statuses) - running}",
+        f" Images: {len(image_ids)}",
+    )
 
 
 BUILD_FLAGS = (
@@ -98,6 +111,7 @@ COMMANDS = {
     "volume create": Command(volumes.create, "Create a volume", "VOLUME"),
     "volume ls": Command(volumes.list_volumes, "List volumes", "", "format=TEMPLATE quiet/q"),
     "volume rm": Command(volumes.remove, "Remove volumes", "VOLUME...", "force/f"),
+    "info": Command(_info, "Count the containers and images"),
     "version": Command(_version, "Show the version"),
 }
 ALIASES = {
