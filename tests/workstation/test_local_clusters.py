@@ -53,6 +53,7 @@ TRANSCRIPT = [
     ("kubectx -d other", "simulates these forms", 1),
     ("kubectl get namespace default -o YAML", "^apiVersion: v1", 0),
     (f"echo '{LIMITS}' | kubectl create -f -; kubectl describe limits a", r"\nContainer +cpu +- +2 +2 +2 +-\n", 0),
+    ("curl -sk $(kubectl cluster-info | grep -om1 'https.*')/version", "gitVersion", 0),
     ("tmux", "New tab", 127),
     ("ssh --help; man kubectl-get", "Usage: ssh .*kubectl get", 0),
     ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),

@@ -52,7 +52,7 @@ class Kubeconfig:
         name = f"{user}@{cluster.name}"
         contexts = {name: {"cluster": cluster.name, "user": user}}
         entry = {
-            "server": f"https://{API_ADDRESS if cluster.is_kubeadm else API_SERVER_ADDRESS}:{API_SERVER_PORT}",
+            "server": server_url(cluster),
             "certificate-authority-data": b64encode(instance_authority().encode()).decode(),
         }
         clusters = {cluster.name: entry}
@@ -90,6 +90,11 @@ class Kubeconfig:
     def encode(self) -> bytes:
         """Return the content of the file."""
         return print_yaml(self.as_object()).encode()
+
+
+def server_url(cluster: Cluster) -> str:
+    """Return the URL at which the workstation reaches the API server."""
+    return f"https://{API_ADDRESS if cluster.is_kubeadm else API_SERVER_ADDRESS}:{API_SERVER_PORT}"
 
 
 def listed_paths(files: Files, path: str = "") -> list[str]:

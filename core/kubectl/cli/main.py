@@ -62,7 +62,8 @@ async def run(process: Process, *, is_built_in: bool) -> int:
     if command.verb in LOCAL:
         return await run_local(Files(process), command, is_built_in=is_built_in)
     command = await resolve(process, command, is_built_in=is_built_in)
-    is_built_in = is_built_in or command.verb in ALWAYS_BUILT_IN or uses_streams(command)
+    prints_address = command.verb == "cluster-info" and not command.names  # the real kubectl would print the host's
+    is_built_in = is_built_in or prints_address or command.verb in ALWAYS_BUILT_IN or uses_streams(command)
     is_built_in = is_built_in or not await binary.can_connect(process, command)
     return await execute(process, command, is_built_in=is_built_in)
 

@@ -6,12 +6,12 @@ from core.apimachinery.templates.govalues import go_json
 from core.apiserver.http import discovery
 from core.apiserver.http.endpoints import VERSION, version_of
 from core.apiserver.store import aggregation
-from core.engine.lifecycle.addresses import api_url
 from core.kube.apiservices import discovery_error
 from core.kube.resources import Resource, resource
 from core.kube.wellknown import DISPLAY_NAME
 from core.kubeadm.versions import NOTICE
 from core.kubectl.cli.invocation import Failed, Invocation, Notice, Output
+from core.kubectl.cli.kubeconfig import server_url
 from core.kubectl.cli.tables import Printer
 from core.kubectl.printers.formats import print_yaml
 
@@ -92,7 +92,7 @@ def version(call: Invocation) -> Output:
 
 def cluster_info(call: Invocation) -> Output:
     """Print the addresses of the control plane and of the Services that are labeled as cluster services."""
-    server = f"{api_url()}/clusters/{call.client.entry.cluster.name}"
+    server = server_url(call.client.entry.cluster)
     namespace = call.command.value("namespace", "kube-system")
     options = {"labelSelector": "kubernetes.io/cluster-service=true"}
     services = call.client.ask("list", resource("services").name, namespace, options=options)["items"]
