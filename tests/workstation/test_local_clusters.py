@@ -54,6 +54,7 @@ TRANSCRIPT = [
     ("kubectl get namespace default -o YAML", "^apiVersion: v1", 0),
     (f"echo '{LIMITS}' | kubectl create -f -; kubectl describe limits a", r"\nContainer +cpu +- +2 +2 +2 +-\n", 0),
     ("curl -sk $(kubectl cluster-info | grep -om1 'https.*')/version", "gitVersion", 0),
+    ("kubectl get pods -n kube-system", "kubeadm layout.\nNo resources found", 0),
     ("tmux", "New tab", 127),
     ("ssh --help; man kubectl-get", "Usage: ssh .*kubectl get", 0),
     ("sudo whoami; sudo touch ~/a /usr/local/bin/a && whoami", "^root\nlearner\n$", 0),

@@ -25,6 +25,8 @@ WAITING = ("edit", "rollout", "wait", "drain", "delete", "replace", "exec", "run
 LOCAL = ("completion", "config", "kustomize")
 """Verbs that need no cluster."""
 
+POD_NAMES = ("all", "po", "pod", "pods")
+
 ONE_SOURCE = "error: only one of -f or -k can be specified"
 ONE_DIRECTORY = "error: specify one path to kustomization.yaml"
 NO_SHELL = "error: Shell not specified."
@@ -34,6 +36,9 @@ HELP = marked("""kubectl controls the cluster {cluster} as the user {user}. Comm
 
 `kubectl edit` opens the object in the page's editor.
 """)
+NO_SYSTEM_PODS = marked(
+    "in this cluster, the system components do not run as Pods. For control plane Pods, use the kubeadm layout."
+)
 REAL = marked("This is the server's kubectl. To use the built-in kubectl instead, run `builtin kubectl get pods`.\n")
 BUILT_IN = marked("This is the built-in kubectl, which supports the common commands and flags.\n")
 
@@ -62,6 +67,8 @@ async def run(process: Process, *, is_built_in: bool) -> int:
     if command.verb in LOCAL:
         return await run_local(Files(process), command, is_built_in=is_built_in)
     command = await resolve(process, command, is_built_in=is_built_in)
+    if lists_system_pods(command) and not process.cluster.is_kubeadm:
+        await process.write_error(f"cluster-viz: {tr(NO_SYSTEM_PODS)}\n".encode())
     prints_address = command.verb == "cluster-info" and not command.names  # the real kubectl would print the host's
     is_built_in = is_built_in or prints_address or command.verb in ALWAYS_BUILT_IN or uses_streams(command)
     is_built_in = is_built_in or not await binary.can_connect(process, command)
@@ -116,6 +123,15 @@ async def run_local(files: Files, command: Command, *, is_built_in: bool) -> int
         files.write(command.value("output"), manifests) if command.value("output") else files.process.write(manifests)
     )
     return 0
+
+
+def lists_system_pods(command: Command) -> bool:
+    """Return whether a command looks for Pods in kube-system without naming one."""
+    if command.value("namespace", command.default_namespace) != "kube-system":
+        return False
+    if command.verb == "logs":
+        return "selector" in command.flags
+    return command.verb == "get" and " ".join(command.names) in POD_NAMES
 
 
 def time_limit(command: Command) -> float:
