@@ -68,6 +68,11 @@ apiVersion: apps/v1
 spec:
   containers:
   - image: "nginx:1.27"
+    command: [wget]
+    args:
+    - http://web.default/page
+    - https://example.org/page # url
+    env: [{name: DOCS, value: "https://example.org/docs"}]
   - {name: a, image: acme/worker} # image
   # image: acme/old
   - image: {{ .Values.image }}

@@ -10,7 +10,7 @@ from core.classroom.kit_check import remotes
 from core.classroom.kit_check.builds import check_docker
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.findings import COMMAND, Problem
-from core.classroom.kit_check.manifests import check_image
+from core.classroom.kit_check.manifests import PUBLIC_HOST, check_image
 from core.kernel.inodes import EXECUTABLE
 from core.kits.addresses import WEB
 from core.kubectl.cli.allowlist import CLUSTER_FLAGS, USER_FLAGS
@@ -44,9 +44,6 @@ COMMON_TOOLS = names(
     "stern terraform trivy vagrant velero yum"
 )
 """A line that starts with one of these is a command, even in a block that could be output."""
-PUBLIC_HOST = re.compile(
-    r".+\.(com|org|net|io|dev|sh|ly|co|me|app|info|edu|de)(?<!nip\.io)(?<!sslip\.io)(?<!localtest\.me)"
-)
 
 NO_PROGRAM = marked("this program is not simulated")
 

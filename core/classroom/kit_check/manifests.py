@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from core.classroom.kit_check import remotes
 from core.classroom.kit_check.course import Course, without_tag
-from core.classroom.kit_check.findings import API_VERSION, IMAGE, Entry, Problem
+from core.classroom.kit_check.findings import API_VERSION, IMAGE, URL, Entry, Problem
 from core.kits.charts import text_field
 from core.kube.registry import BUILT_IN
 from core.kubectl.cli.kustomize.loading import FILE_NAMES, REMOTE
@@ -30,7 +30,14 @@ NOT_RESOURCES = re.compile(
 )
 """The API groups of configuration files and of messages."""
 NOT_OBJECTS = ("List", "Config", "Status", "Scale", "Eviction", "TokenRequest")
+PUBLIC_HOST = re.compile(
+    r".+\.(com|org|net|io|dev|sh|ly|co|me|app|info|edu|de)(?<!nip\.io)(?<!sslip\.io)(?<!localtest\.me)"
+)
+COMMAND_FIELD = re.compile(r'([ \t-]*+)"?(?:command|args)"?:')
+DOWNLOADER = re.compile(r"\b(?:curl|wget|git)\b")
+WEB_URL = re.compile(r"""https?://([\w.-]{1,253}+)[^\s"',;\])]*+""")
 
+NO_DOWNLOAD = marked("a container downloads it, but Pods reach neither the internet nor the kit")
 STAND_IN = marked("it runs as a stand-in, without its own behavior; describe it in kit.toml")
 NO_PULL = marked("pulling it fails with {reason}")
 OTHER_VERSION = marked("the cluster does not serve this version; use {version}")
@@ -53,7 +60,8 @@ def check_image(course: Course, image: str) -> Iterator[Problem]:
 
 
 def check_objects(course: Course, lines: list[str]) -> Located:
-    """Check the images and the types of manifests."""
+    """Check the images, the downloads and the types of manifests."""
+    yield from _check_downloads(course, lines)
     has_alternatives = any(".Capabilities" in line for line in lines)  # a template that selects an API version
     fields: dict[int, dict[str, tuple[int, str]]] = {}  # by indentation
     for index, line in enumerate(lines):
@@ -82,6 +90,24 @@ def check_manifest_file(course: Course, path: str, text: str) -> Located:
         yield from _check_values(course, lines)
     elif "apiVersion" in text or name in FILE_NAMES:
         yield from check_objects(course, lines)
+
+
+def _check_downloads(course: Course, lines: list[str]) -> Located:
+    """Find the public URLs that follow curl, wget or git in a container's `command` and `args`."""
+    column, downloads = None, False
+    for index, line in enumerate(lines):
+        content = line.lstrip(" \t-")
+        if not content or content.startswith("#"):
+            continue
+        if field := COMMAND_FIELD.match(line):
+            column = len(field[1])
+        elif column is None or len(line) - len(content) <= column:
+            column, downloads = None, False
+            continue
+        downloads = downloads or DOWNLOADER.search(line) is not None
+        for url in WEB_URL.finditer(line) if downloads else ():
+            if PUBLIC_HOST.fullmatch(url[1]) and url[1] not in course.hosts:
+                yield index, Problem(URL, url[0], tr(NO_DOWNLOAD))
 
 
 def _check_type(course: Course, api_version: str, kind: str) -> Iterator[Problem]:
