@@ -94,10 +94,13 @@ kind: KubeletConfiguration
 MARKED = {
     "Dockerfile": "FROM node:22\nRUN echo npm\nRUN cd /app && npm ci # command\n",
     "README.md": PAGE,
+    "api/README.md": "```\ndocker build -t acme/api src\nkubectl run api --image=acme/api # image\n```\n",
+    "api/src/Dockerfile": "FROM golang\nRUN go build # command\n",
     "app.yaml": MANIFEST,
     "overlay/kustomization.yaml": "resources:\n- ../base\n- https://example.org/a.yaml # url\n",
     "own/Chart.yaml": chart("own", "1.0.0", "db").rstrip() + " # url\n",
     "own/values.yaml": "image:\n  repository: acme/own # image\n",
+    "site/Dockerfile": "FROM nginx\n",
 }
 
 

@@ -1,7 +1,8 @@
 """Checks the commands of docker and podman, and the Dockerfiles that need a compiler or a language runtime."""
 
+import posixpath
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.findings import COMMAND, Problem
@@ -25,6 +26,27 @@ def check_docker(course: Course, args: Sequence[str]) -> Iterator[Problem]:
     operands = parse_options(f"docker {written}", command, arguments).operands
     if written.endswith(("run", "pull")) and operands:
         yield from check_image(course, operands[0])
+
+
+def buildable_directories(course: Course, dockerfiles: Mapping[str, str]) -> dict[str, bool]:
+    """Return, for each directory with Dockerfiles in or below it, whether any of them works."""
+    found: dict[str, bool] = {}
+    for path, text in dockerfiles.items():
+        works = not any(check_dockerfile(course, text))
+        for directory in _directories_above(path):
+            found[directory] = works or found.get(directory, False)
+    return found
+
+
+def may_build(page: str, buildable: Mapping[str, bool]) -> bool:
+    """Return whether the builds on a page can work, judging by the Dockerfiles that are nearest to it."""
+    return next((buildable[each] for each in _directories_above(page) if each in buildable), True)
+
+
+def _directories_above(path: str) -> Iterator[str]:
+    while path:
+        path = posixpath.dirname(path)
+        yield path
 
 
 def check_dockerfile(course: Course, text: str) -> Located:

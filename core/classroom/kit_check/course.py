@@ -23,6 +23,7 @@ class Course:
     commands: set[str] = field(default_factory=set)
     programs: set[str] = field(default_factory=set)
     built_images: set[str] = field(default_factory=set)
+    buildable_images: set[str] = field(default_factory=set)
     repositories: dict[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
@@ -34,14 +35,17 @@ class Course:
         self.hosts.update(HOST.findall(text) if "Ingress" in text or "Route" in text or "--rule" in text else ())
         self.commands.update(map("".join, DEFINITION.findall(text)) if "alias " in text or "()" in text else ())
 
-    def note_command(self, words: tuple[str, ...]) -> None:
+    def note_command(self, words: tuple[str, ...], *, may_build: bool = True) -> None:
         """Record what a command creates."""
         self.programs.add(words[0])
         match [word for word in words if not word.startswith("-")]:
             case ["helm", "repo", "add", name, url, *_]:
                 self.repositories.setdefault(name, url)
             case ["docker" | "podman" | "minikube", *others] if {"build", "tag"} & set(others[:2]):
-                self.built_images.update(without_tag(word.rpartition("=")[2]) for word in words[2:])
+                images = {without_tag(word.rpartition("=")[2]) for word in words[2:]}
+                self.built_images |= images
+                if may_build:
+                    self.buildable_images |= images
 
 
 def without_tag(image: str) -> str:

@@ -45,9 +45,9 @@ NO_KIND = marked("the cluster does not have this kind, and no CustomResourceDefi
 
 
 def check_image(course: Course, image: str) -> Iterator[Problem]:
-    """Check an image as a kubelet would pull it, unless its name is a placeholder or the course builds it."""
+    """Check an image as a kubelet would pull it, unless its name is a placeholder or the course can build it."""
     name = without_tag(image)
-    if not IMAGE_NAME.fullmatch(image) or ".." in image or name in course.built_images:
+    if not IMAGE_NAME.fullmatch(image) or ".." in image or name in course.buildable_images:
         return
     shared = {each["metadata"]["name"]: each for each in shared_configmaps(KIT, course.kit.config.images)}
     try:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from django.conf import settings
 
-from core.classroom.kit_check.builds import check_dockerfile
+from core.classroom.kit_check.builds import buildable_directories, check_dockerfile, may_build
 from core.classroom.kit_check.commands import check_command
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.draft import draft_config
@@ -41,8 +41,11 @@ def check_kit(kit: Kit) -> Report:
     blocks = [(path, block, list(invocations(block))) for path, text in pages.items() for block in code_blocks(text)]
     for text in texts.values():
         course.note_text(text)
-    for command in (command for _, _, commands in blocks for command in commands):
-        course.note_command(command.words)
+    dockerfiles = {path: text for path, text in texts.items() if path.lower().endswith(DOCKERFILES)}
+    buildable = buildable_directories(course, dockerfiles)
+    for path, _, commands in blocks:
+        for command in commands:
+            course.note_command(command.words, may_build=may_build(path, buildable))
     check = cache(partial(check_command, course))
     for path, block, commands in blocks:
         findings += (Finding(path, *found) for found in _check_block(course, check, block, commands))
