@@ -144,3 +144,9 @@ def test_the_command_exits_with_1_only_if_it_finds_something(tmp_path):
         "a.yaml:2: api batch/v1beta1 CronJob: the cluster does not serve this version; use batch/v1"
         in output.getvalue()
     )
+
+
+@pytest.mark.parametrize(("more", "is_noticed"), [("", True), ("  nodeAffinity: {}\n", False)])
+def test_a_volume_that_assumes_a_single_node_gets_a_notice(more, is_noticed):
+    volume = f"apiVersion: v1\nkind: PersistentVolume\nspec:\n  hostPath: {{path: /data}}\n{more}"
+    assert ("single node" in "".join(check_kit(kit_of({"volume.yaml": volume})).notices)) == is_noticed

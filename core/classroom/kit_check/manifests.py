@@ -92,6 +92,12 @@ def check_manifest_file(course: Course, path: str, text: str) -> Located:
         yield from check_objects(course, lines)
 
 
+def has_unpinned_volume(text: str) -> bool:
+    """Return whether a file has a hostPath PersistentVolume that a Pod on any node can claim."""
+    documents = (each for each in text.split("\n---") if "hostPath:" in each and "nodeAffinity:" not in each)
+    return any(re.search(r"kind: PersistentVolume\b", each) for each in documents)
+
+
 def _check_downloads(course: Course, lines: list[str]) -> Located:
     """Find the public URLs that follow curl, wget or git in a container's `command` and `args`."""
     column, downloads = None, False

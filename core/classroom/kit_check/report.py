@@ -11,7 +11,7 @@ from core.classroom.kit_check.commands import check_command
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.draft import draft_config
 from core.classroom.kit_check.findings import COMMAND, FILE, Finding, Problem
-from core.classroom.kit_check.manifests import check_manifest_file, check_objects
+from core.classroom.kit_check.manifests import check_manifest_file, check_objects, has_unpinned_volume
 from core.classroom.kit_check.markdown import INLINE, Block, code_blocks
 from core.classroom.kit_check.shell import Invocation, invocations
 from core.engine.files import BadText, decode_text, normalize_text
@@ -23,6 +23,10 @@ MANIFESTS = (".yaml", ".yml", ".json", "kustomization")
 DOCKERFILES = ("dockerfile", "containerfile")
 
 NO_HELM = marked("The course uses Helm, which is not installed on this computer. The server needs it.")
+ONE_NODE = marked(
+    "The course has a hostPath PersistentVolume, whose files stay on one node. "
+    "If the course assumes a single node, use one worker or cordon the others."
+)
 
 
 class Report(NamedTuple):
@@ -54,6 +58,8 @@ def check_kit(kit: Kit) -> Report:
     findings = sorted(dict.fromkeys(findings), key=lambda finding: (finding.path, finding.line))
     lacks_helm = "helm" in course.programs and not settings.HELM
     notices = list(filter(None, [kit.folder.notice, tr(NO_HELM) if lacks_helm else ""]))
+    if any(map(has_unpinned_volume, texts.values())):
+        notices.append(tr(ONE_NODE))
     return Report(
         len(texts), findings, draft_config(kit, filter(None, (each.problem.entry for each in findings))), notices
     )
