@@ -4,7 +4,8 @@ Every container gets these when it starts, so nothing here generates a file befo
 """
 
 from collections import ChainMap
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import cache, lru_cache, partial
 from typing import NamedTuple, cast
 
@@ -18,11 +19,12 @@ from core.kernel.task import Task
 from core.runtime.built.images import find_image
 from core.runtime.built.layers import BuiltLayer, image_layers
 from core.runtime.devices import RUNTIME_LAYER
+from core.runtime.log_files import LogFiles
 from core.runtime.machine import counts_of
-from core.runtime.node_spec import node_spec
+from core.runtime.node_spec import log_mounts, node_spec
 from core.runtime.procfs import ProcFiles, generated
 from core.runtime.records import Config, Container
-from core.runtime.trees import real_path, subtree
+from core.runtime.trees import is_within, real_path, subtree
 from core.runtime.volume_mounts import (
     BLOCK,
     DISK,
@@ -106,9 +108,23 @@ class MountTable:
             self._stored(SHARED_MEMORY, "/dev/shm", "shared memory", shared_memory, "/", device="shm"),
             *(self._file(file, layers) for file in kubelet_files(config, hostname)),
         ]
-        for index, mount in enumerate(config.volume_mounts):
-            table.append(self._volume(mount, index, mount_point(layers, mount.path)))
+        volumes = [
+            self._volume(mount, index, mount_point(layers, mount.path))
+            for index, mount in enumerate(config.volume_mounts)
+        ]
+        for volume in volumes:
+            table += [volume, *self._logs_in(volume, volumes)]
         return list({mount.path: mount for mount in table}.values())
+
+    def _logs_in(self, volume: Mount, volumes: Sequence[Mount]) -> Iterator[Mount]:
+        """Yield the log directories that a hostPath volume includes, unless another volume hides them."""
+        if volume.source != f"{NODE}{self.node}":
+            return
+        nested = [each.path for each in volumes if each is not volume and is_within(each.path, volume.path)]
+        for logs in log_mounts(LogFiles(self.task, self.volumes.disks[self.node], self.kernel)):
+            path = volume.path + logs.path.removeprefix(volume.root.rstrip("/"))
+            if is_within(logs.path, volume.root) and not any(is_within(path, each) for each in nested):
+                yield replace(logs, path=path, name=volume.name)
 
     def _volume(self, mount: VolumeMount, index: int, path: str) -> Mount:
         name = f"volume {mount.name} ({mount.kind})"

@@ -40,7 +40,7 @@ def node_spec(task: Task, volumes: Volumes, kernel: Kernel, read_only: bool = Fa
     node = task.pod.node
     key, capacity, is_own = node_task_id(node), counts_of(node)["ephemeral-storage"], is_node_task(task)
     unchanged = cache(lambda: volumes.content(key, node))
-    logs = LogFiles(task, disk := volumes.disks[node], kernel)
+    disk = volumes.disks[node]
     proc = ProcFiles(task, disk, kernel)
 
     def content() -> Content:
@@ -62,8 +62,7 @@ def node_spec(task: Task, volumes: Volumes, kernel: Kernel, read_only: bool = Fa
         layers=(PodDirectories(task, volumes, kernel), base_layer(IMAGE, release_of(IMAGE, ())), PRIVILEGED_LAYER),
         mounts=(
             replace(_generated("/proc", "proc", proc.proc), write=None if read_only else proc.parameters.write),
-            _generated(PODS, "logs", logs.pods),
-            _generated(CONTAINERS, "logs", logs.containers),
+            *log_mounts(LogFiles(task, disk, kernel)),
         ),
         root=Mount(
             "", node, lambda: content().files, source=key, read_only=read_only, capacity=capacity, on_change=will_change
@@ -76,6 +75,11 @@ def node_spec(task: Task, volumes: Volumes, kernel: Kernel, read_only: bool = Fa
         unwritable=() if is_own else task.spec.unwritable,
         reserve=volumes.quota.reserve,
     )
+
+
+def log_mounts(logs: LogFiles) -> tuple[Mount, ...]:
+    """Return the directories of a node that hold the logs of its containers."""
+    return _generated(PODS, "logs", logs.pods), _generated(CONTAINERS, "logs", logs.containers)
 
 
 def _generated(path: str, kind: str, root: Callable[[], Entry]) -> Mount:

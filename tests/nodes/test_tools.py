@@ -7,6 +7,7 @@ import pytest
 from core.models import Component, State
 from core.programs.node import crictl_output
 from tests.nodes.shell import on_node, on_workstation
+from tests.streams.inline import pod
 from tests.world import World, played_once
 
 WEB = "$(crictl ps -q --name '^web$')"
@@ -141,3 +142,17 @@ def test_kubectl_on_a_node_is_the_user_of_its_kubeconfig():
 )
 def test_crictl_words_an_age_as_docker_does(seconds, text):
     assert crictl_output.ago(seconds) == f"{text} ago"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_host_path_volume_has_the_logs_of_its_node():
+    world = with_web()
+    paths = {"log": ("/var/log", "/var/log"), "pods": ("/var/log/pods", "/pods"), "root": ("/", "/host")}
+    volumes = [{"name": name, "hostPath": {"path": source}} for name, (source, _) in paths.items()]
+    mounts = [{"name": name, "mountPath": target} for name, (_, target) in paths.items()]
+    world.create("pods", pod("agent", "busybox:1.36", "sleep", "999", spec={"volumes": volumes}, volumeMounts=mounts))
+    world.run(5)
+    log = on_node(world, "worker-1", "cat /var/log/containers/web_*").output
+    assert "start worker processes" in log
+    for path in ("/var/log/containers/web_*", "/pods/*/web/0.log", "/host/var/log/pods/*/web/0.log"):
+        assert on_workstation(world, f"kubectl exec agent -- sh -c 'cat {path}'") == (log, 0)
