@@ -9,6 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
+from core.engine.streams.page_sessions import PageSession, offer_channel
 from core.kernel import outside, sockets, streams, terminal
 from core.kernel.calls import System
 from core.kernel.calls.descriptors import STDIN, STDOUT
@@ -83,6 +84,15 @@ class LimitedSystem(System):
 
 class ContainerSystem(LimitedSystem):
     """The system calls in a container that docker runs."""
+
+    kernel: "WorkstationKernel"
+
+    def host_call(self, name: str, /, *, timeout: float | None = None, **arguments: Json) -> Json:
+        """Connect an editor or a pager to the terminal. There is no cluster for any other call."""
+        if name != "ssh/channel":
+            return super().host_call(name, timeout=timeout, **arguments)
+        sessions = self.kernel.container_sessions
+        return self.once(lambda: offer_channel(sessions, self.task, self.process, arguments["fd"]), "host call")
 
     def connect(self, address: str, port: int, **options: Any) -> int:
         """Connect only within the container."""
@@ -236,6 +246,7 @@ class WorkstationKernel(Kernel):
         self.forwarded: dict[int, Connect] = {}
         self.has_web_host: Callable[[str], bool] = lambda name: False
         self.containers: dict[str, Any] = {}
+        self.container_sessions: list[PageSession] = []
         self.volumes: dict[str, Tree] = {}
         self.new_clients: list[Process] = []
         self.new_connections: list[NewConnection] = []
@@ -248,6 +259,11 @@ class WorkstationKernel(Kernel):
         """Run what is due at the wall-clock time `until`."""
         self.now = self._wall_clock = microseconds(until)
         return super().run(until, should_stop)
+
+    def add_container_session(self, session: PageSession) -> None:
+        """Let the processes of a session with a terminal use the page's editor and pager."""
+        if session.terminal is not None:
+            self.container_sessions = [*(each for each in self.container_sessions if each.end is None), session]
 
     def _step(self, task: Task, process: Process) -> None:
         self.now = self._wall_clock  # a process that is always ready queues up behind those that have waited

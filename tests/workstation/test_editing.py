@@ -106,6 +106,16 @@ def test_each_place_has_its_own_history(shell):
     assert shell.complete("ls /etc/kubern") == ["/etc/kubernetes/"]
 
 
+def test_editing_in_a_container_of_docker(shell):
+    shell.run("docker run -d --name idle alpine sleep 999")
+    for command in ("docker exec -it idle sh", "docker run -it --rm alpine sh"):
+        shell.run(command)
+        shell.run("vi note")
+        shell.save("saved\n")
+        assert shell.run("cat note").out.startswith("saved\r\n")
+        assert shell.run("exit").status == 0
+
+
 def test_a_container_cannot_use_the_learners_ssh(shell):
     shell.run("kubectl exec -it box -- sh")
     assert shell.run("cp /bin/vi /tmp/ssh; /tmp/ssh worker-1 hostname; echo $?").out.startswith("1\r\n")

@@ -4,7 +4,7 @@ from typing import TypeVar
 
 from core.engine.nodes.network import ClusterNetwork
 from core.engine.streams.kinds import SocketStream
-from core.engine.streams.page_sessions import PageExecStream, PageSession
+from core.engine.streams.page_sessions import PageExecStream, PageSession, offer_channel
 from core.kernel import outside
 from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import Signal, SystemCallError
@@ -22,7 +22,6 @@ UNKNOWN_HOST = "Could not resolve hostname {node}: Name or service not known"
 CANNOT_CONNECT = "connect to host {node} port 22: {why}"
 OBSTACLES: dict[str, str] = {State.STOPPED: "No route to host", State.PAUSED: "Connection timed out"}
 FILE_SERVER = "node/file-server"
-CHANNELS_MAX = 8  # of one session, that its client has not opened yet
 Session = TypeVar("Session", bound=PageSession)
 
 
@@ -88,12 +87,7 @@ class Logins:
 
     def offer_channel(self, task: Task, process: Process, fd: int) -> bool:
         """Connect a process to the client of its session. Return False if it has none."""
-        for each in self._open:
-            is_own = each.end is None and each.task is task and each.leader.session == process.session
-            if is_own and len(each.channels) < CHANNELS_MAX:
-                each.open_channel(process, fd)
-                return True
-        return False
+        return offer_channel(self._open, task, process, fd)
 
     def accept_channel(self, target: Channel) -> ChannelStream:
         """Return the client's end of a channel. Raises ApiError."""

@@ -5,6 +5,7 @@ connects programs such as vi to the client, which runs them (`core.programs.node
 """
 
 import re
+from collections.abc import Iterable
 from typing import Any
 
 import orjson
@@ -13,6 +14,7 @@ from core.engine.streams.kinds import KEYS_AT_ONCE, AttachStream, ExecStream, Pr
 from core.kernel import jobs, outside
 from core.kernel.encoding import from_bytes, from_text
 from core.kernel.state import Json, Process
+from core.kernel.task import Task
 from core.kernel.terminal import Terminal, Typed
 from core.kube.streams import COMPLETE, COMPLETED, CONTROL, ENTER, FORWARDED, REQUEST, WAITING
 from core.programs.registry import PROGRAMS
@@ -20,6 +22,7 @@ from core.programs.shell import completion
 
 WHOLE_REQUEST = re.compile(b"%b(.*?)([%b%b])" % (REQUEST, ENTER, COMPLETE))
 BUSY = "busy"
+CHANNELS_MAX = 8  # of one session, that its client has not opened yet
 
 
 class PageSession(ProcessStream):
@@ -110,3 +113,13 @@ class PageAttachStream(PageSession, AttachStream):
     def _receive(self, channel: int, data: str) -> None:
         if not self._is_echoing:
             super()._receive(channel, data)
+
+
+def offer_channel(sessions: Iterable[PageSession], task: Task, process: Process, fd: int) -> bool:
+    """Connect a process to the client of its own session. Return False if that is not among `sessions`."""
+    for each in sessions:
+        is_own = each.end is None and each.task is task and each.leader.session == process.session
+        if is_own and len(each.channels) < CHANNELS_MAX:
+            each.open_channel(process, fd)
+            return True
+    return False

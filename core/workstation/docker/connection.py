@@ -4,8 +4,9 @@ import asyncio
 from collections.abc import Callable
 from contextlib import suppress
 
-from core.engine.streams.kinds import Stream
+from core.engine.streams.kinds import SocketStream, Stream
 from core.kernel.calls.replay import Blocked
+from core.kube.errors import ApiError
 from core.kube.streams import STDERR, WINDOW, Connection, End, Output
 from core.workstation.process import ClientProcess
 from core.workstation.runner import Runner, Stopped
@@ -62,10 +63,25 @@ class LocalConnection:
         task.add_done_callback(_background.discard)
 
 
+class LocalSession(ContainerSession):
+    """A session whose channels are in the workstation's kernel."""
+
+    async def _open_channel(self, key: str) -> Connection:
+        host = self.process.host
+
+        def accept() -> Stream:
+            for session in host.kernel.container_sessions:
+                if key in session.channels:
+                    return SocketStream("", session.channels.pop(key))
+            raise ApiError("the session has ended")
+
+        return LocalConnection(host.runner, await host.runner.call(accept))
+
+
 async def relay(process: ClientProcess, connection: Connection, *, stdin: bool, tty: bool) -> End:
     """Connect the standard streams of `process` to a container until the connection ends."""
     if tty:
-        connection = ContainerSession(process, "docker", connection, tty=True)
+        connection = LocalSession(process, "docker", connection, tty=True)
 
     async def send_input() -> None:
         with suppress(OSError, Stopped):

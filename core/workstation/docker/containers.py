@@ -97,7 +97,9 @@ class LocalContainer:
     def start_attached(self) -> LocalConnection:
         """Start the container, and return its standard streams."""
         self.start()
-        return LocalConnection(self.runner, PageAttachStream(self.kernel, self.task, self.config, stdin=True))
+        session = PageAttachStream(self.kernel, self.task, self.config, stdin=True)
+        self.kernel.add_container_session(session)
+        return LocalConnection(self.runner, session)
 
     def signal(self, number: int) -> None:
         """Send a signal to the main process."""

@@ -97,7 +97,7 @@ class RemoteSession:
 
     async def _run_forwarded(self, key: str) -> None:
         """Run a program for a remote process. The end of that process, as by Ctrl-C, cancels it."""
-        with suppress(ApiError), closing(await self.process.host.open_stream(Channel(key))) as channel:
+        with suppress(ApiError), closing(await self._open_channel(key)) as channel:
             remote = NodeProcess(self.process, self.place, channel, self.keyboard)
             if await remote.start() and self._may_run(remote.name):
                 running = self._start(self.process.host.run_for_node(remote))
@@ -106,6 +106,9 @@ class RemoteSession:
                 finally:
                     if not running.cancelling():
                         running.cancel()
+
+    async def _open_channel(self, key: str) -> Connection:
+        return await self.process.host.open_stream(Channel(key))
 
     def _may_run(self, name: str) -> bool:
         return True

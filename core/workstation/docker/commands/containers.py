@@ -91,11 +91,13 @@ async def execute(client: Client, options: Options) -> int:
             raise daemon_error(f"container {container.id} is not running")
         argv = [from_text(word) for word in command]
         try:
-            return PageExecStream(
+            session = PageExecStream(
                 outside.Command(container.kernel, container.task, argv, stdin=stdin, tty=tty), tty=tty
             )
         except SystemCallError as error:
             raise start_error(command[0], error) from None
+        container.kernel.add_container_session(session)
+        return session
 
     connection = LocalConnection(container.runner, await client.call(start_command))
     return (await relay(client.process, connection, stdin=stdin, tty=tty)).code or 0
