@@ -16,6 +16,7 @@ from core.programs.times import format_time
 from core.programs.tool import INTEGER
 
 MIB = 1 << 20
+BYTES_PER_SECOND = 2048 * MIB  # an estimate of how fast a memory worker fills its pages
 WORKERS_MAX = 1_000_000  # no machine starts more
 PROCESSES_MAX = 8  # for each kind of worker; past it, one process stands for several workers
 STEPS_MAX = 100  # in which memory grows
@@ -67,7 +68,7 @@ def _dispatch(system: System) -> int:
         return 0
     _log(system, options, "info", f"dispatching hogs: {cpu} cpu, {io} io, {vm} vm, 0 hdd")
     pids = []
-    for count, load, memory in ((cpu + io, ONE_CORE, 0.0), (vm, ONE_CORE * ("vm-hang" not in options), size / MIB)):
+    for count, load, memory in ((cpu + io, ONE_CORE, 0.0), (vm, _memory_load(options, size), size / MIB)):
         processes = 0 if "n" in options else min(count, PROCESSES_MAX)
         for _ in range(processes):
             pids.append(system.fork({"cpu": load * count / processes, "memory": memory * count / processes}))
@@ -82,6 +83,14 @@ def _dispatch(system: System) -> int:
         return _log(system, options, "info", f"successful {took}")
     _log(system, options, "FAIL", f"<-- worker {ended[0]} got signal {ended[1] - SIGNALED}")
     return _log(system, options, "FAIL", f"failed {took}")
+
+
+def _memory_load(options: Options, size: int) -> int:
+    """A worker fills its memory again after each pause. A pause of 0 never ends."""
+    if "vm-hang" not in options:
+        return round(ONE_CORE)
+    busy, pause = size / BYTES_PER_SECOND, seconds_of(options.get("vm-hang")) or 0
+    return round(ONE_CORE * busy / (busy + pause)) if pause > 0 else 0
 
 
 def _workers(system: System, options: Options, letter: str) -> int:

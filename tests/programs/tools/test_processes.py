@@ -162,7 +162,7 @@ def test_an_init_passes_sigterm_on_to_a_program_that_would_ignore_it_as_pid_1(in
     [
         ("--cpu 2", 2000, 0),
         ("-c 1 --vm 1 --vm-bytes 250M", 2000, 250),
-        ("--vm 2 --vm-bytes 1G --vm-hang 1", 0, 2048),
+        ("--vm 2 --vm-bytes 1G --vm-hang 1", 666, 2048),
         ("--vm 1 --vm-bytes 512K --vm-hang 0", 0, 0.5),
         ("--cpu 99999999999", 1e9, 0),
         ("-cpus 2 -mem-total 1100Mi -mem-alloc-size 100Mi", 2000, 1100),
