@@ -101,7 +101,7 @@ def test_tab_completes_commands_paths_and_kubectl():
         shell.run("mkdir 'my app'; touch pod.yaml .hidden; alias kg='kubectl get'")
         shell.run("k create clusterrole $'x\\e[2J' --verb=get --resource=pods")
         expected = {
-            "kube": ["kubectl"],
+            "kube": ["kubectl", "kubectx", "kubens"],
             "ls | gre": ["grep"],
             "cat ": ["my\\ app/", "pod.yaml"],
             "cd ~/": ["~/my\\ app/"],

@@ -40,7 +40,7 @@ from core.workstation.programs import PROGRAMS, is_simulated
 PROGRAM_NAME = re.compile(r"[a-z][a-z0-9_-]+")
 COMMON_TOOLS = names(
     "ansible argocd aws az brew cfssl choco docker-compose doctl eksctl flux gcloud istioctl k3d k9s kops "
-    "kubectx kubens kubeseal kustomize linkerd microk8s mvn npm oc pip pip3 python python3 skaffold "
+    "kubeseal kustomize linkerd microk8s mvn npm oc pip pip3 python python3 skaffold "
     "stern terraform trivy vagrant velero yum"
 )
 """A line that starts with one of these is a command, even in a block that could be output."""
