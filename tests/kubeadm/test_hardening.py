@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from core.faults import act
-from core.kube.controlplane import address_of
+from core.kube.controlplane import API_ENDPOINT, address_of
 from core.models import AuditBatch
 from tests.kubeadm.test_procedures import FIRST, install, refused, run
 from tests.world import World
@@ -145,6 +145,7 @@ def test_extra_names_and_flags_outlast_an_upgrade(world):
     install(world, FIRST, "kubeadm", "1.38.2")
     run(world, FIRST, "kubeadm upgrade apply -y v1.38.2")
     assert run(world, FIRST, call) == "ok"
+    assert run(world, "worker-1", f"curl -sS --cacert {PKI}/ca.crt https://{API_ENDPOINT}/livez") == "ok"
     expose = "kubectl create service nodeport web --tcp=80 --node-port"
     assert "valid ports is 8000-8100" in refused(world, "", f"{expose} 30080")
     run(world, "", f"{expose} 8080")

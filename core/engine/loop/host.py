@@ -52,7 +52,7 @@ from core.engine.nodes.kubelets import Kubelets
 from core.engine.nodes.machines import machines_of
 from core.engine.nodes.network import ClusterNetwork, InformedObjects
 from core.engine.nodes.network_servers import ApiForPods
-from core.engine.nodes.provisioning import provision_new
+from core.engine.nodes.provisioning import config_of, provision_new
 from core.engine.nodes.request_counts import RequestCounts
 from core.engine.nodes.systemd import Systemd
 from core.engine.nodes.usage_samples import UsageSamples
@@ -68,6 +68,8 @@ from core.kernel.clock import SECOND
 from core.kube.addons import CLOUD
 from core.kube.objects import Key
 from core.kube.storage import VOLUMES
+from core.kubeadm.certificates import shared_files
+from core.kubeadm.paths import CA
 from core.kubelet import PodWorkers
 from core.models import Cluster, Component, Fault, Links, State, api_state, wire_of
 from core.models.cluster import REPORT_EVERY
@@ -354,6 +356,7 @@ class Host:
         if NODES not in self.roles or not self.cluster.is_kubeadm:
             return ()
         servers = running_servers(self.cluster_id)
+        self.network.servers.node_authority = shared_files(config_of(self.cluster))[CA]
         self.network.servers.api_certificate_error = handshake_error(servers, self.now())
         self.systemd.handshake_errors = rejecting_kubelets(servers, components, self.now())
         return self.systemd.handshake_errors

@@ -102,6 +102,7 @@ class BuiltinServers:
         self.enter = enter
         self.call_api = call_api
         self.api_certificate_error = ""
+        self.node_authority = ""  # the CA in the files of a kubeadm node
         self.proxy = self.late_proxy = ingress.Proxy(objects)
         self.is_accepting: Callable[[Route], bool] = lambda route: True
         self.tasks: Mapping[str, Task] = {}
@@ -138,8 +139,9 @@ class BuiltinServers:
                 *([service["spec"]["clusterIP"]] if service else ()),
             ]
             has_expired = "has expired" in self.api_certificate_error
-            issuer = "" if self.api_certificate_error and not has_expired else authority.get("ca.crt", "")
-            return Certificate([issuer], [*API_NAMES, *addresses], has_expired=has_expired)
+            is_trusted = has_expired or not self.api_certificate_error
+            issuers = [authority.get("ca.crt", ""), self.node_authority] if is_trusted else [""]
+            return Certificate(issuers, [*API_NAMES, *addresses], has_expired=has_expired)
         if connection.builtin == INGRESS.name and _ingress_client(connection).expects_tls:
             return self._ingress_certificate(self._controller(connection)[0], connection.tls or "")
         if connection.builtin == GATEWAY:
