@@ -54,8 +54,8 @@ def connect_user(login: VerifiedLogin, user: User) -> None:
 
 def _on_roster(login: VerifiedLogin, course: Course) -> Enrollment | None:
     """The student ID is empty unless the operator has named a claim that people cannot change."""
-    student_id = login.claims["student_id"]
-    return course.enrollments.filter(student_id=student_id).first() if names.key(student_id) else None
+    key = names.key(login.claims["student_id"])
+    return next((each for each in course.enrollments.all() if key and names.key(each.student_id) == key), None)
 
 
 def _enroll(login: VerifiedLogin, course: Course) -> Enrollment:

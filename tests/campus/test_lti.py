@@ -97,8 +97,8 @@ def test_a_disconnected_account_loses_the_work_of_a_student_who_joined_by_name(p
 
 
 def test_a_student_id_counts_only_if_the_operator_trusts_it(platform, exam):
-    entry = exam.course.enrollments.create(name="Listed", student_id="007", is_on_roster=True)
-    listed = {f"{CLAIM}lis": {"person_sourcedid": "007"}}
+    entry = exam.course.enrollments.create(name="Listed", student_id="S007", is_on_roster=True)
+    listed = {f"{CLAIM}lis": {"person_sourcedid": "s007"}}
     assert "student" not in launch(platform, exam, changes=listed).session
     call_command(*platform.registration, "--student-id-claim=lis.person_sourcedid")
     assert launch(platform, exam, changes=listed).session["student"] == entry.pk
