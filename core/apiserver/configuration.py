@@ -77,4 +77,6 @@ def _load(cluster: Cluster) -> Configuration:
     except ConfigError:  # an imported cluster can hold any settings
         settings = {}
     ports = settings.pop("node_ports", None) or NODE_PORTS
-    return Configuration(node_of(row.target), node_ports=PORTS[ports[0] : ports[-1] + 1] or NODE_PORTS, **settings)
+    return Configuration(
+        node_of(row.target), node_ports=PORTS[max(1, ports[0]) : ports[-1] + 1] or NODE_PORTS, **settings
+    )
