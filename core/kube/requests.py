@@ -169,6 +169,7 @@ class Request:
     received: float | None = field(default=None, compare=False, repr=False)
     connect_options: dict[str, Any] | None = None
     query: bytes = field(default=b"", compare=False, repr=False)  # as sent over HTTP, for the audit log
+    audit_id: str = field(default="", compare=False, repr=False)
     timeout: float = inf
 
     @property

@@ -40,7 +40,7 @@ class AuditedRequest:
             if stage in self.rule.get("omitStages", ()):
                 continue
             event = {"kind": "Event", "apiVersion": audit.API_VERSION, "level": self.rule["level"]}
-            event |= {"auditID": audit_id, "stage": stage, **self._request_fields()}
+            event |= {"auditID": self.trace.request.audit_id or audit_id, "stage": stage, **self._request_fields()}
             event |= {"requestReceivedTimestamp": received, "stageTimestamp": received}
             if stage != audit.RECEIVED:
                 event |= self._response_fields() | {"stageTimestamp": micro_timestamp(now)}

@@ -131,6 +131,7 @@ class Door:
             wanted = Attributes(incoming.method.lower(), path="/" + "/".join(parts))
             user = self.identities.acting_as(entry, incoming, user, wanted)
             request = Request(wanted.verb, "", user=user, user_agent=incoming.header(b"user-agent")[:256])
+            request.audit_id = incoming.audit_id
             with entry.server.audit.of_url(request, wanted):
                 authorize(entry.server.authorizer, user, wanted)
                 response = endpoints.answer(entry, parts, incoming, pretty)

@@ -218,6 +218,7 @@ def request_of(incoming: Incoming, path: ResourcePath, verb: str) -> Request:
         user_agent=incoming.header(b"user-agent")[:256],
         version="" if row else path.version,
         query=incoming.query_string,
+        audit_id=incoming.audit_id,
     )
 
 
