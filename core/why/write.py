@@ -47,7 +47,11 @@ def why(view: View, thing: Thing) -> Answer | None:
         *missing,
         *hanging(view),
         then=Next(
-            tr("writes resume once a quorum of members can reach each other and has elected a leader"), None, f"{ETCD}/"
+            tr(
+                "writes and consistent reads resume once a quorum of members can reach each other and has elected a leader"
+            ),
+            None,
+            f"{ETCD}/",
         ),
     )
 

@@ -31,7 +31,7 @@ def test_write_hangs_while_too_few_members_answer_each_other() -> None:
         "etcd-1 is paused.",
         "etcd-2 cannot reach any other member.",
         "[waits] ann is waiting for a response to “create pods” and times out after 7 s.",
-        "→ Writes resume once a quorum of members can reach each other and has elected a leader.",
+        "→ Writes and consistent reads resume once a quorum of members can reach each other and has elected a leader.",
     ):
         assert part in text
     assert worst == "fails"
