@@ -103,6 +103,7 @@ def test_update_without_version_is_unconditional(world):
 
 
 NEEDS_VERSION = {
+    "apiservices.apiregistration.k8s.io",
     # AllowUnconditionalUpdate is false in the strategies of pkg/registry
     "customresourcedefinitions.apiextensions.k8s.io",
     "csidrivers.storage.k8s.io",
