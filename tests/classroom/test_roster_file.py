@@ -113,7 +113,7 @@ def test_ids_and_names_are_cleaned(text, student):
         (b'ID,Name,Note\n1,Ada,"late\n2,Grace,\n', "Row 2: A quotation mark is not closed"),
         (b"ID,Name\n1," + b"a" * 101, "Row 2: The name is longer than 100"),
         (b"ID,Name\n" + b"1" * 101 + b",Ada", "Row 2: The student ID is longer than 100"),
-        (b"PK\x03\x04\x14\x00", "The file is a workbook, such as .xlsx"),
+        (b"PK\x03\x04\x14\x00", "The workbook cannot be read"),
         (b"<html><table>", "The file is not CSV text"),
         (b"", "The file lists no students"),
         (b"ID,Name\n", "The file lists no students"),

@@ -2,7 +2,7 @@
 
 `table.py` decodes the file and splits it into rows, `columns.py` finds the header and the columns, `cells.py` cleans one
 student ID or name, and `parser.py` checks the rows. Nothing is guessed silently: an ambiguous file gives a problem that
-names the row, and a row that is skipped gives a notice.
+names the row, and a row that is skipped gives a notice. `workbook.py` reads `.xlsx`.
 
 Start with: `parser.py`.
 """

@@ -19,6 +19,7 @@ from core.classroom.roster_file.columns import (
     label,
 )
 from core.classroom.roster_file.table import BadRoster, Row, decode, delimiters_of, split_rows
+from core.classroom.roster_file.workbook import is_workbook, read_workbook
 from core.language import marked, tr
 
 NOT_A_STUDENT = re.compile(
@@ -33,7 +34,12 @@ STAFF = re.compile(
     r"(non-editing )?teacher|instructor|ta|(kurs)?(tutor|administrator)(/?-?in)?|(dozent|trainer)(/?-?in)?|lehrende",
     re.IGNORECASE,
 )
+NOT_ENROLLED = re.compile(
+    r"dropped|withdrawn|wait[ -]?list(ed)?|inactive|suspended|deleted|abgemeldet|warteliste|storniert|inaktiv",
+    re.IGNORECASE,
+)
 
+SUBSTITUTE_ID = marked("The student ID is missing, so this student joins with “{value}”.")
 ASSUMED_ENCODING = marked("The file is not Unicode, so it was read as {encoding}. Check the names that have accents.")
 EXTRA_CELLS = marked(
     "There are more cells than headings. Put quotation marks around a value that contains “{delimiter}”."
@@ -71,13 +77,14 @@ class RosterFile:
     notices: list[Remark] = field(default_factory=list)
     columns: Columns = field(default_factory=Columns)
     labels: list[str] = field(default_factory=list)
+    encoding: str = ""  # its name, if the file is not Unicode
 
 
-def parse_roster(data: bytes, columns: Columns | None = None) -> RosterFile:
+def parse_roster(data: bytes, columns: Columns | None = None, encoding: str = "") -> RosterFile:
     """Read a roster from the given columns, or else from those that it detects. Every failure becomes a problem."""
     roster = RosterFile()
     try:
-        _read(roster, data, columns)
+        _read(roster, data, columns, encoding)
     except BadRoster as error:
         roster.problems.append(_remark(error.row, str(error)))
         if isinstance(error, AmbiguousColumns):
@@ -88,11 +95,22 @@ def parse_roster(data: bytes, columns: Columns | None = None) -> RosterFile:
     return roster
 
 
-def _read(roster: RosterFile, data: bytes, chosen: Columns | None) -> None:
-    text, assumed = decode(data)
-    if assumed:
-        roster.notices.append(Remark(None, tr(ASSUMED_ENCODING, encoding=assumed)))
-    delimiter, rows, header = _best_table(text)
+def _table(roster: RosterFile, data: bytes, encoding: str) -> tuple[str, list[Row], Row | None]:
+    """Return the delimiter, which is empty for a workbook, the rows and the header."""
+    if is_workbook(data):
+        text, sheet = read_workbook(data)
+        if sheet:
+            roster.notices.append(Remark(None, tr("Only the active sheet, “{name}”, was read.", name=sheet)))
+        rows = split_rows(text, "\t")
+        return "", rows, find_header(rows)
+    text, roster.encoding = decode(data, encoding)
+    if roster.encoding:
+        roster.notices.append(Remark(None, tr(ASSUMED_ENCODING, encoding=roster.encoding)))
+    return _best_table(text)
+
+
+def _read(roster: RosterFile, data: bytes, chosen: Columns | None, encoding: str) -> None:
+    delimiter, rows, header = _table(roster, data, encoding)
     rows = _student_rows(roster, rows, header)
     if not rows:
         return
@@ -107,9 +125,9 @@ def _read(roster: RosterFile, data: bytes, chosen: Columns | None) -> None:
     earlier: dict[str, Entry] = {}
     for row in rows:
         try:
-            if header and row.width > len(header.cells):
+            if delimiter and header and row.width > len(header.cells):
                 raise BadRoster(tr(EXTRA_CELLS, delimiter=delimiter.replace("\t", "⇥")))
-            _add(roster, row, earlier)
+            _add(roster, row, header, earlier)
         except BadRoster as error:
             roster.problems.append(_remark(row.number, str(error)))
 
@@ -150,6 +168,8 @@ def _student_rows(roster: RosterFile, rows: Sequence[Row], header: Row | None) -
             or any(STAFF.fullmatch(row.cell(column)) for column in roles)
         ):
             _skip(roster, row)
+        elif status := next(filter(NOT_ENROLLED.fullmatch, map(row.cell, roles)), ""):
+            roster.notices.append(_remark(row.number, tr("Skipped, because the status is “{value}”.", value=status)))
         else:
             kept.append(row)
     return kept
@@ -169,11 +189,22 @@ def _without_titles(roster: RosterFile, rows: list[Row]) -> list[Row]:
     return students
 
 
-def _add(roster: RosterFile, row: Row, earlier: dict[str, Entry]) -> None:
+def _student_id(roster: RosterFile, row: Row, header: Row | None) -> str:
+    """The login or the email address stands in for a missing ID. Raises BadRoster."""
+    cell = row.cell(roster.columns.student_id)
+    for column, heading in enumerate(header.cells if header and not cell else ()):
+        if row.cell(column) and field_of(heading) in (Field.LOGIN, Field.EMAIL):
+            substitute = student_id_in(row.cell(column))
+            roster.notices.append(_remark(row.number, tr(SUBSTITUTE_ID, value=substitute)))
+            return substitute
+    return student_id_in(cell)
+
+
+def _add(roster: RosterFile, row: Row, header: Row | None, earlier: dict[str, Entry]) -> None:
     """Raises BadRoster."""
     columns = roster.columns
     name = name_in(row.cell(columns.name), row.cell(columns.last_name))
-    student_id = "" if columns.student_id is None else student_id_in(row.cell(columns.student_id))
+    student_id = "" if columns.student_id is None else _student_id(roster, row, header)
     entry = Entry(row.number, student_id, name)
     other = earlier.setdefault(names.key(student_id or name), entry)
     if other is entry:

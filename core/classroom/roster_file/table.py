@@ -18,9 +18,14 @@ HEAD_ROWS = 30  # rows that are searched for the delimiter and the header
 DELIMITERS = "\t;,|"  # a comma can be part of a name, so a tab or a semicolon wins a tie
 SEPARATOR_LINE = re.compile(r'\A"?sep=([^\w" \n])"?[\t;,]*(?=\n|$)', re.IGNORECASE)
 LEGACY_ENCODINGS = {"cp1252": "Windows-1252", "mac_roman": "Mac OS Roman", "cp850": "DOS (code page 850)"}
+ENCODING_CHOICES = (
+    LEGACY_ENCODINGS
+    | {f"cp{page}": f"Windows-{page}" for page in (1250, 1251, *range(1253, 1258))}
+    | {"gb18030": "GBK", "big5": "Big5", "cp932": "Shift JIS", "cp949": "EUC-KR"}
+)
 WORKBOOK_MARKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # .xlsx, .ods and .numbers; .xls
 
-WORKBOOK = marked("The file is a workbook, such as .xlsx or .ods. Save it as CSV, and upload that file.")
+WORKBOOK = marked("The workbook cannot be read. Save it as .xlsx without a password, or as CSV.")
 NOT_CSV = marked("The file is not CSV text. Save the roster as CSV in UTF-8.")
 UNCLOSED = marked("A quotation mark is not closed.")
 
@@ -50,7 +55,7 @@ class Row:
         return max((column + 1 for column, text in enumerate(self.cells) if text), default=0)
 
 
-def decode(data: bytes) -> tuple[str, str]:
+def decode(data: bytes, encoding: str = "") -> tuple[str, str]:
     """Return the text and, if the file is not Unicode, the name of the encoding that was assumed. Raises BadRoster."""
     if len(data) > FILE_MAX:
         raise BadRoster(tr("The file is larger than {most} KiB.", most=FILE_MAX // 1024))
@@ -59,7 +64,7 @@ def decode(data: bytes) -> tuple[str, str]:
     try:
         text, assumed = data.decode(_unicode_encoding(data)), ""
     except UnicodeDecodeError:
-        text, assumed = _decode_legacy(data.removeprefix(codecs.BOM_UTF8))
+        text, assumed = _decode_legacy(data.removeprefix(codecs.BOM_UTF8), encoding)
     text = normalize_text(text).rstrip("\x1a")  # DOS ends a file with Ctrl-Z
     if "\0" in text or re.match(r"\s*(%PDF|\{\\rtf|<[?!a-zA-Z])", text):
         raise BadRoster(tr(NOT_CSV))
@@ -76,8 +81,12 @@ def _unicode_encoding(data: bytes) -> str:
     return "utf-16-be" if data[::2].count(0) > data[1::2].count(0) else "utf-16-le"
 
 
-def _decode_legacy(data: bytes) -> tuple[str, str]:
+def _decode_legacy(data: bytes, encoding: str) -> tuple[str, str]:
     """Lines that are valid UTF-8 stay so, because a roster may be two exports pasted together."""
+    if encoding in ENCODING_CHOICES:
+        return data.decode(encoding, "replace"), ENCODING_CHOICES[encoding]
+    if encoding:
+        raise BadRoster(tr(NOT_CSV))
     lines = data.splitlines(keepends=True)
     texts = {name: "".join(_decode_line(line, codec) for line in lines) for codec, name in LEGACY_ENCODINGS.items()}
     best = min(texts, key=lambda name: _count_unlikely(texts[name]))
