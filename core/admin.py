@@ -22,6 +22,7 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html
 
 from cluster_viz.paths import COMMAND
+from core.admin_access import visible_rows
 from core.kube.times import timestamp
 from core.models import (
     ApiToken,
@@ -230,8 +231,8 @@ class LookOnly(admin.ModelAdmin):  # type: ignore[type-arg]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
         names = {field.name for field in self.model._meta.concrete_fields}
-        return (
-            super().get_queryset(request).defer(*names.intersection((*JSON, *BYTES)))
+        return visible_rows(request, super().get_queryset(request)).defer(
+            *names.intersection((*JSON, *BYTES))
         )  # read when a row is opened, not in lists
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> Any:

@@ -13,8 +13,11 @@ from django.views.decorators.http import require_http_methods
 from core.classroom import assignments, courses, dates, forms, grade_views, gradebook, pinning, roster, scores
 from core.classroom.lookup import course_to_edit
 from core.classroom.retention import forget_the_old, kept_until
+from core.dashboard.access import staff
+from core.dashboard.access.visitor import visitor_of
 from core.dashboard.errors import BadRequest
 from core.dashboard.security import HtmxHttpRequest
+from core.labs.loading.private_uploads import check_visible, hidden_from, visible
 from core.labs.loading.registry import lab_catalog, lab_named
 from core.labs.runs.activities import activities
 from core.language import tr
@@ -38,8 +41,9 @@ def classes(request: HtmxHttpRequest) -> HttpResponse:
         "classes": [
             (course, course.name or _first_title(course), kept_until(course))
             for course in Course.objects.order_by("-opened")
+            if staff.role_in(course, visitor_of(request).user)
         ],
-        "labs": lab_catalog().labs.values(),
+        "labs": visible(request, lab_catalog().labs).values(),
         "time_zones": dates.time_zones(),
         "request_key": secrets.token_hex(16),
         "problem": problem,
@@ -52,6 +56,7 @@ def _open_class(request: HtmxHttpRequest) -> HttpResponse:
     fields = forms.OpenClassForm.read(request.POST)
     if not fields["name"] and not fields["lab"]:
         raise BadRequest(tr("enter a name for the class, or choose a lab"))
+    check_visible(request, fields["lab"])
     lab = lab_named(fields["lab"]) if fields["lab"] else None
     user = request.user if request.user.is_authenticated else None
     key = repr(fields) if fields["request_key"] else ""
@@ -86,16 +91,21 @@ def assignment_list(request: HtmxHttpRequest, code: str) -> HttpResponse:
     if request.method == "POST":
         try:
             kind, name = forms.NewAssignmentForm.read(request.POST)["activity"]
+            check_visible(request, name)
             assignments.add(course, kind, name, _schedule(request, course))
         except BadRequest as error:
             problem = str(error)
         else:
             return redirect("assignments", course.code)
+    hidden = hidden_from(request)
     context = {
         "course": course,
         "rows": _rows(course),
         "people": course.enrollments.count(),
-        "kinds": [(activity, activity.choices()) for activity in activities().values()],
+        "kinds": [
+            (activity, [each for each in activity.choices() if each.name not in hidden])
+            for activity in activities().values()
+        ],
         "values": request.POST,
         "problem": problem,
     }

@@ -1,8 +1,6 @@
 """Creates, finds, ends and deletes classes."""
 
-import re
 import secrets
-import unicodedata
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -33,6 +31,7 @@ def create(name: str = "", time_zone: str = "UTC", teacher: User | None = None, 
     digest = salted_hmac(SALT, request_key or secrets.token_hex(), algorithm="sha256").digest()
     code = "".join(LETTERS[byte % len(LETTERS)] for byte in digest[:CODE_LENGTH])
     fields = {"name": name, "time_zone": time_zone, "teacher": teacher, "opened": WallClock().wall()}
+    fields["is_private"] = teacher is not None
     with turn():
         course, is_new = Course.objects.get_or_create(code=code, defaults=fields)
     is_repeated = bool(request_key) and (course.name, course.teacher) == (name, teacher)
@@ -41,7 +40,7 @@ def create(name: str = "", time_zone: str = "UTC", teacher: User | None = None, 
 
 def find(code: str) -> Course | None:
     """Return the class with this code, open or ended, ignoring case and punctuation."""
-    return next(iter(_with_code(re.sub(r"[^A-Z0-9]", "", unicodedata.normalize("NFKC", code).upper()))), None)
+    return next(iter(_with_code(Course.normalize_code(code))), None)
 
 
 @prepared

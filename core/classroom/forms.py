@@ -158,6 +158,7 @@ class RosterColumnsForm(CommandForm):
     student_id = Count()
     name = Count()
     last_name = Count()
+    encoding = ShortText()
 
 
 class RenameForm(CommandForm):
@@ -208,6 +209,6 @@ class ProjectorConsentForm(CommandForm):
 
 
 class MyDataForm(CommandForm):
-    """Whether a student wants to log out (`leave`) or to delete their data (`forget`)."""
+    """Whether a student wants to log out (`leave`), to delete their data (`forget`) or to `withdraw` that request."""
 
-    deed = Button("leave", "forget")
+    deed = Button("leave", "forget", "withdraw")

@@ -10,6 +10,8 @@ from core.classroom import dates, gradebook, gradebook_csv, runs, scores
 from core.classroom.grade_labels import Cells
 from core.classroom.gradebook import Gradebook
 from core.classroom.lookup import course_with
+from core.dashboard.access import staff
+from core.dashboard.access.visitor import visitor_of
 from core.dashboard.security import HtmxHttpRequest
 from core.engine.clock import WallClock
 from core.language import ENGLISH, language, speaking, tr
@@ -58,7 +60,8 @@ def run(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
     course = course_with(code)
     student = get_object_or_404(Student, classroom__course=course, pk=number)
     if url := runs.url_of(student):
-        return redirect(url)
+        is_assistant = staff.role_in(course, visitor_of(request).user) == staff.StaffRole.ASSISTANT
+        return redirect("review-run", course.code, number) if is_assistant else redirect(url)
     messages.info(request, tr("The cluster of this run was deleted. The grade is kept."))
     return redirect("student", course.code, student.enrollment_id)
 

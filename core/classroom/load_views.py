@@ -1,16 +1,18 @@
-"""The console's warning that the server is over capacity, or that a worker is not running."""
+"""The console's warnings: an overloaded server, a stopped worker, lockouts and requests for deletion."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
-from core.classroom import waiting
+from core.classroom import dates, waiting
 from core.classroom.lookup import course_with
 from core.engine import capacity
 from core.engine.clock import WallClock
 from core.models import ServerLoad
 from core.processes import load_monitor
+
+LOCKOUT_SHOWN = 300.0  # wall seconds
 
 
 @never_cache
@@ -20,6 +22,11 @@ def warning(request: HttpRequest, code: str) -> HttpResponse:
     course, load, now = course_with(code), ServerLoad.read(), WallClock().wall()
     context = {
         "course": course,
+        "locked_out": course.enrollments.filter(locked_out__gt=now - LOCKOUT_SHOWN),
+        "deletions": [
+            (each, dates.as_text(each.deletion_requested, course.time_zone))
+            for each in course.enrollments.exclude(deletion_requested=None)
+        ],
         "load": load,
         "absent": load_monitor.absent_roles(),
         "is_overloaded": load_monitor.episode_of(load).is_overloaded(now),

@@ -13,6 +13,7 @@ from core.labs.model.lab import Lab
 from core.labs.runs.activities import LabActivity
 from core.language import marked, tr
 from core.models import Classroom, Course, Enrollment, Student
+from core.models.turns import turn
 
 NAME_MAX = 40  # characters of a name that a student chooses
 TYPED_MAX = 10 * NAME_MAX  # characters before normalization
@@ -39,10 +40,20 @@ TOO_MANY_MISMATCHES = marked("too many wrong access words; wait a minute and try
 
 
 _guesses = Tries(10, name="word")  # of one student's recovery word, from any address
+_access_guesses = Tries(100, name="access-word")  # the same for an access word, which is far harder to guess
+_browser_guesses = Tries(5, name="browser-word")  # lower than both, so that one browser locks out only itself
 
 
 class NotJoined(ValueError):
     """The person cannot join. The message says why."""
+
+
+class _LockedOut(NotJoined):
+    """Too many wrong words were entered for the enrollments with the IDs `people`."""
+
+    def __init__(self, message: str, people: list[int]) -> None:
+        super().__init__(message)
+        self.people = people
 
 
 def open_class(lab: Lab, course: Course | None = None) -> Classroom:
@@ -71,6 +82,12 @@ def admit(
             enrollment.seen = WallClock().wall()
             enrollment.joined, enrollment.browser = enrollment.joined or enrollment.seen, browser or enrollment.browser
             enrollment.save()
+            if browser:
+                row.enrollments.filter(browser=browser).exclude(pk=enrollment.pk).update(browser="")
+    except _LockedOut as error:
+        with turn():
+            course.enrollments.filter(pk__in=error.people).update(locked_out=WallClock().wall())
+        raise
     except Course.DoesNotExist:
         raise NotJoined(tr(courses.UNKNOWN, code=course.code)) from None
     return enrollment
@@ -82,7 +99,7 @@ def _returning(course: Course, name: str, word: str, browser: str, signed_in: Co
     The word tells namesakes apart. A roster-only class does not say whether a name or an ID is on its roster.
     """
     key, has_word = names.key(name), bool(word.strip())
-    matches = [each for each in course.enrollments.all() if key in (names.key(each.name), names.key(each.student_id))]
+    matches = _named(course, key)
     if not key or not matches:
         if course.is_roster_only:
             raise NotJoined(tr(NO_MATCH if has_word else ROSTER_ONLY))
@@ -90,9 +107,13 @@ def _returning(course: Course, name: str, word: str, browser: str, signed_in: Co
             raise NotJoined(tr(UNKNOWN_NAME, name=names.clean(name)))
         return None
     matches.sort(key=lambda each: each.name != names.clean(name))
-    own = [each for each in matches if each.pk in signed_in or (browser and each.browser == browser)]
+    own = [
+        each
+        for each in matches
+        if each.pk in signed_in or (browser and each.browser == browser and not each.is_on_roster)
+    ]
     if has_word and (len(matches) > 1 or not own):
-        return _with_word(matches, word)
+        return _with_word(matches, word, browser)
     if found := own or [each for each in matches if _never_arrived(each)]:
         return found[0]
     if course.is_roster_only or any(each.is_on_roster for each in matches):
@@ -100,21 +121,44 @@ def _returning(course: Course, name: str, word: str, browser: str, signed_in: Co
     raise NotJoined(tr(TAKEN, name=matches[0].name))
 
 
+def _named(course: Course, key: str) -> list[Enrollment]:
+    return [each for each in course.enrollments.all() if key in (names.key(each.name), names.key(each.student_id))]
+
+
+def needs_access_word(course: Course, name: str) -> bool:
+    """Return whether this name or ID exists, and only an access word opens it."""
+    matches = _named(course, names.key(name[:TYPED_MAX]))
+    return bool(matches) and all(map(_has_access_word, matches))
+
+
+def _has_access_word(enrollment: Enrollment) -> bool:
+    return len(enrollment.word.split()) >= ACCESS_WORDS
+
+
+def _limits(enrollment: Enrollment, browser: str) -> list[tuple[Tries, object]]:
+    """Return the counters of wrong words. Their keys include the word, so that a reset ends the wait."""
+    key = enrollment.pk, enrollment.word
+    overall = _access_guesses if _has_access_word(enrollment) else _guesses
+    return [(overall, key), (_browser_guesses, (key, browser))] if browser else [(overall, key)]
+
+
 def _never_arrived(enrollment: Enrollment) -> bool:
     """Whether an older version left this row from an interrupted join: it has no work, and its word was never shown."""
     return enrollment.joined is None and not enrollment.is_on_roster
 
 
-def _with_word(matches: list[Enrollment], word: str) -> Enrollment:
+def _with_word(matches: list[Enrollment], word: str, browser: str) -> Enrollment:
     """Return the person whose word this is. Raises NotJoined."""
     name, is_on_roster = matches[0].name, any(each.is_on_roster for each in matches)
-    if any(_guesses.are_spent((each.pk, each.word)) for each in matches):
-        raise NotJoined(tr(TOO_MANY_MISMATCHES) if is_on_roster else tr(TOO_OFTEN, name=name))
+    limits = [limit for each in matches for limit in _limits(each, browser)]
+    if any(tries.are_spent(key) for tries, key in limits):
+        message = tr(TOO_MANY_MISMATCHES) if is_on_roster else tr(TOO_OFTEN, name=name)
+        raise _LockedOut(message, [each.pk for each in matches])
     for each in matches:
         if recovery_words.matches(each.word, word[:TYPED_MAX]):
             return each
-    for each in matches:
-        _guesses.note((each.pk, each.word))  # with the word, so that a reset ends the wait
+    for tries, key in limits:
+        tries.note(key)
     raise NotJoined(tr(NO_MATCH) if is_on_roster else tr(WRONG_WORD, name=name))
 
 
@@ -156,6 +200,13 @@ def rename(enrollment: Enrollment, name: str, student_id: str) -> None:
         enrollment.name, enrollment.student_id = name, student_id
         enrollment.is_on_roster |= bool(student_id)
         enrollment.save(update_fields=["name", "student_id", "is_on_roster"])
+
+
+def request_deletion(enrollment: Enrollment, *, is_wanted: bool) -> None:
+    """Record or withdraw the request of a person on the roster, who could otherwise erase a grade."""
+    enrollment.deletion_requested = (enrollment.deletion_requested or WallClock().wall()) if is_wanted else None
+    with turn():
+        enrollment.save(update_fields=["deletion_requested"])
 
 
 def forget(enrollment: Enrollment) -> None:

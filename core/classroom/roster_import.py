@@ -77,6 +77,26 @@ def apply(course: Course, entries: Sequence[Entry]) -> Plan:
     return changes
 
 
+def add(course: Course, name: str, student_id: str) -> Enrollment:
+    """Add one student, or return the one who has this name and ID. It never renames anybody. Raises BadRequest."""
+    if not names.key(name):
+        raise BadRequest(tr("enter a name"))
+    with courses.locked(course) as row:
+        enrollments = list(row.enrollments.all())
+        for other in enrollments:
+            if other.is_on_roster and names.key(other.student_id) == names.key(student_id):
+                if names.key(other.name) == names.key(name):
+                    return other
+                if student_id:
+                    raise BadRequest(tr("{name} already has the student ID {id}", name=other.name, id=student_id))
+        entry = Entry(1, student_id, name)
+        if problem := Plan(new=[entry], absent=enrollments).problem:
+            raise BadRequest(problem)
+        enrollment = _enrollment(row, entry)
+        enrollment.save()
+    return enrollment
+
+
 def _enrollment(course: Course, entry: Entry) -> Enrollment:
     word = recovery_words.generate(ACCESS_WORDS)
     return Enrollment(course=course, name=entry.name, student_id=entry.student_id, word=word, is_on_roster=True)

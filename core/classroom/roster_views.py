@@ -8,13 +8,14 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_GET, require_http_methods
+from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from core.classroom import dates, forms, grade_changes, gradebook, roster, roster_import, runs
 from core.classroom.grade_labels import work_of
 from core.classroom.lookup import course_to_edit, course_with
 from core.classroom.room.views import local_host
 from core.classroom.roster_file import FILE_MAX, Columns, parse_roster
+from core.classroom.roster_file.table import ENCODING_CHOICES
 from core.dashboard.errors import BadRequest
 from core.dashboard.origins import absolute_url
 from core.dashboard.security import HtmxHttpRequest
@@ -40,8 +41,8 @@ def import_roster(request: HtmxHttpRequest, code: str) -> HttpResponse:
         return redirect("students", course.code)
     try:
         data, fields = _file_of(request), forms.RosterColumnsForm.read(request.POST)
-        action = fields.pop("action")
-        file = parse_roster(data, Columns(**fields) if action else None)
+        action, encoding = fields.pop("action"), fields.pop("encoding")
+        file = parse_roster(data, Columns(**fields) if action else None, encoding)
         if action == "import" and not file.problems:
             changes = roster_import.apply(course, file.entries)
             counts = {"new": len(changes.new), "changed": len(changes.changed), "unchanged": len(changes.unchanged)}
@@ -61,8 +62,21 @@ def import_roster(request: HtmxHttpRequest, code: str) -> HttpResponse:
         ("last_name", tr("Last name"), columns.last_name),
     )
     context: dict[str, Any] = {"course": course, "file": file, "plan": plan, "problems": problems, "selects": selects}
+    context |= {"encoding": encoding, "encodings": ENCODING_CHOICES}
     context["content"] = urlsafe_b64encode(data).decode()
     return render(request, "classroom/roster-preview.html", context, status=400 if problems else 200)
+
+
+@require_POST
+def add_student(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Add one student to the roster, and go to the page that has their access word."""
+    course = course_to_edit(request, code)
+    try:
+        enrollment = roster_import.add(course, **forms.RenameForm.read(request.POST))
+    except BadRequest as error:
+        messages.error(request, str(error))
+        return redirect("students", course.code)
+    return redirect("student", course.code, enrollment.pk)
 
 
 def _file_of(request: HtmxHttpRequest) -> bytes:

@@ -29,6 +29,7 @@ from core.models import Classroom, Enrollment, Student
 
 TOO_MANY = marked("too many attempts; wait a minute and try again")
 _tries = Tries(60, name="join")  # join attempts from one address, which a whole class may share
+_browser_failures = Tries(20, name="browser-join")  # so that one browser cannot use up the attempts of its address
 
 
 @ensure_csrf_cookie
@@ -55,16 +56,22 @@ def _admit(request: HtmxHttpRequest, code: str, name: str, word: str) -> Enrollm
     browser = student_sessions.browser_key(request)
     joined = Enrollment.objects.filter(browser=browser).exclude(browser="").values_list("course__code", "name")
     client = browser if (code.strip().upper(), name.strip()) in joined else request.META.get("REMOTE_ADDR", "")
-    if _tries.are_spent(client):
+    course, is_limited = courses.find(code), _tries.are_spent(client)
+    if _browser_failures.are_spent(browser) or (is_limited and not (course and roster.needs_access_word(course, name))):
         raise NotJoined(tr(TOO_MANY))
     enrollment = None
     try:
-        if (course := courses.find(code)) is None:
+        if course is None:
             raise NotJoined(tr(courses.UNKNOWN, code=code))
         signed_in = [each.pk for each in student_sessions.enrollments_of(request.session)]
         enrollment = roster.admit(course, name, word, browser=browser, signed_in=signed_in)
+    except NotJoined:
+        _browser_failures.note(browser)
+        if is_limited:  # the reason would confirm a guessed code
+            raise NotJoined(tr(TOO_MANY)) from None
+        raise
     finally:
-        if enrollment is None or not enrollment.is_on_roster:
+        if not is_limited and (enrollment is None or not enrollment.is_on_roster):
             _tries.note(client)
     student_sessions.sign_in(request.session, enrollment)
     return enrollment
@@ -186,6 +193,9 @@ def me(request: HtmxHttpRequest) -> HttpResponse:
     if enrollment is None:
         return redirect("join")
     action = forms.MyDataForm.read(request.POST)["deed"]
+    if action in ("forget", "withdraw") and enrollment.is_on_roster:
+        roster.request_deletion(enrollment, is_wanted=action == "forget")
+        return redirect(request.get_full_path())
     if action == "forget":
         roster.forget(enrollment)
         if not student_sessions.enrollments_of(request.session):

@@ -63,6 +63,7 @@ from core.models.labs import ExperimentRun, LabRun, Showing
 from core.models.load import ServerLoad, WaitingStudent
 from core.models.node import NODE_DISK, Container, Image, KernelTable, LogChunk, Sandbox, VolumeContent
 from core.models.polls import OwnPoll, Vote
+from core.models.staff import Upload
 from core.models.states import ProxyMode, State
 from core.models.trials import Prediction, Programme
 from core.models.webhooks import WebhookCall
@@ -133,6 +134,7 @@ __all__ = [
     "StoredKit",
     "Student",
     "StudentHome",
+    "Upload",
     "VerifiedLogin",
     "ViewLink",
     "VolumeContent",

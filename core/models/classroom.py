@@ -1,23 +1,24 @@
 """A `Course` has assignments (`Classroom`) and people (`Enrollment`); a `Student` is one person in one assignment."""
 
+import re
+import unicodedata
 from functools import cached_property
 from typing import Any
 
-from django.conf import settings
 from django.db import models
 
 from core.language import marked
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
+from core.models.staff import Staffed
 
 
-class Course(models.Model):
+class Course(Staffed):
     """A class, which can last for one lecture or for a term. Students join it with its code."""
 
     code = models.CharField(max_length=8, unique=True)
     name = models.CharField(max_length=100, blank=True)
     time_zone = models.CharField(max_length=64, default="UTC", help_text="IANA name; dates are entered and shown in it")
-    teacher = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL)
     is_roster_only = models.BooleanField(default=False, help_text="nobody can join by choosing a name")
     images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
     has_known_images_only = models.BooleanField(default=False, help_text="its labs cannot pull unknown images")
@@ -46,6 +47,11 @@ class Course(models.Model):
 
     def __str__(self) -> str:
         return self.name or self.code
+
+    @staticmethod
+    def normalize_code(typed: str) -> str:
+        """Return a code as it is stored, whatever its case and punctuation."""
+        return re.sub(r"[^A-Z0-9]", "", unicodedata.normalize("NFKC", typed).upper())
 
 
 class Classroom(models.Model):
@@ -134,6 +140,8 @@ class Enrollment(models.Model):
     )
     joined = models.FloatField(null=True, help_text="wall-clock seconds; null until the person first joins")
     seen = models.FloatField(default=0, help_text="wall-clock time of the last request")
+    deletion_requested = models.FloatField(null=True, help_text="wall-clock time at which the person asked for it")
+    locked_out = models.FloatField(null=True, help_text="wall-clock time at which wrong words last reached a limit")
 
     class Meta:
         constraints = [

@@ -143,6 +143,8 @@ def test_work_is_graded_kept_and_exported(client, base):
     assert "'=Özge".encode() in german
     assert kim.get("/me/?as=json").json()["assignments"][0]["submissions"] == student.submissions
     kim.post("/me/", {"deed": "forget"})
+    assert "007" in exported(client, base)
+    client.post(f"{base}do/remove", {"student": student.enrollment_id})
     assert (set(exported(client, base)), Student.objects.count()) == ({"008", "009"}, 0)
 
 

@@ -58,6 +58,7 @@ from core.models import (
     StoredKit,
     Student,
     StudentHome,
+    Upload,
     VerifiedLogin,
     ViewLink,
     VolumeContent,
@@ -165,7 +166,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
         - {ArchivedRun, GradeChange}  # the pages of a class show them, and nobody may edit the history
-        - {Home, HomeFile, StoredKit, StudentHome, Vote}
+        - {Home, HomeFile, StoredKit, StudentHome, Upload, Vote}
     )
 
 

@@ -34,6 +34,8 @@ class Role(StrEnum):
     """The user who created the cluster."""
     MEMBER = "member"
     """Any other user who is logged in."""
+    ASSISTANT = "assistant"
+    """An assistant of a class, in the clusters of its students."""
     STUDENT = "student"
     """A student, in the clusters of the student's own assignments."""
     VIEWER = "viewer"
@@ -46,6 +48,7 @@ MAY: Mapping[Role, frozenset[Permission]] = {
     Role.HOST: frozenset(Permission),
     Role.OWNER: frozenset({Permission.ENTER, Permission.MAKE, Permission.LOOK, Permission.WORK, Permission.KEEP}),
     Role.MEMBER: frozenset({Permission.ENTER, Permission.MAKE}),
+    Role.ASSISTANT: frozenset({Permission.ENTER, Permission.MAKE, Permission.LOOK}),
     Role.STUDENT: frozenset({Permission.ENTER, Permission.LOOK, Permission.WORK}),
     Role.VIEWER: frozenset({Permission.ENTER, Permission.LOOK}),
     Role.STRANGER: frozenset({Permission.ENTER}),

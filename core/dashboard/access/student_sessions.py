@@ -95,7 +95,11 @@ def sign_in(session: SessionBase, enrollment: Enrollment, *, until_reset: bool =
 
     A new word signs out a person on the roster, and with `until_reset` any person.
     """
-    others = [other.pk for other in enrollments_of(session) if other.course_id != enrollment.course_id]
+    before = enrollments_of(session)
+    if replaced := [other.pk for other in before if other.course_id == enrollment.course_id and other != enrollment]:
+        with turn():
+            Enrollment.objects.filter(pk__in=replaced).update(browser="")
+    others = [other.pk for other in before if other.course_id != enrollment.course_id]
     session[KEY], session[OTHERS] = enrollment.pk, others
     if until_reset or enrollment.is_on_roster or str(enrollment.pk) in session.get(WORDS, {}):
         session[WORDS] = session.get(WORDS, {}) | {str(enrollment.pk): _digest(enrollment.word)}

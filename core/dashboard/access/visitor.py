@@ -11,12 +11,15 @@ from django.contrib.auth.models import User
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 
+from core.dashboard.access import staff
 from core.dashboard.access.rights import MAY, Permission, Role
 from core.journal.actors import STUDENT, TEACHER
 from core.language import trc
 from core.models import Cluster, Enrollment, Student, ViewLink
 
 __all__ = ["STUDENT", "TEACHER", "Visitor", "visitor_of"]
+
+IN_STUDENT_CLUSTER = {staff.StaffRole.NONE: Role.MEMBER, staff.StaffRole.ASSISTANT: Role.ASSISTANT}
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,13 +44,19 @@ class Visitor:
 
     @property
     def is_host(self) -> bool:
-        """Whether the visitor may open every cluster (see `Role.HOST`)."""
+        """Whether the visitor may teach, and open every cluster outside classes (see `Role.HOST`)."""
         if self.enrollment or self.student or self.link:
             return False
         return self.user.is_staff if self.user is not None else not settings.IS_SHARED
 
     def role(self, name: str = "") -> Role:
         """Return the role in the cluster `name`, or the site-wide role if `name` is empty."""
+        role = self._role_outside_classes(name)
+        if role == Role.HOST and self.user and name and (student := staff.student_with(name)):
+            return IN_STUDENT_CLUSTER.get(staff.role_in(student.classroom.course, self.user), role)
+        return role
+
+    def _role_outside_classes(self, name: str) -> Role:
         if self.is_host:
             return Role.HOST
         if self.link is not None:
@@ -76,6 +85,8 @@ class Visitor:
     def clusters(self) -> QuerySet[Cluster]:
         """Return the clusters that the visitor may open, ordered by name."""
         every = Cluster.objects.select_related("owner", "forked_from", "student").order_by("name")
+        if closed := staff.closed_courses(self.user):
+            every = every.exclude(pk__in=staff.clusters_in(closed))
         if self.is_host or self.user is None:
             return every if self.is_host else every.none()
         return every.filter(Q(owner=self.user) if settings.IS_SHARED else Q(owner=self.user) | Q(owner=None))

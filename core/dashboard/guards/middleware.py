@@ -17,7 +17,7 @@ from django.urls import ResolverMatch, reverse
 from core.dashboard.access.rights import LOOKS_ON, Permission
 from core.dashboard.access.student_sessions import identify, record_seen
 from core.dashboard.access.visitor import Visitor
-from core.dashboard.guards import class_pause, drill_routes, rate_limits
+from core.dashboard.guards import class_pause, drill_routes, rate_limits, staff_routes
 from core.dashboard.guards.permissions import CLUSTERS, COSTLY, required
 from core.dashboard.notifications import said
 from core.dashboard.routes import route_of
@@ -34,12 +34,14 @@ POLLED = frozenset({"lab-step", "ballot", "trouble", "word"})
 
 def is_allowed(visitor: Visitor, found: ResolverMatch, method: str = "GET") -> bool:
     """Return whether the visitor may use the route with this method."""
-    if visitor.is_host:
-        return True
+    if Permission.TEACH in visitor.rights() and not staff_routes.allows(visitor, found, method):
+        return False
     permission, clusters = required(found, method)
+    if permission is None:
+        return visitor.is_host
     if permission in SITE_WIDE:
         return permission in visitor.rights()
-    return bool(clusters) and all(permission in visitor.rights(name) for name in clusters)
+    return (bool(clusters) or visitor.is_host) and all(permission in visitor.rights(name) for name in clusters)
 
 
 def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser, cluster: str = "") -> Visitor:
@@ -71,7 +73,7 @@ def check_permissions(get_response: Callable[[HttpRequest], HttpResponse]) -> Ca
                 record_seen(visitor.enrollment, visitor.student if is_working else None)
             if visitor.student and (too_many := rate_limits.refusal(visitor.student)):
                 return too_many
-        if not visitor.is_host and (refused := _refused(request, visitor, found)):
+        if refused := _refused(request, visitor, found):
             return refused
         if closed := drill_routes.refusal(request, found):
             return closed
@@ -114,4 +116,4 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
         and (frozen := class_pause.refusal(request, found, visitor.student))
     ):
         return frozen
-    return rate_limits.costly_refusal(request, visitor) if found.url_name in COSTLY else None
+    return rate_limits.costly_refusal(request, visitor) if found.url_name in COSTLY and not visitor.is_host else None

@@ -5,11 +5,13 @@ from dataclasses import dataclass
 from django import template
 from django.urls import reverse
 
+from core.dashboard.access import staff
 from core.dashboard.access.rights import Permission
 from core.dashboard.access.visitor import Visitor, visitor_of
 from core.dashboard.manual.topics import TOPICS
 from core.dashboard.routes import route_of
 from core.language import tr, trc
+from core.models import Course
 
 register = template.Library()
 
@@ -55,3 +57,9 @@ def _sections_of(visitor: Visitor) -> dict[str, str]:
     elif not visitor.link:
         sections["join"] = tr("Join a class")
     return sections | {"manual": tr("Manual")}
+
+
+@register.filter
+def configures(visitor: Visitor | str, course: Course) -> bool:
+    """Return whether the page of a class offers the controls that an assistant may not use."""
+    return not isinstance(visitor, Visitor) or staff.role_in(course, visitor.user) >= staff.StaffRole.CO_TEACHER

@@ -20,6 +20,7 @@ from core.labs.loading.loader import CARD, PLACE, folder_slug
 from core.labs.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
 from core.labs.model.lab import Lab
 from core.labs.parsing.fields import BYTES_MAX
+from core.language import phrase
 
 __all__ = [
     "BYTES_MAX",
@@ -38,20 +39,31 @@ __all__ = [
 
 PACK_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,79}")
 NAME_MAX = 40
+WOULD_DELETE = phrase(
+    "this zip would delete {labs} from the upload {name!r}; rename the zip, or remove that upload first"
+)
 
 
-def install(file: IO[bytes], name: str) -> list[Lab]:
+def name_of(file_name: str) -> str:
+    """Return the name of the upload that a zip file becomes."""
+    stem = unicodedata.normalize("NFC", Path(file_name).stem)
+    return re.sub(r"[^a-z0-9]+", "-", stem.lower()).strip("-")[:NAME_MAX] or "labs"
+
+
+def install(file: IO[bytes], name: str, *, may_delete: bool = True) -> list[Lab]:
     """Keep the labs of the zip called `name`, and replace those of an earlier zip of that name.
 
     Raises BadPack, or OSError if the data folder cannot be written. In both cases the earlier labs stay.
     """
     stem = unicodedata.normalize("NFC", Path(name).stem)
-    name = re.sub(r"[^a-z0-9]+", "-", stem.lower()).strip("-")[:NAME_MAX] or "labs"
+    name = name_of(name)
     uploads_folder().mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(prefix=".new-", dir=uploads_folder()) as folder:
         fresh = Path(folder) / name
         labs = unpack(file, fresh, folder_slug(stem)[:NAME_MAX].strip("-"))
         before = {PLACE.sub("", path.parent.name) for path in (uploads_folder() / name).glob(f"*/{CARD}")}
+        if not may_delete and (lost := before - {lab.name for lab in labs}):
+            raise BadPack(WOULD_DELETE.format(labs=", ".join(sorted(lost)), name=name))
         there = [*({*lab_catalog().labs, *drill_catalog().labs} - before), *(lab.name for lab in labs)]
         if taken := {lab.name for lab in labs if there.count(lab.name) > 1}:
             raise BadPack(*(TWICE.format(name=each) for each in sorted(taken)))

@@ -10,6 +10,7 @@ from core.labs.drills.history import debrief_history
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
 from core.labs.drills.steps import Cause, Repair
+from core.labs.drills.timeline import timeline_of
 from core.labs.drills.verdict import STAGES
 from core.labs.parsing.pictures import picture_urls
 from core.labs.parsing.text import html
@@ -101,6 +102,15 @@ def _repair(session: DrillSession) -> dict[str, Any]:
 
 
 def _debrief(session: DrillSession) -> dict[str, Any]:
+    return _solution(session) | {"history": debrief_history(session.run)}
+
+
+def review_context(session: DrillSession) -> dict[str, Any]:
+    """Return the solution and the timeline so far, for the staff of a class. It does not open the debrief."""
+    return {"solution": _solution(session), "timeline": timeline_of(session.run)}
+
+
+def _solution(session: DrillSession) -> dict[str, Any]:
     drill, say = session.drill, session.drill.lab.translations.say
     return {
         "object": drill.cause.objects[0],
@@ -108,7 +118,6 @@ def _debrief(session: DrillSession) -> dict[str, Any]:
         "text": html(say(drill.debrief.text), _pictures(session)),
         "path": [(html(f"~~~~\n{clue.run}\n~~~~"), html(say(clue.say))) for clue in drill.debrief.path],
         "prevention": html(say(drill.debrief.prevention)),
-        "history": debrief_history(session.run),
     }
 
 

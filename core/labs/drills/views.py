@@ -16,6 +16,7 @@ from core.labs.drills.post_mortem import post_mortem
 from core.labs.drills.session import DrillSession, lab_of
 from core.labs.drills.starting import NOT_SET_UP, SEED_MAX, drill_named, parse_seed, start_drill
 from core.labs.kinds import paths_of
+from core.labs.loading.private_uploads import check_visible, visible
 from core.labs.loading.registry import UnknownLab, drill_catalog
 from core.labs.runs.progress import own_archive, own_runs
 from core.language import retold, tr
@@ -29,7 +30,7 @@ def drill_list(request: HttpRequest) -> HttpResponse:
     jobs.forks.start()
     catalog, filters = drill_catalog(), request.GET.dict()
     drills = practice.progress_of(
-        catalog.labs.values(), list(own_runs(request).filter(exam_task=None)), own_archive(request)
+        visible(request, catalog.labs).values(), list(own_runs(request).filter(exam_task=None)), own_archive(request)
     )
     domains = practice.by_domain(drills)
     options: dict[str, Mapping[str, str]] = {"domain": DOMAINS, "difficulty": DIFFICULTIES, "status": practice.STATUSES}
@@ -41,7 +42,7 @@ def drill_list(request: HttpRequest) -> HttpResponse:
         "curricula": {name: [domains[domain] for domain in weights] for name, weights in WEIGHTS.items()},
         "filters": filters,
         "options": {name: {value: tr(title) for value, title in titles.items()} for name, titles in options.items()},
-        "problems": catalog.problems,
+        "problems": visible(request, catalog.problems),
     }
     for path in paths_of("practice").values():
         context |= import_string(path)(request)
@@ -53,6 +54,7 @@ def drill_list(request: HttpRequest) -> HttpResponse:
 def begin(request: HttpRequest, drill: str) -> HttpResponse:
     """Show a drill's card. A POST starts a run and redirects to its page. Both take an optional `seed`."""
     try:
+        check_visible(request, drill)
         lab = drill_named(drill)
     except UnknownLab as error:
         if request.method == "GET":

@@ -13,6 +13,7 @@ from core.labs.exams.ending import UNDECIDED, end
 from core.labs.exams.formats import FORMATS
 from core.labs.exams.results import POINTS_PER_TASK, result_of_exam, tasks_to_review
 from core.labs.exams.running import drill_domains, open_task, start_exam
+from core.labs.loading.private_uploads import private_names
 from core.labs.loading.registry import added_labs
 from core.labs.runs.activities import Activity, Choice, Score
 from core.language import marked
@@ -32,8 +33,9 @@ class ExamActivity(Activity):
         return [Choice(kind.name, kind.title, POINTS_PER_TASK * size) for kind, size in sizes if size]
 
     def sources(self, name: str) -> list[Path]:
-        """Return the added drills. An empty edition keeps later uploads out of the exam."""
-        return [folder for folder, lab in added_labs().items() if lab.drill]
+        """Return the added drills that are not private. An empty edition keeps later uploads out of the exam."""
+        private = private_names()
+        return [folder for folder, lab in added_labs().items() if lab.drill and lab.name not in private]
 
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Start the timer, and set up the first task. If that fails, the student can try again on the exam's page."""

@@ -14,6 +14,7 @@ from core.labs.drills.jobs import JobFailed
 from core.labs.drills.starting import BAD_SEED, DRAWN_MAX, SEED_MAX, start_drill
 from core.labs.exams import ending
 from core.labs.exams.formats import MINUTES_PER_TASK, Format, draw
+from core.labs.loading.private_uploads import private_names
 from core.labs.loading.registry import UnknownLab, drill_catalog
 from core.labs.runs.activities import assign_cluster
 from core.labs.runs.policy import policy_of
@@ -30,8 +31,11 @@ NOT_SET_UP_IN_CLASS = noted(
 
 
 def drill_domains(edition: str = "") -> dict[str, str]:
-    """Return the domain of each drill."""
-    return {name: lab.drill.domain for name, lab in drill_catalog(edition).labs.items() if lab.drill}
+    """Return the domain of each drill that an exam can draw."""
+    private = set() if edition else private_names()
+    return {
+        name: lab.drill.domain for name, lab in drill_catalog(edition).labs.items() if lab.drill and name not in private
+    }
 
 
 def start_exam(

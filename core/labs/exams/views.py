@@ -76,6 +76,7 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
         "seconds": exam.seconds_spent(WallClock().wall()),
     }
     is_held = policy_of(exam.student).holds_debrief(WallClock().wall())
+    context["reviewed"] = exam.student if visitor_of(request).is_host else None
     context["is_held"] = is_held and not visitor_of(request).is_host
     return render(request, "drills/exam.html", context)
 
@@ -92,8 +93,11 @@ def timer(request: HttpRequest, exam_id: int) -> JsonResponse:
 def task(request: HttpRequest, exam_id: int, number: int) -> HttpResponse:
     """Go to a task, and set it up if this is the first time."""
     exam = _own_exam(request, exam_id)
+    chosen = get_object_or_404(exam.tasks, number=number)
+    if exam.student is not None and visitor_of(request).is_host:  # looking neither opens a task nor switches to it
+        return redirect("lab", chosen.run.cluster.name) if chosen.run else redirect("exam", exam.pk)
     try:
-        return redirect("lab", open_task(get_object_or_404(exam.tasks, number=number)).cluster.name)
+        return redirect("lab", open_task(chosen).cluster.name)
     except BadCluster as error:
         messages.error(request, retold(str(error)))
         return redirect("exam", exam.pk)

@@ -15,6 +15,7 @@ from core.labs.game_days.history import run_history
 from core.labs.game_days.page import sentences
 from core.labs.game_days.session import best_of, result_of
 from core.labs.game_days.starting import start_game_day
+from core.labs.loading.private_uploads import visible
 from core.labs.loading.registry import game_day_catalog, lab_named
 from core.labs.model.lab import Lab
 from core.labs.pages.forms import parse_index
@@ -34,7 +35,7 @@ def begin(lab: Lab) -> HttpResponse:
 
 def list_context(request: HttpRequest) -> dict[str, Any]:
     """Return the context of `game_days/list.html`: each game day, the visitor's newest run, and their best result."""
-    labs = game_day_catalog()
+    labs = visible(request, game_day_catalog())
     runs = list(own_runs(request).filter(lab__in=labs).prefetch_related("experiments"))
     archive = own_archive(request)
     entries = []

@@ -7,8 +7,12 @@ from django.shortcuts import redirect, render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods
 
-from core.labs.authoring.uploads import BadPack, export, install, remove
+from core.dashboard.access import staff
+from core.dashboard.access.visitor import visitor_of
+from core.labs.authoring.ownership import install_as, remove_as, role_of
+from core.labs.authoring.uploads import BadPack, export
 from core.labs.loading.loader import lab_name
+from core.labs.loading.private_uploads import visible
 from core.labs.loading.registry import drill_catalog, lab_catalog, uploads_folder
 from core.labs.pages.forms import UploadForm
 from core.language import phrase
@@ -22,16 +26,16 @@ NOT_WRITTEN = phrase("the server cannot write to its data folder: {why}")
 def labs(request: HttpRequest) -> HttpResponse:
     """List the uploaded labs. A POST installs the zip file `labs`, or deletes the upload that `remove` names."""
     problems: tuple[str, ...] = ()
-    status = HTTPStatus.OK
+    status, user = HTTPStatus.OK, visitor_of(request).user
     if request.method == "POST":
         form = UploadForm(request.POST, request.FILES)
         try:
             if not form.is_valid():
                 raise BadPack(NO_FILE)
             if (name := form.cleaned_data["remove"]) is not None:
-                remove(name)
+                remove_as(user, name)
             else:
-                install(form.cleaned_data["labs"].file, form.cleaned_data["labs"].name)
+                install_as(user, form.cleaned_data["labs"].file, form.cleaned_data["labs"].name)
             return redirect("own-labs")
         except BadPack as error:
             problems, status = error.problems, HTTPStatus.BAD_REQUEST
@@ -39,10 +43,12 @@ def labs(request: HttpRequest) -> HttpResponse:
             problems, status = (NOT_WRITTEN.format(why=error.strerror),), HTTPStatus.SERVICE_UNAVAILABLE
     drills, packs = drill_catalog().labs, []
     for pack in sorted(uploads_folder().glob("[!.]*")):
+        if not (role := role_of(user, pack.name)):
+            continue
         folders = sorted(pack.iterdir())
         own_drills = [drills[name] for name in map(lab_name, folders) if name in drills]
-        packs.append((pack.name, [folder.name for folder in folders], own_drills))
-    context = {"packs": packs, "problems": problems, "broken": lab_catalog().problems}
+        packs.append((pack.name, [folder.name for folder in folders], own_drills, role >= staff.StaffRole.CO_TEACHER))
+    context = {"packs": packs, "problems": problems, "broken": visible(request, lab_catalog().problems)}
     return render(request, "labs/own.html", context, status=status)
 
 

@@ -20,6 +20,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from cluster_viz import paths
 from core.dashboard import gallery
+from core.dashboard.access import staff
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.api.copies import PACKED
 from core.dashboard.feed.compact import COMPACT
@@ -32,6 +33,7 @@ from core.engine.history.clusterfile import SUFFIX
 from core.engine.lifecycle import suspension
 from core.journal.events import KINDS
 from core.labs.answer_types import BadAnswer, Number, Order, Say
+from core.labs.loading.private_uploads import check_visible, visible
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named
 from core.labs.model.step import Step, StepResult, StepStatus
 from core.labs.pages import step_state
@@ -69,13 +71,18 @@ class StepMarker(NamedTuple):
 @require_GET
 def labs(request: HtmxHttpRequest) -> HttpResponse:
     """Show the lab catalog, and the errors of invalid labs."""
-    return render(request, "labs/labs.html", {"progress": progress_of(request), "problems": lab_catalog().problems})
+    return render(
+        request,
+        "labs/labs.html",
+        {"progress": progress_of(request), "problems": visible(request, lab_catalog().problems)},
+    )
 
 
 @require_POST
 def begin(request: HttpRequest, lab: str) -> HttpResponse:
     """Create a cluster for a new run, and redirect to its lab page."""
     try:
+        check_visible(request, lab)
         found = lab_named(lab)
     except UnknownLab as error:
         return HttpResponse(str(error), "text/plain", 404)
@@ -190,10 +197,13 @@ def column(
 def _links(request: HttpRequest, session: LabSession) -> dict[str, Any]:
     """Where the visitor can go from here. A student gets labs from classes, so only others are offered the next one."""
     student = visitor_of(request).student
+    if student is None and (reviewed := staff.student_with(session.run.cluster.name)):
+        return {"reviewed": reviewed}
     if student is not None or session.run.step + 1 < len(session.lab.steps):
         return {"student": student}
     following = next(
-        (then for lab, then in pairwise(lab_catalog().labs.values()) if lab.name == session.lab.name), None
+        (then for lab, then in pairwise(visible(request, lab_catalog().labs).values()) if lab.name == session.lab.name),
+        None,
     )
     return {"next_lab": following, "next_run": following and own_runs(request).filter(lab=following.name).last()}
 

@@ -13,6 +13,7 @@ from django.http import HttpRequest
 
 from core.dashboard.access.visitor import visitor_of
 from core.labs.loading.curriculum import Part, lab_parts
+from core.labs.loading.private_uploads import visible
 from core.labs.loading.registry import UnknownLab, lab_catalog, lab_named, lab_names
 from core.labs.model.lab import Lab
 from core.labs.runs.result import is_finished
@@ -67,13 +68,13 @@ def own_archive(request: HttpRequest) -> list[ArchivedRun]:
 
 def progress_of(request: HttpRequest) -> Progress:
     """Return the visitor's progress through the whole catalog."""
-    return progress(lab_catalog().labs, list(own_runs(request)), own_archive(request))
+    return progress(visible(request, lab_catalog().labs), list(own_runs(request)), own_archive(request))
 
 
 def home_progress(request: HttpRequest) -> Progress:
     """Like `progress_of`, but of the built-in labs it reads only the next one and those that the visitor has started."""
     with suppress(UnknownLab):  # someone has edited a built-in lab, and it is invalid
-        found = progress(lab_names(), list(own_runs(request)), own_archive(request))
+        found = progress(visible(request, dict.fromkeys(lab_names())), list(own_runs(request)), own_archive(request))
         if found.next is None or found.next.lab:
             return found
     return progress_of(request)

@@ -22,7 +22,8 @@ from django.views.decorators.http import require_http_methods
 from core.dashboard.access.rights import Permission
 from core.dashboard.access.visitor import visitor_of
 from core.dashboard.found import cluster_named
-from core.labs.authoring.uploads import BadPack, install, zipped
+from core.labs.authoring.ownership import install_as
+from core.labs.authoring.uploads import BadPack, zipped
 from core.labs.drills import jobs
 from core.labs.drills.proofs import SEEDS, UNTOUCHED
 from core.labs.drills.reading import WORKERS_MAX
@@ -54,7 +55,7 @@ def save(request: HttpRequest, name: str) -> HttpResponse:
     if isinstance(found, str):
         return _refusal(request, cluster, found, HTTPStatus.CONFLICT)
     form = DrillForm(found, request.POST or None)
-    if form.is_valid() and _install(found, form):
+    if form.is_valid() and _install(request, found, form):
         messages.info(request, tr("The drill “{title}” has passed its checks, and is saved.", title=form.draft().title))
         return redirect("own-labs")
     context = {
@@ -85,7 +86,7 @@ def _captured(request: HttpRequest, cluster: Cluster) -> Capture | str:
     return found if found.workers <= WORKERS_MAX else tr("A drill can have at most {most} workers.", most=WORKERS_MAX)
 
 
-def _install(found: Capture, form: DrillForm) -> bool:
+def _install(request: HttpRequest, found: Capture, form: DrillForm) -> bool:
     """Prove the drill as `drill check` does, and install it. Otherwise add the problems to the form."""
     draft = form.draft()
     files = drill_files(found, draft)
@@ -98,8 +99,10 @@ def _install(found: Capture, form: DrillForm) -> bool:
                 form.add_error(field or None, problem)
         if not form.errors:
             name = _free_name(draft.title)
-            install(
-                io.BytesIO(zipped({f"{name}/{file}": text.encode() for file, text in files.items()})), f"{name}.zip"
+            install_as(
+                visitor_of(request).user,
+                io.BytesIO(zipped({f"{name}/{file}": text.encode() for file, text in files.items()})),
+                f"{name}.zip",
             )
     except BadPack as error:
         form.add_error(None, str(error))

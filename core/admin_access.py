@@ -1,0 +1,56 @@
+"""Keeps an instructor out of other instructors' classes and logins in Django admin."""
+
+from typing import Any
+
+from django.contrib import admin
+from django.contrib.auth.admin import UserAdmin
+from django.contrib.auth.models import User
+from django.db.models import QuerySet
+from django.http import HttpRequest
+
+from core.dashboard.access import staff
+from core.models import Cluster, Course, Upload
+
+TO_COURSE = {
+    "course": "course",
+    "classroom": "classroom__course",
+    "student": "student__classroom__course",
+    "exam": "exam__student__classroom__course",
+}
+"""The lookup that leads from a row to its class, by the foreign key that the row has."""
+TO_CLUSTER = {"cluster": "cluster", "run": "run__cluster"}
+
+
+def visible_rows(request: HttpRequest, rows: QuerySet[Any]) -> QuerySet[Any]:
+    """Leave out the classes that the user does not teach, with their students and clusters."""
+    assert isinstance(request.user, User), "Django admin requires a login"
+    courses = staff.closed_courses(request.user, staff.StaffRole.CO_TEACHER)
+    if not courses:
+        return rows
+    keys = {field.name for field in rows.model._meta.concrete_fields if field.is_relation}
+    for model, lookups, closed in ((Course, TO_COURSE, courses), (Cluster, TO_CLUSTER, staff.clusters_in(courses))):
+        for lookup in ["pk"] if rows.model is model else [lookups[key] for key in keys & lookups.keys()]:
+            rows = rows.exclude(**{f"{lookup}__in": closed})
+    return rows
+
+
+admin.site.unregister(User)
+
+
+@admin.register(User)
+class Users(UserAdmin):  # type: ignore[type-arg]
+    """Every instructor is a superuser, and could otherwise take over a class by setting its owner's password."""
+
+    def has_change_permission(self, request: HttpRequest, obj: User | None = None) -> bool:
+        """Refuse the login of another instructor."""
+        return not _is_protected(request, obj) and super().has_change_permission(request, obj)
+
+    def has_delete_permission(self, request: HttpRequest, obj: User | None = None) -> bool:
+        """Refuse the login of another instructor."""
+        return not _is_protected(request, obj) and super().has_delete_permission(request, obj)
+
+
+def _is_protected(request: HttpRequest, user: User | None) -> bool:
+    if user is None or user == request.user:
+        return False
+    return user.is_staff or Course.objects.filter(teacher=user).exists() or Upload.objects.filter(teacher=user).exists()

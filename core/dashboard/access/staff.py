@@ -1,0 +1,63 @@
+"""An instructor's role in a class or an upload.
+
+Callers have established that the visitor may teach. `user` is then None only on a private server, where a visitor without
+a login owns everything.
+"""
+
+from enum import IntEnum
+
+from django.contrib.auth.models import User
+from django.db.models import Q, QuerySet
+
+from core.models import Cluster, Course, Student
+from core.models.prepared import prepared
+from core.models.staff import Staffed
+
+
+class StaffRole(IntEnum):
+    """Each role includes the ones before it."""
+
+    NONE = 0
+    ASSISTANT = 1
+    CO_TEACHER = 2
+    OWNER = 3
+
+
+def role_in(resource: Staffed, user: User | None) -> StaffRole:
+    """Return the user's role. In a class that is not private, every unlisted instructor is a co-teacher."""
+    if user is None or resource.teacher_id in (None, user.pk):
+        return StaffRole.OWNER
+    if resource.co_teachers.contains(user):
+        return StaffRole.CO_TEACHER
+    if resource.assistants.contains(user):
+        return StaffRole.ASSISTANT
+    if resource.is_private:
+        return StaffRole.NONE
+    return StaffRole.CO_TEACHER if isinstance(resource, Course) else StaffRole.ASSISTANT
+
+
+def closed_courses(user: User | None, needed: StaffRole = StaffRole.ASSISTANT) -> list[int]:
+    """Return the IDs of the classes in which the user lacks the role."""
+    return [course.pk for course in Course.objects.all() if role_in(course, user) < needed] if user else []
+
+
+def clusters_in(courses: list[int]) -> QuerySet[Cluster]:
+    """Return the clusters of the students in these classes."""
+    return Cluster.objects.filter(
+        Q(student__classroom__course__in=courses) | Q(other_students__classroom__course__in=courses)
+    )
+
+
+def student_with(cluster: str) -> Student | None:
+    """Return the student who works in the cluster with this name."""
+    return next(iter(_with_current(cluster) or _with_earlier(cluster)), None)
+
+
+@prepared
+def _with_current(cluster: str) -> QuerySet[Student]:
+    return Student.objects.filter(cluster__name=cluster)
+
+
+@prepared
+def _with_earlier(cluster: str) -> QuerySet[Student]:
+    return Student.objects.filter(other_clusters__name=cluster)

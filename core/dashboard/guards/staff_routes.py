@@ -1,0 +1,52 @@
+"""The role that an instructor needs for the routes of a class, an upload and a student's run.
+
+A route of a class that is not listed here needs a co-teacher, so a new route is closed to assistants.
+"""
+
+from django.urls import ResolverMatch
+
+from core.dashboard.access.staff import StaffRole, role_in, student_with
+from core.dashboard.access.visitor import Visitor
+from core.models import Course, Exam, Upload
+from core.models.staff import Staffed
+
+ASSISTANTS_READ = frozenset(
+    {
+        *("class", "class-load", "projector", "room-view", "results", "assignments", "students", "student"),
+        *("gradebook", "gradebook-csv", "student-run", "review-run", "class-staff"),
+        *("exam", "exam-timer", "own-labs-zip", "upload-staff"),
+    }
+)
+ASSISTANTS_WRITE = frozenset({"grade", "written-answers"})
+OWNERS_WRITE = frozenset({"class-staff", "upload-staff"})
+
+
+def allows(visitor: Visitor, found: ResolverMatch, method: str) -> bool:
+    """Return whether a visitor who may teach has the role for the request. The view reports what does not exist."""
+    if _acts_for_student(found):
+        return False
+    resource = _resource_of(found) if visitor.user else None
+    return resource is None or role_in(resource, visitor.user) >= _needed(found.url_name or "", method)
+
+
+def _needed(route: str, method: str) -> StaffRole:
+    if route in ASSISTANTS_WRITE or (method in ("GET", "HEAD") and route in ASSISTANTS_READ):
+        return StaffRole.ASSISTANT
+    return StaffRole.OWNER if route in OWNERS_WRITE else StaffRole.CO_TEACHER
+
+
+def _resource_of(found: ResolverMatch) -> Staffed | None:
+    if found.route.startswith("class/<"):
+        return Course.objects.filter(code=Course.normalize_code(found.kwargs["code"])).first()
+    if "exam_id" in found.kwargs:
+        return Course.objects.filter(assignments__students__exams=found.kwargs["exam_id"]).first()
+    if "pack" in found.kwargs:
+        return Upload.objects.filter(name__iexact=found.kwargs["pack"]).first()  # a file system may ignore case
+    return None
+
+
+def _acts_for_student(found: ResolverMatch) -> bool:
+    """Only the student answers, takes hints, gives up or ends the exam."""
+    if found.url_name == "end-exam":
+        return Exam.objects.filter(pk=found.kwargs["exam_id"]).exclude(student=None).exists()
+    return found.url_name in ("do-lab", "lab-draft") and student_with(found.kwargs["name"]) is not None

@@ -1,0 +1,164 @@
+"""Owners, co-teachers and assistants, at every route of a class and in its students' clusters."""
+
+from itertools import product
+
+import pytest
+from django.contrib import admin
+from django.contrib.auth.models import User
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+from django.urls import reverse
+
+from core.classroom import courses
+from core.dashboard.guards.sockets import admitted
+from core.dashboard.routing import SOCKETS
+from core.labs.authoring import uploads
+from core.labs.exams.activity import ExamActivity
+from core.labs.exams.running import drill_domains
+from core.labs.loading.registry import DRILLS, lab_names
+from core.models import Cluster, Course, DrillEvent, Enrollment, Exam, LabRun, Student
+from tests.classroom.test_doors import ROUTES, SAMPLES
+from tests.classroom.test_policy import Assigned
+from tests.drills.test_exams import four_tasks
+from tests.drills.test_runs import NAME
+from tests.hostile.test_packs import SOUND, packed
+
+__all__ = ["four_tasks"]
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+STAFF = {"role-grace": "owner", "role-colleague": "co-teacher", "role-assistant": "assistant", "is_private": "on"}
+
+
+@pytest.fixture(autouse=True)
+def shared(settings):
+    settings.IS_SHARED = True
+    yield
+    uploads.remove("mine")
+
+
+def login(name, *, teaches=True):
+    browser = Client()
+    browser.force_login(User.objects.create_user(name, is_staff=teaches, is_superuser=teaches))
+    return browser
+
+
+def staffed(activity="lab/why-three"):
+    work, browsers = Assigned(activity), [login(name) for name in ("colleague", "assistant", "outsider")]
+    work.teacher.post(f"{work.base}staff/", STAFF)
+    work.open()
+    return work, *browsers
+
+
+def open_routes(browser, parameter, samples, methods=("GET", "POST")):
+    """Return the routes with this parameter that do not refuse the browser."""
+    found = set()
+    for route, method in product(ROUTES, methods):
+        if parameter in str(route.pattern):
+            path = reverse(route.name, kwargs={name: samples[name] for name in route.pattern.converters})
+            if browser.generic(method, path).status_code != 403:
+                found.add((method, route.name))
+    return found
+
+
+def test_every_class_route_checks_the_role():
+    work, colleague, assistant, outsider = staffed()
+    code = Course.objects.get().code
+    samples = {"code": f"{code.lower()}-", "deed": "thaw", "form": "csv", "number": 0, "assignment_id": 0}
+    assert open_routes(outsider, "class/<", samples) == set()
+    assert open_routes(login("member", teaches=False), "class/<", samples) == set()
+    owners = open_routes(work.teacher, "class/<", samples)
+    assert owners - open_routes(colleague, "class/<", samples) == {("POST", "class-staff")}
+    assistants = open_routes(assistant, "class/<", samples)
+    assert {name for method, name in assistants if method == "POST"} == {"grade", "written-answers"}
+    assert ("GET", "access-words") in owners - assistants
+    assert [code in each.get("/class/").text for each in (assistant, outsider)] == [True, False]
+    assistant.post(work.page, {"action": "override", "points": "1", "note": "Oral exam"})
+    assert Student.objects.get().override == 1
+    review = assistant.get(f"{work.base}runs/{Student.objects.get().pk}/", follow=True).text
+    assert "Work of Ada" in review
+    assert Enrollment.objects.get().word not in review
+
+
+def test_clusters_sockets_and_admin_follow_the_class():
+    _, colleague, assistant, outsider = staffed()
+    name = Cluster.objects.get().name
+    samples = SAMPLES | dict.fromkeys(("name", "one", "other"), name)
+    assert open_routes(outsider, "<cluster:", samples, ["GET"]) == set()
+    assert [assistant.get(f"/clusters/{name}/{rest}").status_code for rest in ("", "kubeconfig")] == [200, 403]
+    assert name not in outsider.get("/api/clusters").text
+    for route in (each for each in SOCKETS if "door" not in each.pattern.converters):
+        path = str(route.pattern).replace("<slug:name>", name)
+        for browser, expected in ((colleague, True), (assistant, route.name == "feed"), (outsider, False)):
+            cookies = {key: each.value for key, each in browser.cookies.items()}
+            assert bool(admitted({"path": path, "cookies": cookies})) == expected, path
+    for model in filter(admin.site.is_registered, Course._meta.app_config.get_models()):
+        if model.__name__ != "ServerLoad":
+            assert outsider.get(f"/admin/core/{model._meta.model_name}/").context["cl"].result_count == 0, model
+    assert "Ada" in colleague.get("/admin/core/enrollment/").text
+    owner = User.objects.get(username="grace").pk
+    assert {outsider.post(f"/admin/auth/user/{owner}/{rest}/").status_code for rest in ("password", "delete")} == {403}
+
+
+def test_earlier_classes_and_private_servers_stay_open(settings):
+    outsider, owner = login("outsider"), User.objects.create_superuser("grace")
+    Course.objects.create(code="ABCDE", opened=0, teacher=owner)
+    assert outsider.get("/class/ABCDE/access-words/").status_code == 200
+    settings.IS_SHARED = False
+    assert Client().get(f"/class/{courses.create('New', 'UTC', owner).code}/access-words/").status_code == 200
+
+
+def test_reading_the_solution_leaves_the_drill_running():
+    work = Assigned(f"drill/{NAME}")
+    page = work.open()
+    work.do("hint")
+    before = list(LabRun.objects.values("steps", "fog")), DrillEvent.objects.count()
+    assert "Work of Ada" in work.teacher.get(page).text
+    assert work.teacher.post(f"{page}do/debrief").status_code == 403
+    review = work.teacher.get(f"{work.base}runs/{Student.objects.get().pk}/review/")
+    assert "kube-proxy rejected" in review.text
+    assert "hint" in [entry.kind for entry in review.context["runs"][0]["timeline"]]
+    assert (list(LabRun.objects.values("steps", "fog")), DrillEvent.objects.count()) == before
+
+
+def test_staff_only_look_at_an_exam(four_tasks):
+    work, _, assistant, outsider = staffed("exam/cka")
+    page = work.open()
+    assert open_routes(outsider, "exam_id", {"exam_id": Exam.objects.get().pk, "number": 1}) == set()
+    assert "Work of Ada" in assistant.get(page).text
+    work.teacher.post(f"{page}tasks/2")
+    work.teacher.post(f"{page}end")
+    assert (Cluster.objects.count(), Exam.objects.get().ended) == (1, None)
+
+
+def upload(browser, files):
+    return browser.post("/own-labs/", {"labs": SimpleUploadedFile("mine.zip", packed(files).read())})
+
+
+def test_an_upload_belongs_to_its_staff():
+    owner, colleague = login("grace"), login("colleague")
+    unrelated = {path.replace("mine", "other"): text for path, text in SOUND.items()}
+    assert upload(owner, SOUND).status_code == 302
+    assert "belongs to another instructor" in upload(colleague, unrelated).text
+    assert "would delete mine" in upload(owner, unrelated).text
+    colleague.post("/own-labs/", {"remove": "mine"})
+    assert "mine" in lab_names()
+    assert ["/labs/mine/" in each.get("/labs/").text for each in (owner, colleague)] == [True, False]
+    assert open_routes(colleague, "<slug:pack>", {"pack": "mine"}) == set()
+    assert colleague.post("/labs/mine/").status_code == colleague.post("/class/", {"lab": "mine"}).status_code == 404
+    owner.post("/class/", {"lab": "mine"})
+    assert Client().post("/join/", {"code": Course.objects.get().code, "name": "Ada"}).url.endswith("/lab/")
+    assert "are saved" in owner.post("/own-labs/mine/staff/", STAFF, follow=True).text
+    assert upload(colleague, SOUND).status_code == 302
+
+
+def test_a_private_drill_is_in_no_list_and_no_exam():
+    owner, member = login("grace"), login("member", teaches=False)
+    files = {f"unseen/{path.name}": path.read_text() for path in next(DRILLS.glob(f"*{NAME}")).iterdir()}
+    assert upload(owner, files).status_code == 302
+    assert member.post("/drills/unseen/").status_code == 404
+    assert "/unseen/" not in member.get("/drills/").text
+    assert ("unseen" in drill_domains(), ExamActivity().sources("cka")) == (False, [])
+    owner.post("/own-labs/mine/staff/", {"role-grace": "owner"})
+    assert member.get("/drills/unseen/").status_code == 200
+    assert "unseen" in drill_domains()
