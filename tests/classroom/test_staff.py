@@ -111,13 +111,13 @@ def test_earlier_classes_and_private_servers_stay_open(settings):
 def test_reading_the_solution_leaves_the_drill_running():
     work = Assigned(f"drill/{NAME}")
     page = work.open()
-    work.do("hint")
+    LabRun.objects.get().events.create(kind="command", time=0, revision=1, text="kubectl get typo")
     before = list(LabRun.objects.values("steps", "fog")), DrillEvent.objects.count()
     assert "Work of Ada" in work.teacher.get(page).text
     assert work.teacher.post(f"{page}do/debrief").status_code == 403
     review = work.teacher.get(f"{work.base}runs/{Student.objects.get().pk}/review/")
     assert "kube-proxy rejected" in review.text
-    assert "hint" in [entry.kind for entry in review.context["runs"][0]["timeline"]]
+    assert "kubectl get typo" in review.text
     assert (list(LabRun.objects.values("steps", "fog")), DrillEvent.objects.count()) == before
 
 

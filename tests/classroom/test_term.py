@@ -54,7 +54,7 @@ def set_up_course(teacher: Page) -> dict[str, tuple[str, str]]:
         expect(teacher.locator("#assignments")).to_contain_text(title)
     press(teacher, "Students")
     file = {"name": "roster.csv", "mimeType": "text/csv", "buffer": ROSTER.encode("cp1252")}
-    teacher.get_by_label("CSV file").set_input_files(file)
+    teacher.get_by_label("CSV or Excel file").set_input_files(file)
     press(teacher, "Preview")
     expect(teacher.locator("#summary")).to_have_text("3 new, 0 changed, 0 unchanged")
     press(teacher, "Import roster")

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 import orjson
 from django.db.models import Q
 
+from core.engine.clock import WallClock
 from core.journal.events import Continued, Intervened
 from core.journal.sentences import sentence
 from core.kube.events import about, first_seen
@@ -78,8 +79,8 @@ def record_start(run: LabRun, drill: DrillLab) -> None:
 
 
 def timeline_of(run: LabRun) -> list[Entry]:
-    """Return the entries up to the debrief, which must be open, in the order in which they happened."""
-    opened, ended = (record_of(run.steps[step.kind]).began for step in (Ticket, Debrief))
+    """Return the entries up to the debrief, or up to now, in the order in which they happened."""
+    opened, ended = record_of(run.steps[Ticket.kind]).began, _end_of(run)
     events = list(run.events.order_by("pk"))
     kinds = {event.kind for event in events}
     found = [
@@ -88,9 +89,15 @@ def timeline_of(run: LabRun) -> list[Entry]:
         *_history(run, opened, ended),
     ]
     found.sort(key=lambda row: (row[0], row[1] not in ("write", "reset"), row[2]))  # a write begins its revision
-    if DrillEvent.Kind.RECOVERY not in kinds:
+    if DrillEvent.Kind.RECOVERY not in kinds and Debrief.kind in run.steps:
         found.append((ended.revision, "unrepaired", ended.time, ""))
     return [Entry(kind, time - opened.time, text) for _, kind, time, text in found]
+
+
+def _end_of(run: LabRun) -> Mark:
+    if Debrief.kind in run.steps:
+        return record_of(run.steps[Debrief.kind]).began
+    return Mark(WallClock().now(run.cluster), run.cluster.revision, run.cluster.journal_seq)
 
 
 def _kind_of(event: DrillEvent) -> str:

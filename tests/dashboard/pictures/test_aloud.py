@@ -351,6 +351,12 @@ def test_a_class(visit: Visit) -> None:
     teacher.press("[value=guesses]", ".polls meter")
     teacher.press(".students button", ".students button[value='']")
     teacher.judge("classroom/console.html")
+    teacher.press(".students [href*='/runs/']", "#lab .reviewed")
+    teacher.press("#lab .reviewed a", "section.form-card")
+    teacher.judge("classroom/review.html")
+    teacher.press(".class-tabs [href$='/staff/']", "[href$='/staff/'][aria-current]")
+    teacher.judge("classroom/staff.html")
+    teacher.page.goto(f"class/{code}/")
     teacher.press(".students a.button", "[value=show]")
     teacher.judge("classroom/student.html")
     teacher.press(".class-tabs [href$='/students/']", "[name=file]")
@@ -390,6 +396,17 @@ def test_a_class(visit: Visit) -> None:
     teacher.page.goto(f"class/{code}/room/")
     teacher.see("#room-poll rect[width='100%']")
     teacher.judge("classroom/room/page.html")
+
+
+def test_staff_of_an_upload(visit: Visit, album_machine: Machine) -> None:
+    teacher, folder = visit("phone"), album_machine.data / "labs" / "staffed"
+    folder.mkdir(parents=True)
+    try:
+        teacher.page.goto("own-labs/staffed/staff/")
+    finally:
+        folder.rmdir()
+    teacher.see("h1:has-text('staffed')")
+    teacher.judge("labs/staff.html")
 
 
 def test_waiting_in_line(visit: Visit, album_machine: Machine) -> None:
