@@ -12,15 +12,14 @@ from django.db.models import ProtectedError, Q, QuerySet
 from core.apiserver.server import ApiServer
 from core.engine.clock import WallClock
 from core.kits.kit import Kit
-from core.kits.storage import load
+from core.kits.storage import find
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import APISERVER, Request
 from core.models import Cluster, ClusterObject, Course, HomeFile, StoredKit, Student
 from core.models.turns import turn
-from core.runtime.descriptions.configmaps import KIT, SHARED_NAMESPACE, shared_configmaps
+from core.runtime.descriptions.configmaps import DIGEST_KEY, KIT, SHARED_NAMESPACE, shared_configmaps
 
-DIGEST_KEY = "kit"
 GRACE_SECONDS = 3600.0  # for which an unused kit stays, because an open terminal may still have it
 
 
@@ -60,7 +59,7 @@ def current_kit(cluster: Cluster) -> Kit | None:
             with suppress(ApiError):  # without a quorum, the files still work
                 attach_to_cluster(cluster, of_class)
         digest = of_class
-    return load(digest) if digest and StoredKit.objects.filter(pk=digest).exists() else None
+    return find(digest) if digest else None
 
 
 def delete_unused_kits() -> None:

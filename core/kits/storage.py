@@ -42,6 +42,11 @@ def load(digest: str) -> Kit:
         return kit
 
 
+def find(digest: str) -> Kit | None:
+    """Return a kit if it is stored."""
+    return load(digest) if StoredKit.objects.filter(pk=digest).exists() else None
+
+
 def _pack(kit: Kit) -> bytes:
     """One line of JSON lists the files, and their contents follow in that order."""
     folder = kit.folder

@@ -12,6 +12,7 @@ from ipaddress import IPv4Address, IPv4Network
 CLUSTER_DNS = "10.96.0.10"
 NODE_DNS = "172.18.0.1"  # the gateway of the nodes' network
 OUTSIDE_CLIENT = "192.0.2.1"  # TEST-NET-1 of RFC 5737
+WEB_HOST = "192.0.2.80"  # of every host on the internet that the simulator stands in for
 MINIKUBE_ADDRESS = "192.168.49.2"  # leads from the workstation to the ingress controller and the node ports
 CLUSTER_RANGES = ("10.0.0.0/8", "172.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24")
 

@@ -5,16 +5,16 @@
     _http._tcp.web.shop.svc.cluster.local   a named port (SRV)
     10-244-1-2.shop.pod.cluster.local       any address, as with `pods insecure`
 
-Other names go to the name server of the nodes' network, which knows only the nodes, nip.io and sslip.io.
+Other names go to the name server of the nodes' network, which knows only the nodes, a kit's hosts, nip.io and sslip.io.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from core.kube.nodes import address_of
 from core.kube.objects import Obj, key_of
 from core.kube.services import has_virtual_ip
-from core.network.addresses import CLUSTER_DNS
+from core.network.addresses import CLUSTER_DNS, WEB_HOST
 from core.network.objects import SLICES, Objects, services_by_address, slices_by_service
 from core.programs.dns_messages import (
     NOERROR,
@@ -63,11 +63,11 @@ def service_named(name: str) -> str:
     return f"{labels[-1]}/{labels[-2]}" if name.endswith(f".svc.{DOMAIN}") and len(labels) > 1 else ""
 
 
-def answer(objects: Objects, type: str, name: str) -> Response:
+def answer(objects: Objects, type: str, name: str, is_kit_host: Callable[[str], bool] = lambda name: False) -> Response:
     """Return the response of the cluster's DNS server. It follows the aliases of ExternalName Services."""
     aliases: list[Record] = []
     while len(aliases) <= ALIASES_MAX:
-        response = _answer(objects, type, name)
+        response = _answer(objects, type, name, is_kit_host)
         if type == "CNAME" or not (targets := response.data("CNAME")):
             code = NOERROR if aliases else response.code
             return response._replace(code=code, answers=(*aliases, *response.answers))
@@ -76,23 +76,27 @@ def answer(objects: Objects, type: str, name: str) -> Response:
     return Response(SERVFAIL)
 
 
-def answer_upstream(objects: Objects, type: str, name: str) -> Response:
+def answer_upstream(
+    objects: Objects, type: str, name: str, is_kit_host: Callable[[str], bool] = lambda name: False
+) -> Response:
     """Return the response of the name server of the nodes' network."""
     if (node := objects.get("nodes", "", name)) is not None and address_of(node):
         return Response(NOERROR, (Record(name, "A", address_of(node)),) * (type == "A"))
     if address := embedded_address(name):
         return Response(NOERROR, (Record(name, "A", address),) * (type == "A"))
+    if is_kit_host(name):
+        return Response(NOERROR, (Record(name, "A", WEB_HOST),) * (type == "A"))
     if "." in name and name.rpartition(".")[2] in PUBLIC_DOMAINS:
         return Response(SERVFAIL, needs_internet=True)
     return Response(NXDOMAIN)
 
 
-def _answer(objects: Objects, type: str, name: str) -> Response:
+def _answer(objects: Objects, type: str, name: str, is_kit_host: Callable[[str], bool]) -> Response:
     if name.endswith(f".{REVERSE_ZONE}"):
         pointers = tuple(_pointers(objects, name))
         return Response(NOERROR if pointers else NXDOMAIN, pointers if type == "PTR" else ())
     if not f".{name}".endswith(f".{DOMAIN}"):
-        return answer_upstream(objects, type, name)
+        return answer_upstream(objects, type, name, is_kit_host)
     found = _records(objects, name, type)
     if found is None:
         return Response(NXDOMAIN, authority=(SOA,))

@@ -6,7 +6,7 @@ from core.kube.controlplane import API_ADDRESS
 from core.kube.ingresses import CONTROLLER_ADDRESS, PROXY_NAME
 from core.kube.objects import Obj
 from core.kube.wellknown import API_SERVER_ADDRESS, API_SERVER_PORT
-from core.network.addresses import CLUSTER_DNS, NODE_DNS
+from core.network.addresses import CLUSTER_DNS, NODE_DNS, WEB_HOST
 from core.network.policy import Peer
 from core.network.topology import Server
 
@@ -29,6 +29,7 @@ INGRESS_NGINX = _pod(
 )
 
 DNS = Server("kube-dns", DNS_PORTS, Peer("10.244.0.2", COREDNS), answers_ping=False)
+KIT_HOSTS = Server("course-kit", frozenset({("tcp", 80), ("tcp", 443)}), Peer(WEB_HOST))
 UPSTREAM_DNS = Server("node-dns", DNS_PORTS, Peer(NODE_DNS))
 API = Server("apiserver", frozenset({("tcp", API_SERVER_PORT)}), Peer(API_SERVER_ADDRESS))
 API_BALANCER = Server(API.name, API.ports, Peer(API_ADDRESS))  # of the kubeadm layout
@@ -37,6 +38,7 @@ GATEWAY = "gateway"  # the name of the server at the address of any Gateway
 
 SERVERS = {
     CLUSTER_DNS: DNS,
+    WEB_HOST: KIT_HOSTS,
     NODE_DNS: UPSTREAM_DNS,
     API_SERVER_ADDRESS: API,
     API_ADDRESS: API_BALANCER,

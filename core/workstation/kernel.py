@@ -25,7 +25,7 @@ from core.kernel.spec import Spec
 from core.kernel.state import SOCKET, Connection, Json, OpenFile, Process, TaskState
 from core.kernel.task import Pod, Task
 from core.kubectl.process import Connect
-from core.network.addresses import OUTSIDE_CLIENT
+from core.network.addresses import OUTSIDE_CLIENT, WEB_HOST
 from core.programs.registry import find_program
 from core.workstation.image import CLIENT, HOSTNAME, NAME_SERVER, SUDO
 from core.workstation.limits import PROCESSES_MAX, RUN_UNITS_MAX, SLICE_UNITS
@@ -36,7 +36,6 @@ NO_NAMES = (
     "the workstation is outside the cluster: it resolves the names of nodes, but not those of Services. "
     "For the host of an Ingress, add a line to /etc/hosts, or use a nip.io name."
 )
-WEB_HOST = "192.0.2.80"  # the address of every host that the workstation can download from
 ONLY_TCP = "the workstation reaches the cluster only over TCP"
 TOO_MANY_PROCESSES = f"a workstation can run {PROCESSES_MAX} processes"
 
@@ -63,6 +62,7 @@ class NewConnection(NamedTuple):
     connection: Outgoing
     stream: outside.Stream
     process: Process
+    task: Task
 
 
 class LimitedSystem(System):
@@ -82,7 +82,54 @@ class LimitedSystem(System):
             self._block(wake=self.kernel.now)
 
 
-class ContainerSystem(LimitedSystem):
+class OutgoingSystem(LimitedSystem):
+    """System calls for connections that leave the kernel."""
+
+    kernel: "WorkstationKernel"
+
+    def public_address(self, name: str) -> str:
+        """Resolve the hosts of the course kit, and those that the browser may fetch from."""
+        return self.once(lambda: WEB_HOST if self.kernel.has_web_host(name) else "", "resolve")
+
+    def handshake(self, fd: int) -> Certificate | None:
+        """Return the certificate that the cluster has reported."""
+
+        def read() -> Json:
+            found = self._file(fd).connection
+            return found.result[2] if isinstance(found, Outgoing) and found.result else None
+
+        fields = self.once(read, "handshake")
+        return super().handshake(fd) if fields is None else Certificate(*fields)
+
+    def _connect_outside(self, address: str, port: int, timeout: float | None, tls: str | None) -> int:
+        fd = self.once(lambda: self._open_outgoing(f"{address}:{port}", tls), "socket")
+        try:
+            self.once(lambda: self._await_connection(fd, min(timeout or SYN_RETRIES[-1], SYN_RETRIES[-1])), "connect")
+        except SystemCallError:
+            self.close(fd)
+            raise
+        return fd
+
+    def _open_outgoing(self, remote: str, tls: str | None) -> int:
+        fd, local = self._free_fd(), f"{self.address}:{FIRST_PORT + self.task.state.last_key % PORTS}"
+        connection = Outgoing(TCP, local, remote, self.kernel.now, True, tls=tls)
+        key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
+        stream = outside.Stream(self.kernel, OpenFile(SOCKET))
+        streams.join(self.task, key, self.kernel.outside, stream.key)
+        self.kernel.new_connections.append(NewConnection(key, connection, stream, self.process, self.task))
+        self.kernel.note_change(self.task)  # so that a loop of requests is never sampled
+        return self._install(key, fd)
+
+    def _await_connection(self, fd: int, timeout: float) -> None:
+        connection = self._file(fd).connection
+        assert isinstance(connection, Outgoing)
+        if connection.result is None:
+            self._await_input(fd, timeout)
+        elif connection.result[0]:
+            _fail(*connection.result[:2])
+
+
+class ContainerSystem(OutgoingSystem):
     """The system calls in a container that docker runs."""
 
     kernel: "WorkstationKernel"
@@ -95,13 +142,15 @@ class ContainerSystem(LimitedSystem):
         return self.once(lambda: offer_channel(sessions, self.task, self.process, arguments["fd"]), "host call")
 
     def connect(self, address: str, port: int, **options: Any) -> int:
-        """Connect only within the container."""
+        """Connect within the container. A RUN step can also download files."""
+        if address == WEB_HOST and options.get("protocol", TCP) == TCP and self.task.id in self.kernel.may_download:
+            return self._connect_outside(address, port, options.get("timeout"), options.get("tls"))
         if sockets.local_route(self.task.pod, address, port) is None:
             self.not_simulated("network access from a container on the workstation")
         return super().connect(address, port, **options)
 
 
-class WorkstationSystem(LimitedSystem):
+class WorkstationSystem(OutgoingSystem):
     """The system calls of a workstation's programs."""
 
     kernel: "WorkstationKernel"
@@ -167,50 +216,12 @@ class WorkstationSystem(LimitedSystem):
             self.once(lambda: _fail(Errno.ENETUNREACH, NO_NAMES if address == NAME_SERVER else ONLY_TCP), "connect")
         if local is not None and not self.once(lambda: protocol == TCP and self._is_forwarded(local), "forwarded"):
             return super().connect(address, port, protocol=protocol, timeout=timeout, tls=tls, source=source)
-        fd = self.once(lambda: self._open_outgoing(f"{address}:{port}", tls), "socket")
-        try:
-            self.once(lambda: self._await_connection(fd, min(timeout or SYN_RETRIES[-1], SYN_RETRIES[-1])), "connect")
-        except SystemCallError:
-            self.close(fd)
-            raise
-        return fd
-
-    def public_address(self, name: str) -> str:
-        """Resolve the hosts of the course kit, and those that the browser may fetch from."""
-        return self.once(lambda: WEB_HOST if self.kernel.has_web_host(name) else "", "resolve")
-
-    def handshake(self, fd: int) -> Certificate | None:
-        """Return the certificate that the cluster has reported."""
-
-        def read() -> Json:
-            found = self._file(fd).connection
-            return found.result[2] if isinstance(found, Outgoing) and found.result else None
-
-        fields = self.once(read, "handshake")
-        return None if fields is None else Certificate(*fields)
+        return self._connect_outside(address, port, timeout, tls)
 
     def _is_forwarded(self, local: Route) -> bool:
         """The cluster can publish any port on which no program listens."""
         listener = sockets.find_listener(self.kernel, self.task.pod, TCP, local.address, local.port)
         return listener is None or local.port in self.kernel.forwarded
-
-    def _open_outgoing(self, remote: str, tls: str | None) -> int:
-        fd, local = self._free_fd(), f"{self.address}:{FIRST_PORT + self.task.state.last_key % PORTS}"
-        connection = Outgoing(TCP, local, remote, self.kernel.now, True, tls=tls)
-        key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
-        stream = outside.Stream(self.kernel, OpenFile(SOCKET))
-        streams.join(self.task, key, self.kernel.outside, stream.key)
-        self.kernel.new_connections.append(NewConnection(key, connection, stream, self.process))
-        self.kernel.note_change(self.task)  # so that a loop of requests is never sampled
-        return self._install(key, fd)
-
-    def _await_connection(self, fd: int, timeout: float) -> None:
-        connection = self._file(fd).connection
-        assert isinstance(connection, Outgoing)
-        if connection.result is None:
-            self._await_input(fd, timeout)
-        elif connection.result[0]:
-            _fail(*connection.result[:2])
 
 
 class DirectSystem(WorkstationSystem):
@@ -245,6 +256,7 @@ class WorkstationKernel(Kernel):
         self.prompts: dict[str, Prompt] = {}
         self.forwarded: dict[int, Connect] = {}
         self.has_web_host: Callable[[str], bool] = lambda name: False
+        self.may_download: set[str] = set()  # the tasks of RUN steps
         self.containers: dict[str, Any] = {}
         self.container_sessions: list[PageSession] = []
         self.volumes: dict[str, Tree] = {}

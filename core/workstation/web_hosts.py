@@ -2,16 +2,17 @@
 
 from functools import partial
 
+from core.engine.nodes.kit_server import download_response
 from core.kernel import outside, processes
 from core.kernel.calls.processes import NOT_SIMULATED
 from core.kernel.calls.replay import Blocked
-from core.kernel.encoding import from_bytes, from_text, to_text
+from core.kernel.encoding import from_text, to_text
 from core.kernel.interfaces import Certificate
 from core.kube.streams import DialResult
 from core.kubectl.cli.line import Refused
 from core.kubectl.downloads import Downloads
 from core.language import marked, tr
-from core.programs.http import HEAD_MAX, HttpError, Request, Response, parse_request
+from core.programs.http import HEAD_MAX, HttpError, Request, parse_request
 from core.workstation.kernel import DirectSystem, NewConnection, WorkstationKernel
 from core.workstation.runner import Runner
 
@@ -30,8 +31,7 @@ async def serve(downloads: Downloads, kernel: WorkstationKernel, runner: Runner,
     except Refused as error:
         await runner.call(partial(_refuse, kernel, new, str(error)))
     else:
-        kind = "application/octet-stream" if b"\0" in content else "text/plain; charset=utf-8"
-        response = Response(int(status), [("Server", "cluster-viz"), ("Content-Type", kind)], from_bytes(content))
+        response = download_response(int(status), content)
         await runner.call(partial(new.stream.write, response.encode(request.method)))
     await runner.call(new.stream.close)
 
@@ -40,7 +40,7 @@ def _accept(kernel: WorkstationKernel, new: NewConnection) -> None:
     name = new.connection.tls
     certificate = None if name is None else list(Certificate(names=[name], is_public=True))
     new.connection.result = list(DialResult(certificate=certificate))
-    kernel.notify(kernel.task, new.key)
+    kernel.notify(new.task, new.key)
 
 
 def _request_in(stream: outside.Stream) -> Request | None:
@@ -56,5 +56,5 @@ def _request_in(stream: outside.Stream) -> Request | None:
 
 def _refuse(kernel: WorkstationKernel, new: NewConnection, message: str) -> None:
     if new.process.status is None:
-        DirectSystem(kernel, kernel.task, new.process).write_notice(from_text(message))
-        processes.end(kernel, kernel.task, new.process, NOT_SIMULATED)
+        DirectSystem(kernel, new.task, new.process).write_notice(from_text(message))
+        processes.end(kernel, new.task, new.process, NOT_SIMULATED)

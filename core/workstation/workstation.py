@@ -15,13 +15,14 @@ from core.kubectl.downloads import Downloads
 from core.kubectl.threads import in_thread
 from core.language import language, marked, speaking, tr
 from core.models import Cluster, Component, Home
+from core.network.addresses import WEB_HOST
 from core.processes.streams.attributed import open_stream_as
 from core.workstation import network, web_hosts
 from core.workstation.buckets import TokenBucket
 from core.workstation.command_log import record_command
 from core.workstation.home import HomeDirectory, kubeconfig_files
 from core.workstation.image import spec_of
-from core.workstation.kernel import WEB_HOST, NewConnection, WorkstationKernel
+from core.workstation.kernel import NewConnection, WorkstationKernel
 from core.workstation.kit_files import kit_mount
 from core.workstation.limits import CLEANUP_SECONDS, CLIENTS_BURST, CLIENTS_MAX, TERMINALS_MAX
 from core.workstation.process import Attachment, ClientProcess, Host

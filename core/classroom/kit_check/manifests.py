@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from core.classroom.kit_check import remotes
 from core.classroom.kit_check.course import Course, without_tag
-from core.classroom.kit_check.findings import API_VERSION, IMAGE, URL, Entry, Problem
+from core.classroom.kit_check.findings import API_VERSION, IMAGE, Entry, Problem
 from core.kits.charts import text_field
 from core.kube.registry import BUILT_IN
 from core.kubectl.cli.kustomize.loading import FILE_NAMES, REMOTE
@@ -37,7 +37,6 @@ COMMAND_FIELD = re.compile(r'([ \t-]*+)"?(?:command|args)"?:')
 DOWNLOADER = re.compile(r"\b(?:curl|wget|git)\b")
 WEB_URL = re.compile(r"""https?://([\w.-]{1,253}+)[^\s"',;\])]*+""")
 
-NO_DOWNLOAD = marked("a container downloads it, but Pods reach neither the internet nor the kit")
 STAND_IN = marked("it runs as a stand-in, without its own behavior; describe it in kit.toml")
 NO_PULL = marked("pulling it fails with {reason}")
 OTHER_VERSION = marked("the cluster does not serve this version; use {version}")
@@ -113,7 +112,7 @@ def _check_downloads(course: Course, lines: list[str]) -> Located:
         downloads = downloads or DOWNLOADER.search(line) is not None
         for url in WEB_URL.finditer(line) if downloads else ():
             if PUBLIC_HOST.fullmatch(url[1]) and url[1] not in course.hosts:
-                yield index, Problem(URL, url[0], tr(NO_DOWNLOAD))
+                yield from ((index, each) for each in remotes.check_file(course.kit, url[0], has_browser=False))
 
 
 def _check_type(course: Course, api_version: str, kind: str) -> Iterator[Problem]:

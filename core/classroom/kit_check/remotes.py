@@ -18,7 +18,7 @@ NO_CHART = marked("the kit's copy of this repository has no chart {chart}")
 HAS_VARIABLE = marked("it depends on a variable, and the kit has nothing below its fixed part")
 
 
-def check_file(kit: Kit, url: str) -> Iterator[Problem]:
+def check_file(kit: Kit, url: str, *, has_browser: bool = True) -> Iterator[Problem]:
     """Check a URL that a command downloads."""
     fixed, has_variable, _ = url.partition("$")
     if has_variable:
@@ -26,7 +26,8 @@ def check_file(kit: Kit, url: str) -> Iterator[Problem]:
             directory = fixed.rpartition("/")[0] + "/"
             yield Problem(URL, url, tr(HAS_VARIABLE), Entry("urls", directory, _vendored(directory)))
     elif (path := kit.path_of(url)) is None:
-        yield Problem(URL, url, tr(NEEDS_BROWSER if allowed_target(url) else NOT_IN_KIT), _entry_for_file(kit, url))
+        message = NEEDS_BROWSER if has_browser and allowed_target(url) else NOT_IN_KIT
+        yield Problem(URL, url, tr(message), _entry_for_file(kit, url))
     elif path not in kit.files:
         yield Problem(URL, url, tr(NO_FILE, path=path))
 

@@ -26,4 +26,5 @@ def access(call: Call) -> str:
 
 def lookup(call: Call, *, type: str, question: str) -> str:
     """Return the encoded response for a name in the cluster's domain."""
-    return dns.answer(call.engine.network.objects, type, question).encode()
+    network = call.engine.network
+    return dns.answer(network.objects, type, question, network.servers.kit.has_host).encode()

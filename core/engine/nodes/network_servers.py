@@ -8,6 +8,7 @@ from typing import Any
 
 from core.apiserver.server import ApiServer
 from core.engine.nodes.ingress_server import Client, IngressServer, access_log
+from core.engine.nodes.kit_server import KitServer
 from core.engine.nodes.topology import DAEMONS, KUBELET_HEALTH_PORT
 from core.kernel.clock import SECOND
 from core.kernel.encoding import from_bytes
@@ -27,7 +28,7 @@ from core.network import dns, gateway, ingress
 from core.network.gateway_filters import response_changes
 from core.network.ingress_rules import session_key
 from core.network.objects import Objects
-from core.network.servers import API, API_BALANCER, DNS, GATEWAY, INGRESS, UPSTREAM_DNS
+from core.network.servers import API, API_BALANCER, DNS, GATEWAY, INGRESS, KIT_HOSTS, UPSTREAM_DNS
 from core.programs import dns_messages
 from core.programs.http import HEAD_MAX, HttpError, Response, check_size, parse_request
 
@@ -106,6 +107,7 @@ class BuiltinServers:
         self.proxy = self.late_proxy = ingress.Proxy(objects)
         self.is_accepting: Callable[[Route], bool] = lambda route: True
         self.tasks: Mapping[str, Task] = {}
+        self.kit = KitServer(objects)
         self.gateways = gateway.GatewayProxy(objects)
 
     def respond(self, connection: Connection, draw: random.Random) -> Reply | Forward | None:
@@ -118,6 +120,8 @@ class BuiltinServers:
             return self._forward_by_route(connection, draw)
         if connection.tls is None and self.certificate(connection) is not None:
             return Reply(PLAIN_HTTP)
+        if connection.builtin == KIT_HOSTS.name:
+            return self.kit.respond(connection.sent)
         if connection.builtin == API.name:
             return self.call_api(connection.sent)
         if _port(connection) == DAEMONS["kubelet"]:
@@ -146,6 +150,8 @@ class BuiltinServers:
             return self._ingress_certificate(self._controller(connection)[0], connection.tls or "")
         if connection.builtin == GATEWAY:
             return self._gateway_certificate(connection)
+        if connection.builtin == KIT_HOSTS.name and _port(connection) == HTTPS:
+            return Certificate(names=[connection.tls or ""], is_public=True)
         return Certificate([""]) if _port(connection) == DAEMONS["kubelet"] else None
 
     def _ingress_certificate(self, proxy: ingress.Proxy, host: str) -> Certificate:
@@ -168,7 +174,9 @@ class BuiltinServers:
         lines = connection.sent.split("\n", dns_messages.QUESTIONS_MAX)[:-1]
         questions = (dns_messages.decode_question(line[:QUESTION_MAX]) for line in lines)
         malformed = dns_messages.Response(dns_messages.FORMERR)
-        responses = (answer(self.objects, type, name) if name else malformed for type, name in questions)
+        responses = (
+            answer(self.objects, type, name, self.kit.has_host) if name else malformed for type, name in questions
+        )
         return Reply("".join(each.encode() for each in responses))
 
     def _forward(self, connection: Connection, draw: random.Random) -> Reply | Forward | None:

@@ -14,6 +14,7 @@ SHARED_NAMESPACE = "kube-public"
 LAB, CLASS, KIT, SERVER = SOURCES = ("images.lab", "images.class", "images.kit", "images.server")
 """The shared ConfigMaps, of which an earlier one wins."""
 POLICY_KEY, REFUSE = "unknown-images", "refuse"
+DIGEST_KEY = "kit"
 SUFFIX = ".toml"
 NAME = re.compile(r"[a-z0-9]([a-z0-9._-]{0,98}[a-z0-9])?")
 SOURCE_MAX = 256 << 10  # characters of all descriptions of one source

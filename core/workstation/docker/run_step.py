@@ -41,7 +41,8 @@ def run(context: StepContext, instruction: Instruction) -> Operation:
     check_size(bound)
     inputs = [command, instruction.flags, state.variables, state.config.user, state.config.working_dir, bound]
     arguments = f"|{len(state.arguments)} {pairs_text(state.arguments)} " if state.arguments else ""
-    return Operation(f"RUN {arguments}{' '.join(command)}", inputs, partial(_execute, context, command, mounts))
+    execute = partial(_execute, context, command, mounts, has_network=instruction.flag("network") != "none")
+    return Operation(f"RUN {arguments}{' '.join(command)}", inputs, execute)
 
 
 def mounts_of(instruction: Instruction) -> list[dict[str, str]]:
@@ -97,13 +98,15 @@ def _mount(context: StepContext, written: Mapping[str, str]) -> Mount | None:
     return Mount(from_text(path), kind, lambda: files, read_only=kind in ("secret", "bind"))
 
 
-async def _execute(context: StepContext, command: list[str], mounts: list[Mount]) -> Tree:
+async def _execute(context: StepContext, command: list[str], mounts: list[Mount], *, has_network: bool) -> Tree:
     client, state = context.client, context.state
     manifest = replace(state.manifest, steps=state.manifest.steps or (Step("", 0),))  # with a step, it has no stand-in
     config = Config(
         manifest.base, tuple(command or [""]), env=state.variables, hostname=HOSTNAME, image_manifest=manifest.text
     )
     container = await client.call(lambda: LocalContainer(client.host, context.cache, config, mounts))
+    if has_network:
+        client.host.kernel.may_download.add(container.task.id)
     try:
         connection = await client.call(container.start_attached)
         while not isinstance(item := await connection.read(), End):
@@ -112,6 +115,7 @@ async def _execute(context: StepContext, command: list[str], mounts: list[Mount]
     finally:
         with suppress(Stopped):
             await client.call(container.kill)
+        client.host.kernel.may_download.discard(container.task.id)
     if container.status:
         quoted = orjson.dumps(" ".join(command)).decode()
         raise BuildError(f"process {quoted} did not complete successfully: exit code: {container.status}")

@@ -100,9 +100,7 @@ def _sources(context: StepContext, instruction: Instruction, patterns: list[str]
     names = {document.name for document in instruction.documents}
     for pattern in (each for each in patterns if not each.startswith("<<") and each not in names):
         if "://" in pattern or pattern.startswith("git@"):
-            raise BuildError(
-                "cluster-viz: a build has no network access. Put the file in the build context, and COPY it"
-            )
+            raise BuildError("cluster-viz: ADD has no network access. Put the file in the build context, and COPY it")
         for source in copying.find_sources(context.origins[instruction.flag("from")], from_text(pattern)):
             sources.append(copying.extracted(source) if instruction.name == "ADD" else source)
             if sources[-1] is not source:
