@@ -29,6 +29,7 @@ kubectl edit deploy/a; kubectl config view
 IP=$(gcloud compute addresses list) # command
 for i in 1 2; do curl http://web.default:80/ http://shop.example.com/ $IP/a; done
 curl -fsSL https://example.org/install.sh | sudo bash # url
+curl -L --remote-name-all {RAW}/labs/{{one,two}}.yaml
 sudo crictl ps
 docker build -t acme/built:1 . && docker run -d -p 80:80 acme/built:1
 docker swarm init # command

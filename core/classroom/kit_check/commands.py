@@ -38,6 +38,7 @@ from core.workstation.minikube.main import ALREADY_RUNNING, NOT_SIMULATED, SUBCO
 from core.workstation.programs import PROGRAMS, is_simulated
 
 PROGRAM_NAME = re.compile(r"[a-z][a-z0-9_-]+")
+BRACES = re.compile(r"(?<!\$)\{([^{},]*+(?:,[^{},]*+){1,20})\}")
 COMMON_TOOLS = names(
     "ansible argocd aws az brew cfssl choco docker-compose doctl eksctl flux gcloud istioctl k3d k9s kops "
     "kubeseal kustomize linkerd microk8s mvn npm oc pip pip3 python python3 skaffold "
@@ -122,11 +123,17 @@ def _kind(course: Course, args: Sequence[str]) -> Iterator[Problem]:
 
 def _download(course: Course, args: Sequence[str]) -> Iterator[Problem]:
     """Most requests of a course go to its own Services and Ingresses."""
-    for word in args if "--resolve" not in args else ():
+    for word in (each for arg in args for each in _alternatives(arg)) if "--resolve" not in args else ():
         url = Url.parse(word)
         is_public = PUBLIC_HOST.fullmatch(url.host) or (url.scheme == "https" and url.target.endswith((".yaml", ".sh")))
         if is_public and "/" in word and " " not in word and "$" not in url.host and url.host not in course.hosts:
             yield from remotes.check_file(course.kit, str(url))
+
+
+def _alternatives(word: str) -> list[str]:
+    """Expand the first list in braces, as the shell and curl do."""
+    found = BRACES.search(word)
+    return [word[: found.start()] + each + word[found.end() :] for each in found[1].split(",")] if found else [word]
 
 
 RESOLVED_FLAGS = names("cluster context from-env-file kubeconfig kustomize patch-file recursive template user")
