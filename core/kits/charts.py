@@ -3,7 +3,7 @@
 import posixpath
 import tarfile
 import zlib
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
@@ -19,6 +19,8 @@ from core.kits.versions import satisfies, sort_key
 
 METADATA = "Chart.yaml"
 METADATA_MAX, UNPACKED_MAX = 64 << 10, 8 << 20  # bytes
+LISTING_MAX = 1 << 20  # bytes of metadata that are parsed for one kit
+UNPACKING_RATIO = 256  # unpacked bytes that count as one of those
 
 
 class ChartVersion(NamedTuple):
@@ -37,8 +39,7 @@ _charts: WeakKeyDictionary[Kit, list[ChartVersion]] = WeakKeyDictionary()
 def all_charts(kit: Kit) -> list[ChartVersion]:
     """Return the kit's charts without their subcharts, newest version first."""
     if kit not in _charts:
-        found = filter(None, (_chart_at(kit, path) for path in kit.files if path.endswith((METADATA, *ARCHIVES))))
-        _charts[kit] = sorted(found, key=lambda chart: sort_key(chart.version), reverse=True)
+        _charts[kit] = sorted(_read_charts(kit), key=lambda chart: sort_key(chart.version), reverse=True)
     return _charts[kit]
 
 
@@ -75,21 +76,38 @@ def _has_alias(text: str) -> bool:
     return "*" in text and any(isinstance(event, yaml.AliasEvent) for event in yaml.parse(text, yaml.BaseLoader))
 
 
-def _chart_at(kit: Kit, path: str) -> ChartVersion | None:
-    is_directory = posixpath.basename(path) == METADATA
-    root = posixpath.dirname(path) if is_directory else path
-    if any(parent.removesuffix("charts") + METADATA in kit.files for parent in parents_of(root)):
-        return None
-    metadata = read_metadata(kit.files[path] if is_directory else _metadata_in(kit.files[path]))
+def _read_charts(kit: Kit) -> Iterator[ChartVersion]:
+    left = LISTING_MAX
+    for path in (path for path in kit.files if path.endswith((METADATA, *ARCHIVES))):
+        is_directory = posixpath.basename(path) == METADATA
+        root = posixpath.dirname(path) if is_directory else path
+        if any(parent.removesuffix("charts") + METADATA in kit.files for parent in parents_of(root)):
+            continue
+        unpacked = b"" if is_directory else _unpacked(kit.files[path])
+        content = kit.files[path] if is_directory else _metadata_in(unpacked or b"")
+        if chart := _chart_of(read_metadata(content), root):
+            yield chart
+        left -= min(len(content), METADATA_MAX)
+        left -= (UNPACKED_MAX if unpacked is None else len(unpacked)) // UNPACKING_RATIO
+        if left <= 0:
+            return
+
+
+def _chart_of(metadata: dict[str, Any], root: str) -> ChartVersion | None:
     name, version, app_version, description = (
         text_field(metadata, key) for key in ("name", "version", "appVersion", "description")
     )
     return ChartVersion(name, version, app_version, description, root) if name and version else None
 
 
-def _metadata_in(content: bytes) -> bytes:
-    with suppress(tarfile.TarError, zlib.error):
-        data = zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(content, UNPACKED_MAX)
+def _unpacked(content: bytes) -> bytes | None:
+    with suppress(zlib.error):
+        return zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(content, UNPACKED_MAX)
+    return None
+
+
+def _metadata_in(data: bytes) -> bytes:
+    with suppress(tarfile.TarError):
         for member, text in tar_members(data):
             if member.name.removeprefix("./").partition("/")[2] == METADATA:
                 return text

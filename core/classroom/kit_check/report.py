@@ -21,7 +21,9 @@ from core.language import marked, retold, tr
 MARKDOWN = (".md", ".markdown", ".mdx")
 MANIFESTS = (".yaml", ".yml", ".json", "kustomization")
 DOCKERFILES = ("dockerfile", "containerfile")
+BYTES_MAX = 16 << 20  # of all files that are checked
 
+NOT_CHECKED = marked("it was not checked, because the check reads at most {size} MiB")
 NO_HELM = marked("The course uses Helm, which is not installed on this computer. The server needs it.")
 ONE_NODE = marked(
     "The course has a hostPath PersistentVolume, whose files stay on one node. "
@@ -68,7 +70,12 @@ def check_kit(kit: Kit) -> Report:
 def _read_texts(kit: Kit) -> tuple[dict[str, str], list[Finding]]:
     """kubectl refuses a manifest in a legacy encoding, but only people read Markdown."""
     texts, findings = {}, []
+    left = BYTES_MAX
     for path in (path for path in kit.files if path.lower().endswith(MARKDOWN + MANIFESTS + DOCKERFILES)):
+        if len(kit.files[path]) > left:
+            findings.append(Finding(path, 1, Problem(FILE, path, tr(NOT_CHECKED, size=BYTES_MAX >> 20))))
+            continue
+        left -= len(kit.files[path])
         try:
             texts[path] = decode_text(kit.files[path])
         except BadText as error:

@@ -14,6 +14,7 @@ from core.workstation.kit_files import KitData, original_files
 
 FATAL = 128
 DIFF_LINES_MAX = 2000  # of a file, because difflib takes quadratic time
+DIFF_TOTAL_MAX = 20_000  # lines of both versions of all files
 NO_REPOSITORY = "fatal: not a git repository (or any of the parent directories): .git"
 OVERWRITTEN = "error: Your local changes to the following files would be overwritten by merge:\n{paths}Aborting"
 
@@ -75,10 +76,14 @@ class Worktree:
 
     def diff(self, pathspecs: Sequence[str]) -> str:
         """Return the output of `git diff`."""
-        lines = []
+        lines, left = [], DIFF_TOTAL_MAX
         for path in self.changed(pathspecs):
+            if left <= 0:
+                lines.append(f"cluster-viz: git diff compares up to {DIFF_TOTAL_MAX} lines; name fewer files")
+                break
             name, now = path.removeprefix(self.root), self.current.get(path)
             old, new = _lines(self.original[path].data), _lines(now.data if now else "")
+            left -= len(old) + len(new) + self.original[path].size // 100
             lines.append(f"diff --git a{name} b{name}")
             if "\0" in self.original[path].data:
                 lines.append(f"Binary files a{name} and b{name} differ")
