@@ -21,6 +21,7 @@ from core.workstation import network, web_hosts
 from core.workstation.buckets import TokenBucket
 from core.workstation.command_log import record_command
 from core.workstation.home import HomeDirectory, kubeconfig_files
+from core.workstation.hosts_file import HostsFile
 from core.workstation.image import spec_of
 from core.workstation.kernel import NewConnection, WorkstationKernel
 from core.workstation.kit_files import kit_mount
@@ -50,6 +51,7 @@ class Workstation:
         self.attachments: dict[Tty, Attachment] = {}
         self.client_starts = TokenBucket(CLIENTS_BURST)
         self._home = HomeDirectory(home_id, kubeconfig_files(cluster, login))
+        self._hosts: HostsFile | None = None
         self.downloads = Downloads(cluster)
         kit = kit_mount(lambda: self.downloads.kit)
         self._kernel = WorkstationKernel(spec_of(self._home.mount(), PROGRAMS, nodes, [kit]))
@@ -101,10 +103,14 @@ class Workstation:
 
     def reload_home(self) -> None:
         """Take in the changes that the learner has made in other clusters. Call this in a slice."""
-        self._use_database(self._home.reload)
+        error = self._use_database(self._home.reload)
+        if self._hosts is None and not error:
+            self._hosts = HostsFile(self._kernel.task.overlay, self.cluster.name)
 
     def save_home(self) -> str:
         """Store the changed files, and return why that failed, or nothing. Call this in a slice."""
+        if self._hosts is not None:
+            self._hosts.save()
         return self._use_database(self._home.save) if self._home.has_changes else ""
 
     async def _start_shell(self) -> Tty:
