@@ -105,7 +105,7 @@ def test_an_expired_certificate_stops_a_component_only_when_it_reconnects():
 
 @pytest.mark.long
 @pytest.mark.django_db(transaction=True)
-def test_a_server_with_a_real_kubectl_shows_the_error_of_the_connection():
+def test_a_server_with_a_real_kubectl_shows_the_error_of_the_connection(settings):
     world = etcd_world(1)
     renew(world, "apiserver", for_a_minute=True)
     world.run(65)
@@ -114,3 +114,5 @@ def test_a_server_with_a_real_kubectl_shows_the_error_of_the_connection():
         assert "Ready" in shell.run("kubectl get nodes --insecure-skip-tls-verify").out
         act(world, "kill", "apiserver")
         assert "172.19.0.10:6443 was refused" in shell.run("kubectl get nodes").out
+        settings.HELM = "/nonexistent/helm"
+        assert 'cluster unreachable: Get "https://172.19.0.10:6443/version": dial tcp' in shell.run("helm list").out

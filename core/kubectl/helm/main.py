@@ -15,6 +15,7 @@ from core.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, repor
 from core.kubectl.cli.sandbox import Sandbox, open_sandbox
 from core.kubectl.helm.allowlist import ALIASES, BARE, HELM, PARTS, VERBS
 from core.kubectl.helm.charts import BAD_NAME, NAME
+from core.kubectl.helm.connection import check_connection
 from core.kubectl.helm.dependencies import dependency, pull
 from core.kubectl.helm.repositories import repo, search
 from core.kubectl.helm.staging import Staging
@@ -62,6 +63,7 @@ async def run(process: Process) -> int:
         await process.write((await BUILT_IN[command.verb](files, command)).encode())
         return 0
     command = await with_context(files, command, "kube-context")
+    await check_connection(process, command)
     async with open_sandbox(process, command.default_namespace, command.credentials) as sandbox:
         await within(SECONDS, check_version(sandbox))
         staging = Staging(files, sandbox)
