@@ -10,6 +10,9 @@ FILES = {
     "/key": "key",
     "/nonsense": "apiVersion: v1\nkind: Nonsense\n",
     "/misspelled": f"{SCHEDULER}paralelism: 4",
+    "/field": SCHEDULER + "profiles: [{plugins: {scor: {}}}]",
+    "/twice": SCHEDULER + "profiles: [{schedulerName: a, pluginConfig: [{name: b, args: {}}]}, {schedulerName: a}]",
+    "/plugin": SCHEDULER + "profiles: [{plugins: {score: {disabled: [{name: '*'}], enabled: [{name: Nope}]}}}]",
     "/too-large": f"{SCHEDULER}percentageOfNodesToScore: 200",
 }
 INVALID = {
@@ -27,6 +30,9 @@ INVALID = {
     "kube-scheduler --bind-address=localhost": 'failed to parse IP: "localhost"',
     "kube-scheduler --config=/misspelled": 'strict decoding error: unknown field "paralelism"',
     "kube-scheduler --config=/too-large": "not in valid range [0-100]",
+    "kube-scheduler --config=/field": 'unknown field "profiles[0].plugins.scor"',
+    "kube-scheduler --config=/twice": "profiles[1].schedulerName: Duplicate value",
+    "kube-scheduler --config=/plugin": 'ScorePlugin "Nope" does not exist',
     "etcd --heartbeat-interval=500": "--election-timeout[1000ms] should be at least as 5 times as",
     "etcd --snapshot-count=-1": 'invalid value "-1" for flag -snapshot-count: parse error',
 }

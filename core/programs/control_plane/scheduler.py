@@ -7,6 +7,7 @@ from core.programs.control_plane import api_client, component, credentials, flag
 from core.programs.control_plane.component import StartError
 from core.programs.control_plane.config_files import KUBECONFIG, read_config, unused_fields
 from core.programs.control_plane.formats import structured
+from core.programs.control_plane.scheduler_profiles import check_profiles
 from core.programs.servers.lifecycle import is_running, report_ignored
 
 NAME, PORT = "kube-scheduler", 10259
@@ -43,6 +44,7 @@ def _start(system: System) -> None:
 def _read_config(text: str) -> dict[str, str]:
     try:
         fields = read_config(text, CONFIG_KIND)
+        check_profiles(fields.values.get("profiles", ()))
     except ValueError as error:
         raise StartError(str(error)) from None
     if fields.strict_error:
