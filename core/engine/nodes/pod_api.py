@@ -8,6 +8,7 @@ from collections.abc import Callable
 from concurrent.futures import Executor
 from functools import partial
 from typing import cast
+from urllib.parse import unquote
 
 from core.apimachinery.customversions import NeedsWebhook
 from core.apiserver.http.directory import Entry
@@ -21,13 +22,19 @@ from core.apiserver.http.responses import Answer, Response, of_error
 from core.apiserver.section.batcher import Batcher
 from core.apiserver.section.in_flight import WebhookWait
 from core.apiserver.server import ApiServer
+from core.engine.clock import WallClock
+from core.engine.nodes.client_certificates import certificate_user
+from core.engine.nodes.volume_contents import stored_node_files
 from core.kernel.encoding import from_bytes, to_bytes
 from core.kernel.interfaces import Reply
-from core.kube.errors import ApiError, MethodNotAllowed, TooManyRequests
+from core.kube.controlplane import node_name
+from core.kube.errors import ApiError, MethodNotAllowed, TooManyRequests, Unauthorized
 from core.kube.objects import Obj
 from core.kube.requests import Request, User
+from core.kubeadm import paths, pki
 from core.models import Cluster
 from core.programs import http
+from core.programs.clients.curl_certificate import HEADER
 
 RATE, BURST = 2.0, 100.0  # requests of all Pods in a virtual second, and at once
 BYTES_PER_REQUEST = 64 << 10  # a larger exchange counts as several requests
@@ -55,7 +62,8 @@ class PodDoor(Door):
         self._data = ""  # of the request that is being served
         self._waiting: set[str] = set()
         self._decided: dict[str, tuple[Request, Obj | ApiError]] = {}
-        self.identities, self.rates, self.readers = TokenIdentities(wall), Unlimited(), Executor()
+        self._identities = TokenIdentities(wall)
+        self.identities, self.rates, self.readers = self._identities, Unlimited(), Executor()
         self._allowance, self._refilled = BURST, 0.0
 
     def call(self, data: str, now: float) -> Reply | None:
@@ -69,7 +77,7 @@ class PodDoor(Door):
             return None
         self._data = data
         self._allowance = min(self._allowance + max(now - self._refilled, 0) * RATE, BURST)
-        self._refilled = now
+        self._refilled = self._identities.now = now
         if self._allowance < 1 and data not in self._decided:
             answer: Answer = of_error(TooManyRequests(TOO_MANY, retry_after=1))
         else:
@@ -126,11 +134,24 @@ class Unbatched:
 
 
 class TokenIdentities(Identities):
-    """Checks the token of each request, so that the result does not depend on the wall clock."""
+    """Checks the credentials of each request, without a cache that would depend on the wall clock."""
+
+    now = 0.0  # the cluster's time
 
     def user_of(self, entry: Entry, incoming: Incoming) -> User:
         """Raises Unauthorized."""
+        if pair := incoming.header(HEADER.encode()):
+            return self._user_of_pair(entry.cluster, pair)
         return entry.server.authenticate({"Authorization": incoming.header(b"authorization")}, self.wall())
+
+    def _user_of_pair(self, cluster: Cluster, pair: str) -> User:
+        certificate, _, key = map(unquote, pair.partition(" "))
+        try:
+            pki.check_pair(certificate, key)
+        except pki.PkiError:
+            raise Unauthorized("Unauthorized") from None
+        authority = stored_node_files(cluster.pk, node_name(1)).read(paths.CA) if cluster.is_kubeadm else ""
+        return certificate_user(cluster.pk, certificate, authority or "", self.now, WallClock().wall())
 
 
 class Unlimited(Rates):

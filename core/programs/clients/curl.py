@@ -1,7 +1,7 @@
 """curl for HTTP and HTTPS, with the messages of version 8. `curl_options.py` builds its requests."""
 
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NoReturn
 
 from core.kernel.calls import System
@@ -159,6 +159,8 @@ class Transfer:
     def _exchange(self, request: Request) -> Response:
         system, fd = self.system, self._connect()
         self._trace("> ", [request.line, *(f"{name}: {value}" for name, value in request.headers), ""], "\r\n")
+        if "E" in self.settings.options and self.url.server_name is not None:
+            request = self._with_certificate(request, fd)
         self._mark("pretransfer")
         response, failure = None, Failure(52, "Empty reply from server")
         try:
@@ -179,6 +181,16 @@ class Transfer:
         self._trace("< ", [*head_lines(response), ""], "\r\n")
         self.heads += "".join(f"{line}\r\n" for line in (*head_lines(response), ""))
         return response
+
+    def _with_certificate(self, request: Request, fd: int) -> Request:
+        from core.programs.clients.curl_certificate import certificate_header  # it loads the cryptography library
+
+        try:
+            header = certificate_header(self.system, self.settings.options, fd)
+        except ValueError as error:
+            self.system.close(fd)
+            raise Failure(58, str(error)) from None
+        return replace(request, headers=[*request.headers, header])
 
     def _receive(self, fd: int, request: Request) -> Response | None:
         """Print a watch or a followed log as it arrives. The response then has no body."""

@@ -20,7 +20,7 @@ DATA = ("d", "data-raw", "data-binary", "data-urlencode", "json")
 NUMBERS = {"m": "--max-time"} | {
     name: f"--{name}" for name in ("connect-timeout", "retry", "retry-delay", "max-redirs")
 }
-SHORT = "sSfIivLkGOVgN4qo:H:d:X:m:w:u:A:e:b:D:T:"
+SHORT = "sSfIivLkGOVgN4qo:H:d:X:m:w:u:A:e:b:D:T:E:"
 """`-N`, `-4`, `-q`, `--http1.1` and `--noproxy` ask for what the simulated curl always does."""
 LONG = {
     "silent": "s",
@@ -49,6 +49,8 @@ LONG = {
     "cookie": "b:",
     "dump-header": "D:",
     "interface": "interface:",
+    "cert": "E:",
+    "key": "key:",
     "upload-file": "T:",
     **{name: name for name in ("fail-with-body", "retry-connrefused", "retry-all-errors", "no-progress-meter")},
     **{name: name for name in ("http1.1", "compressed")},
