@@ -9,7 +9,7 @@ from collections.abc import Callable, Generator
 from typing import Any
 
 from core.apimachinery.templates.govalues import go_json
-from core.kube.errors import ApiError, Conflict, NotFound
+from core.kube.errors import ApiError, Conflict, Invalid, NotFound
 from core.kube.objects import Obj, annotations_of
 from core.kube.requests import PatchType
 from core.kube.wellknown import LAST_APPLIED
@@ -45,6 +45,8 @@ NO_NAME = 'error: error when retrieving current configuration from "{path}": res
 GENERATED_NAME = "error: from {prefix}: cannot use generate name with apply"
 ONLY_SERVER_SIDE = "error: --force-conflicts only works with --server-side"
 NO_CLIENT_DRY_RUN = "error: --dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)"
+NO_FORCE_ON_SERVER = "error: --force cannot be used with --server-side"
+NO_FORCED_SERVER_DRY_RUN = "error: --dry-run=server cannot be used with --force"
 NO_FORCED_DRY_RUN = "error: --dry-run can not be used when --force is set"
 
 
@@ -55,6 +57,8 @@ def apply(call: Invocation) -> Output:
         raise Failed(ONLY_SERVER_SIDE)
     if is_server_side and dry_run(call) == "client":
         raise Failed(NO_CLIENT_DRY_RUN)
+    if call.command.has("force") and (is_server_side or dry_run(call) == "server"):
+        raise Failed(NO_FORCE_ON_SERVER if is_server_side else NO_FORCED_SERVER_DRY_RUN)
     is_listed = call.command.value("output") not in ("", "name")
     results: list[Obj] = []
 
@@ -70,7 +74,15 @@ def apply(call: Invocation) -> Output:
                 yield Notice(
                     NO_ANNOTATION.format(resource=target.row.plural, name=target.name, annotation=LAST_APPLIED)
                 )
-            result, operation = apply_on_client(call, path, target, with_configuration(obj), current)
+            obj = with_configuration(obj)
+            try:
+                result, operation = apply_on_client(call, path, target, obj, current)
+            except (Conflict, Invalid):
+                if current is None or not call.command.has("force"):
+                    raise
+                delete(call.client, target)
+                yield from await_deletion(call, {target: current})
+                result, operation = create_or_restore(call, path, target, obj, current), "configured"
         results.append(result)
         yield "" if is_listed else report(call, result, operation)
 
@@ -108,6 +120,16 @@ def apply_on_client(call: Invocation, path: str, target: Target, obj: Obj, curre
     except ApiError as error:
         raise with_context(error, PATCH_FAILED.format(patch=go_json(patch), path=path, **fields_of(target))) from None
     return result, "configured"
+
+
+def create_or_restore(call: Invocation, path: str, target: Target, obj: Obj, deleted: Obj) -> Obj:
+    """Create an object in place of a deleted one. If that fails, create the deleted one again and raise ApiError."""
+    options = manifest_options(call, "kubectl-client-side-apply")
+    try:
+        return send_new(call, path, target, obj, options)
+    except ApiError:
+        send_new(call, path, target, deleted, options)
+        raise
 
 
 def stored(call: Invocation, path: str, target: Target) -> Obj | None:

@@ -70,7 +70,7 @@ BUILT_IN: dict[str, Row] = {
     ),
     "api-resources": Row(discovery.api_resources, "api-group namespaced verbs categories output sort-by no-headers"),
     "api-versions": Row(discovery.api_versions),
-    "apply": Row(applying.apply, f"{WRITES} {FILES} server-side force-conflicts validate"),
+    "apply": Row(applying.apply, f"{WRITES} {FILES} server-side force force-conflicts validate"),
     "attach": Row(executing.attach, f"{ATTACHES} container pod-running-timeout"),
     "auth can-i": Row(auth.can_i, "all-namespaces list quiet subresource no-headers"),
     "auth whoami": Row(auth.whoami, PRINTS),
