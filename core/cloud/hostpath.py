@@ -26,7 +26,7 @@ from core.kube.storage import CLAIMS, CLASSES, PROVISIONED_BY, SELECTED_NODE, VO
 from core.kube.wellknown import HOSTNAME
 from core.language import noted
 
-CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some local clusters have from the start'
+CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some clusters have from the start'
 
 
 class HostPathProvisioner(Reconciler):

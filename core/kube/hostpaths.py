@@ -16,8 +16,10 @@ LOCAL_CLASSES = {
     "local-path": (LOCAL_PATH, "WaitForFirstConsumer"),
     "microk8s-hostpath": (LOCAL_PATH, "WaitForFirstConsumer"),
     "hostpath": (MINIKUBE, "Immediate"),
+    "gp2": ("kubernetes.io/aws-ebs", "WaitForFirstConsumer"),
+    "standard-rwo": ("pd.csi.storage.gke.io", "WaitForFirstConsumer"),
 }
-"""The StorageClasses of k3s, MicroK8s and Docker Desktop, with a provisioner and a binding mode for each."""
+"""The StorageClasses of k3s, MicroK8s, Docker Desktop, EKS and GKE, with a provisioner and a binding mode for each."""
 
 NO_SELECTOR = "claim.Spec.Selector is not supported"
 ONE_NODE = "NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes"

@@ -11,7 +11,7 @@ from core.kube.pods import is_finished, node_of, phase_of
 from core.kube.storage import (
     ATTACHMENTS,
     CLASSES,
-    DISK_DRIVER,
+    DISK_PROVISIONERS,
     MANY_NODES,
     SELECTED_NODE,
     VOLUMES,
@@ -141,7 +141,7 @@ def ordered(view: View, claim: Thing) -> Answer:
         )
     if provisioner in DIRECTORIES:
         return _waits_for_directory(view, claim, provisioner)
-    if provisioner != DISK_DRIVER or addons.CLOUD in view.status.get("without", ()):
+    if provisioner not in DISK_PROVISIONERS or addons.CLOUD in view.status.get("without", ()):
         return answer(
             UNBOUND,
             fails(

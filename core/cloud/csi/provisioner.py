@@ -32,6 +32,7 @@ from core.kube.storage import (
     CLAIMS,
     CLASSES,
     DISK_DRIVER,
+    DISK_PROVISIONERS,
     MANY_NODES,
     PROVISIONED_BY,
     SELECTED_NODE,
@@ -44,6 +45,7 @@ from core.language import noted
 
 FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer"
 ONE_NODE = "rpc error: code = InvalidArgument desc = a disk can be attached to one node at a time, not {modes}"
+STAND_IN = "cluster-viz creates a simulated disk in place of {provisioner}, whose parameters have no effect"
 STILL_ATTACHED = "persistentvolume {volume} is still attached to node {node}"
 
 
@@ -68,9 +70,11 @@ class DiskProvisioner(DriverLoop):
         """Make a disk, or delete one."""
         if "/" in key:
             claim: Obj | None = self.claims.by_key(key)
-            return await self._provision(claim) if claim is not None and provisioner_of(claim) == DISK_DRIVER else None
+            if claim is None or provisioner_of(claim) not in DISK_PROVISIONERS:
+                return None
+            return await self._provision(claim)
         volume: Obj | None = self.volumes.get("", key)
-        is_ours = volume is not None and annotations_of(volume).get(PROVISIONED_BY) == DISK_DRIVER
+        is_ours = volume is not None and annotations_of(volume).get(PROVISIONED_BY) in DISK_PROVISIONERS
         return await self._delete(volume) if volume is not None and is_ours else None
 
     async def _provision(self, claim: Obj) -> Result | None:
@@ -89,6 +93,8 @@ class DiskProvisioner(DriverLoop):
             return await select_another_node(self, claim, chosen)
         if not self.is_ordered(name):
             self.events.normal(claim, "Provisioning", PROVISIONING.format(claim=key_of(claim)))
+            if found["provisioner"] != DISK_DRIVER:
+                self.events.normal(claim, "SimulatedProvisioner", STAND_IN.format(provisioner=found["provisioner"]))
         if left := self.left(name, self.delays.create):
             return again(left, noted("the cloud provider is creating the disk"))
         with suppress(AlreadyExists):
