@@ -5,12 +5,13 @@ As on Linux, /proc/cpuinfo and /proc/meminfo describe the node, and the containe
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
 from core.kernel import state
 from core.kernel.calls.files import CONTAINER_LOG, DESCRIPTOR
 from core.kernel.clock import SECOND
-from core.kernel.inodes import DEVICE, DIRECTORY, FILE, SYMLINK, GeneratedTree, Inode
+from core.kernel.inodes import DEVICE, DIRECTORY, FILE, SYMLINK, GeneratedTree, Inode, child_of
+from core.kernel.overlay import Overlay
 from core.kernel.scheduler import Kernel
 from core.kernel.spec import Spec
 from core.kernel.state import Process
@@ -26,7 +27,23 @@ from core.runtime.records import DEFAULT_SECURITY, KubeletStart, Security, Taken
 from core.runtime.stats import usage
 from core.runtime.sysctls import Parameters
 
-Entry = str | Inode | Mapping[str, "Entry"] | Callable[[], "Entry"]
+
+class OtherRoot(NamedTuple):
+    """A path in another container's files. Its /proc is empty, so that two containers do not contain each other."""
+
+    overlay: Overlay
+    path: str = "/"
+
+    def get(self, name: str) -> "OtherRoot | None":
+        """Return the path of a name in this directory."""
+        return None if self.path == "/proc" else OtherRoot(self.overlay, child_of(self.path, name))
+
+    def names(self) -> list[str]:
+        """Return the names in this directory."""
+        return [] if self.path == "/proc" else self.overlay.names(self.path)
+
+
+Entry = str | Inode | OtherRoot | Mapping[str, "Entry"] | Callable[[], "Entry"]
 """A file's text, an inode, a directory, or a function that returns one of these."""
 
 READ_ONLY_DIRECTORY = Inode(DIRECTORY, mode=0o555)
@@ -43,17 +60,25 @@ def generated(root: Callable[[], Entry]) -> GeneratedTree:
     def walk(path: str) -> Entry | None:
         entry: Entry | None = root()
         for name in filter(None, path.split("/")):
-            entry = entry.get(name) if isinstance(entry, Mapping) else None
+            entry = entry.get(name) if isinstance(entry, Mapping | OtherRoot) else None
             entry = entry() if callable(entry) else entry
         return entry
 
     def find(path: str) -> Inode | None:
         entry = walk(path)
+        if isinstance(entry, OtherRoot):
+            return entry.overlay.get(entry.path)
         if isinstance(entry, Mapping):
             return READ_ONLY_DIRECTORY
         return Inode(FILE, entry, 0o444) if isinstance(entry, str) else entry if isinstance(entry, Inode) else None
 
-    return GeneratedTree(find, lambda path: list(entry) if isinstance(entry := walk(path), Mapping) else [])
+    def names(path: str) -> list[str]:
+        entry = walk(path)
+        if isinstance(entry, OtherRoot):
+            return entry.names()
+        return list(entry) if isinstance(entry, Mapping) else []
+
+    return GeneratedTree(find, names)
 
 
 class ProcFiles:
@@ -158,8 +183,17 @@ class ProcFiles:
             "fd": lambda: {fd: self._descriptor(task, process, fd) for fd in process.fds},
             "mounts": lambda: _mounts(task.overlay_at(process.root).spec),
             "status": lambda: _status(task, process, self._security(task)),
-            **({"root": Inode(SYMLINK, "/", 0o777)} if task is self.task else {}),
+            "root": lambda: self._root(task, process),
         }
+
+    def _root(self, task: Task, process: Process) -> Entry:
+        """Only root and the user of a process can read its container's files."""
+        if task is self.task:
+            return Inode(SYMLINK, "/", 0o777)
+        reader = self.task.processes.get(self.task.caller)
+        if reader is None or reader.uid not in (0, process.uid):
+            return Inode(DIRECTORY, mode=0)
+        return OtherRoot(task.overlay_at(process.root))
 
     def _descriptor(self, task: Task, process: Process, fd: str) -> Inode:
         """Another process's pipes and sockets, and another container's files, cannot be opened."""
