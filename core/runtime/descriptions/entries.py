@@ -19,9 +19,16 @@ def runs_server(given: Mapping[str, Any]) -> bool:
     return "script" not in given or SERVER_COMMAND.search(given["script"]) is not None
 
 
+def needs_shell(given: Mapping[str, Any]) -> bool:
+    """Return whether a description has a key that a shell carries out."""
+    return "script" in given or "commands" in given or any("run" in each for each in given.get("responses", ()))
+
+
 def to_entry(given: Mapping[str, Any]) -> dict[str, Any]:
     """Return the entry. It keeps all keys, so that the image's programs can read them."""
     entry = {**given, **FIXED, **_programs(given), "deaf": given.get("on_sigterm") == "ignore"}
+    if given.get("distroless"):
+        entry |= {"base": "distroless", "has": []}
     required = given.get("required", ())
     entry["env_errors"] = [{"when": {name: ""}, "message": f"error: {name} is not set"} for name in required]
     if "responses" in given:

@@ -124,6 +124,7 @@ IMAGE: dict[str, Type] = {
     "files": map_of(_file_path, text),
     "commands": list_of(_command),
     "script": text,
+    "distroless": flag,
     "memory": mebibytes,
     "memory_growth": mebibytes,
     "on_sigterm": one_of("exit", "drain", "ignore"),

@@ -5,7 +5,7 @@ import tomllib
 from fnmatch import fnmatchcase
 from typing import Any
 
-from core.runtime.descriptions.entries import runs_server, to_entry
+from core.runtime.descriptions.entries import needs_shell, runs_server, to_entry
 from core.runtime.descriptions.keys import DESCRIPTION, OF_SERVER
 from core.runtime.descriptions.values import QUOTED_MAX, InvalidValue, Path
 
@@ -69,6 +69,9 @@ def _check_server(given: dict[str, Any]) -> None:
         unused = [key for key in OF_SERVER if key in part]
         if unused and not runs_server(given | part):
             raise InvalidValue('has no effect unless the script runs the command "server"', *path, unused[0])
+        if (given | part).get("distroless") and (needs_shell(given) or needs_shell(part)):
+            where = path if "distroless" in part else ()
+            raise InvalidValue('leaves no shell for "script", "commands" or "run"', *where, "distroless")
 
 
 def _dotted(path: Path) -> str:
