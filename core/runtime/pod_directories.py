@@ -1,13 +1,15 @@
 """/var/lib/kubelet/pods, as the processes of a node see it: each Pod's hosts file and its own volumes."""
 
+from core.kernel.calls.files import MountInfo
 from core.kernel.clock import SECOND
 from core.kernel.encoding import from_text
 from core.kernel.inodes import DIRECTORY, FILE, GeneratedTree, Inode, Layer, Tree, names_in, with_parents
 from core.kernel.scheduler import Kernel
 from core.kernel.task import Task
+from core.runtime.machine import counts_of
 from core.runtime.records import Container
 from core.runtime.trees import is_within
-from core.runtime.volume_mounts import SERVICE_ACCOUNT, VolumeMount, directory_of, is_own
+from core.runtime.volume_mounts import IN_MEMORY, SERVICE_ACCOUNT, VolumeMount, directory_of, is_own
 from core.runtime.volumes import Volumes
 
 ROOT = "/var/lib/kubelet/pods"
@@ -26,6 +28,20 @@ class PodDirectories(Layer):
         if directory == ROOT:
             return [each.pod_uid for each in self._containers()]
         return names_in(self._files_around(directory), directory) if is_within(directory, ROOT) else []
+
+    def memory_mounts(self) -> list[MountInfo]:
+        """Return a tmpfs mount for each volume that the kubelet keeps in memory, such as that of a Secret."""
+        memory = counts_of(self._volumes.disks[self._reader.pod.node].node)["memory"]
+        found = {}
+        for container in self._containers():
+            for mount in container.config.volume_mounts:
+                if mount.key.startswith(IN_MEMORY) or mount.kind == SERVICE_ACCOUNT:
+                    path = f"{ROOT}/{container.pod_uid}/{directory_of(mount)}"
+                    used = sum(
+                        each.disk_bytes for each in self._contents(container, mount).values() if each.kind == FILE
+                    )
+                    found[path] = MountInfo(path, "tmpfs", "tmpfs", False, used, mount.capacity or memory)
+        return list(found.values())
 
     def _find(self, path: str) -> Inode | None:
         return self._files_around(path).get(path) if path.startswith(f"{ROOT}/") else None

@@ -8,6 +8,8 @@ from tests.world import World
 
 EXPECTED = {
     "cat /var/lib/kubelet/pods/*/volumes/kubernetes.io~secret/login/word": "sesame",
+    "df -t tmpfs": "kubernetes.io~secret/login",
+    "mount": "kubernetes.io~secret/login type tmpfs",
     "ls /opt/cni/bin": "portmap",
     "crictl images": "registry.k8s.io/pause",
     "curl -s localhost:10249/proxyMode": "iptables",

@@ -16,6 +16,7 @@ from core.kernel.task import ANY_ADDRESS, Task
 from core.kubelet.stats import node_stats
 from core.models import State
 from core.runtime.oci import host_pid
+from core.runtime.pod_directories import PodDirectories
 from core.runtime.records import Rules
 from core.runtime.systemd.records import KUBELET, UnitStates
 
@@ -40,6 +41,13 @@ def disk_usage(call: Call) -> int:
     """Return the bytes in use on the node's disk, as the kubelet counts them."""
     _check_on_node(call)
     return node_stats(call.disk, call.engine.volumes, call.now).disk.used
+
+
+def memory_mounts(call: Call) -> Json:
+    """Return the tmpfs mounts of the node's Pods."""
+    _check_on_node(call)
+    directories = PodDirectories(call.task, call.engine.volumes, call.engine.tasks.kernel)
+    return [list(each) for each in directories.memory_mounts()]
 
 
 def processes(call: Call) -> Json:

@@ -54,6 +54,7 @@ FOR_ANYONE: dict[str, str] = {
     "kubectl/step": "core.kubectl.in_pod.host_call:step",  # the one handler in a higher layer
     "machine/disk": "machine:disk_usage",
     "machine/listeners": "machine:listeners",
+    "machine/mounts": "machine:memory_mounts",
     "machine/processes": "machine:processes",
     "ssh/channel": "ssh:channel",
 }

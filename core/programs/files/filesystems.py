@@ -22,10 +22,17 @@ def mount_of(system: System, mounts: Sequence[MountInfo], path: str) -> MountInf
     )
 
 
+def _mounts(system: System) -> list[MountInfo]:
+    """A node also has the mounts of its Pods' volumes."""
+    own = system.mounts()
+    of_pods = system.host_call("machine/mounts") if system.spec.root is not None else ()
+    return [*own, *(MountInfo(*row) for row in of_pods)]
+
+
 @program
 def df(tool: Tool, system: System) -> None:
     """Print the size and the free space of file systems."""
-    options, mounts = parse(system, "hkmPTat:", DF_OPTIONS), system.mounts()
+    options, mounts = parse(system, "hkmPTat:", DF_OPTIONS), _mounts(system)
     if system.spec.root is not None:
         mounts[0] = mounts[0]._replace(used=mounts[0].used + system.host_call("machine/disk"))
     chosen = [] if options.operands else [each for each in mounts if "a" in options or each.type not in PSEUDO_TYPES]
@@ -60,7 +67,7 @@ def mount(tool: Tool, system: System) -> None:
     """List the mounts. A container without CAP_SYS_ADMIN cannot change them."""
     options = parse(system, "rwvt:o:", {"bind": "bind", "types": "t:"})
     if not options.operands:
-        chosen = (each for each in system.mounts() if each.type in options.get("t", each.type).split(","))
+        chosen = (each for each in _mounts(system) if each.type in options.get("t", each.type).split(","))
         system.write("".join(f"{each.device} on {each.path} type {each.type} ({_options(each)})\n" for each in chosen))
     elif system.has_capability("CAP_SYS_ADMIN"):
         system.not_simulated("mounting a file system from inside a container")
@@ -92,7 +99,7 @@ def mountpoint(tool: Tool, system: System) -> int:
         if "q" not in options:
             tool.complain(f"{path}: {error}")
         return 1
-    is_mounted = mount_of(system, system.mounts(), path).path == system.realpath(path)
+    is_mounted = mount_of(system, _mounts(system), path).path == system.realpath(path)
     system.write(f"{path} is {'' if is_mounted else 'not '}a mountpoint\n" * ("q" not in options))
     return 0 if is_mounted else tool.choose(1, 32)
 
@@ -100,7 +107,7 @@ def mountpoint(tool: Tool, system: System) -> int:
 def findmnt(system: System) -> int:
     """List mounts, as `findmnt --list` does."""
     options = parse(system, "lnTt:o:", {"list": "l", "noheadings": "n", "target": "T", "types": "t:", "output": "o:"})
-    mounts, columns = system.mounts(), options.get("o", FINDMNT_COLUMNS).upper().split(",")
+    mounts, columns = _mounts(system), options.get("o", FINDMNT_COLUMNS).upper().split(",")
     for path in options.operands[:1]:
         holder = mount_of(system, mounts, path) if system.kind_of(path) else None
         is_found = holder is not None and ("T" in options or holder.path == system.realpath(path))
