@@ -11,6 +11,7 @@ from core.programs.text.head import LINE, LONG, heading, parse_counted
 from core.programs.text.inputs import Inputs, check_size, count_of, is_busybox
 
 MISSING = -1  # the offset in a file that does not exist yet
+POLL_SECONDS = 1
 
 
 def main(system: System) -> int:
@@ -33,8 +34,14 @@ def main(system: System) -> int:
         changes = system.activity().changes
         printed = [_print_new(system, options, state, path) for path in offsets]
         if not any(printed) and system.activity().changes == changes:
-            system.wait_for_file_change()
+            system.wait_for_file_change(POLL_SECONDS if _may_be_container_log(system, options) else None)
     return 0
+
+
+def _may_be_container_log(system: System, options: Options) -> bool:
+    """A node's container logs are generated when they are read, so no write announces a new line."""
+    has_logs = any(mount.type == "logs" for mount in system.spec.mounts)
+    return has_logs and any(path.endswith(".log") for path in options.operands)
 
 
 def _print_end(system: System, options: Options, fd: int) -> int:
