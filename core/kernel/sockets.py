@@ -1,5 +1,7 @@
 """Opens connections: finds the listener that a route leads to, and starts a thread for it."""
 
+from dataclasses import replace
+
 from core.kernel import capacity, processes, streams
 from core.kernel.errors import Errno, SystemCallError
 from core.kernel.interfaces import ICMP, TCP, Certificate, Forward, Route
@@ -8,7 +10,7 @@ from core.kernel.load_state import PROFILE, Trace
 from core.kernel.state import SOCKET, Connection, Listener, OpenFile, Process
 from core.kernel.tables import KernelTables
 from core.kernel.task import ANY_ADDRESS, LOOPBACK, Pod, Task
-from core.kernel.tls import presented
+from core.kernel.tls import BUILTIN_KEY, presented
 
 CONNECTION_FD = 3
 """The descriptor on which a thread has its connection. It shares 0, 1 and 2 with the server."""
@@ -142,7 +144,9 @@ def certificate_of(kernel: KernelTables, file: OpenFile) -> Certificate | None:
         return None
     task, listener = found
     chain = presented(task.processes[listener.pid].state, int(port), peer[2].connection.tls or "")
-    return Certificate(is_self_signed=True, chain=chain)
+    builtin = task.processes[listener.pid].state.get(BUILTIN_KEY)
+    shared = kernel.network.certificate(replace(peer[2].connection, builtin=builtin)) if builtin and chain else None
+    return Certificate(shared.issuers if shared else (), is_self_signed=True, chain=chain)
 
 
 def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:

@@ -5,6 +5,8 @@ from typing import Any
 
 STATE_KEY = "certificates"
 """In a server's state: `PORT NAME`, `PORT` or an empty string, for every port → a chain in PEM."""
+BUILTIN_KEY = "builtin_server"
+"""In a server's state: the built-in server to which it forwards requests, and whose issuers it shares."""
 
 
 def presented(state: Mapping[str, Any], port: int, server_name: str) -> str:

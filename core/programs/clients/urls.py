@@ -91,14 +91,18 @@ def verify(system: System, certificate: Certificate, host: str, trusted: str) ->
     """Return why a client that trusts the PEM text `trusted` rejects a certificate, or nothing."""
     if certificate.is_public:
         return ""
+    issuers = filter(None, (issuer.replace("\r", "").strip(" \n") for issuer in certificate.issuers))
+    trusts_issuer = any(issuer in trusted.replace("\r", "") for issuer in issuers)
     if certificate.chain:
+        if trusts_issuer and certificate.is_self_signed:  # the CA of a Pod and that of a node stand for one CA
+            trusted = "\n".join([trusted, *certificate.issuers])
         return _verify_chain(certificate.chain, host, trusted, system.time())
     if trusted and not certificate.issuers:
         system.once(lambda: system.write_notice("the certificate of this server is not verified"), "notice")
         return ""
     if certificate.has_expired:
         return EXPIRED
-    if not any(issuer.strip(" \n") and issuer.strip(" \n") in trusted for issuer in certificate.issuers):
+    if not trusts_issuer:
         return SELF_SIGNED if certificate.is_self_signed else UNTRUSTED
     return "" if host.lower().removesuffix(".") in map(str.lower, certificate.names) else WRONG_NAME
 

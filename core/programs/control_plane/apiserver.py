@@ -136,6 +136,7 @@ def _start(system: System, flags: Flags) -> None:
         system,
         tls=tls,
         certificates={"": tls["serving"]},
+        builtin_server="apiserver",
         admission=plugins,
         configuration=configuration,
         failing="etcd",
