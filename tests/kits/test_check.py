@@ -151,3 +151,10 @@ def test_the_command_exits_with_1_only_if_it_finds_something(tmp_path):
 def test_a_volume_that_assumes_a_single_node_gets_a_notice(more, is_noticed):
     volume = f"apiVersion: v1\nkind: PersistentVolume\nspec:\n  hostPath: {{path: /data}}\n{more}"
     assert ("single node" in "".join(check_kit(kit_of({"volume.yaml": volume})).notices)) == is_noticed
+
+
+def test_a_notice_lists_the_classes_that_nothing_defines():
+    claims = [f"storageClassName: {name}" for name in ("standard", "gp2", "manual", "own", "fast")]
+    definitions = ["kind: PersistentVolume\nstorageClassName: manual", "kind: StorageClass\nname: own"]
+    text = "\n---\n".join([*claims, *definitions, "ingressClassName: alb", "ingressClassName: nginx"])
+    assert check_kit(kit_of({"a.yaml": text})).notices[-1].endswith(": IngressClass alb, StorageClass fast")

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from django.conf import settings
 
 from core.classroom.kit_check.builds import buildable_directories, check_dockerfile, may_build
+from core.classroom.kit_check.classes import missing_classes
 from core.classroom.kit_check.commands import check_command
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.draft import draft_config
@@ -25,6 +26,9 @@ BYTES_MAX = 16 << 20  # of all files that are checked
 
 NOT_CHECKED = marked("it was not checked, because the check reads at most {size} MiB")
 NO_HELM = marked("The course uses Helm, which is not installed on this computer. The server needs it.")
+NO_CLASS = marked(
+    "Neither the cluster nor the kit defines these classes, so the objects that name them keep waiting: {names}"
+)
 ONE_NODE = marked(
     "The course has a hostPath PersistentVolume, whose files stay on one node. "
     "If the course assumes a single node, use one worker or cordon the others."
@@ -62,6 +66,8 @@ def check_kit(kit: Kit) -> Report:
     notices = list(filter(None, [kit.folder.notice, tr(NO_HELM) if lacks_helm else ""]))
     if any(map(has_unpinned_volume, texts.values())):
         notices.append(tr(ONE_NODE))
+    if names := missing_classes(texts.values()):
+        notices.append(tr(NO_CLASS, names=", ".join(names)))
     return Report(
         len(texts), findings, draft_config(kit, filter(None, (each.problem.entry for each in findings))), notices
     )
