@@ -3,6 +3,7 @@
 from collections.abc import Callable, Generator
 from contextlib import suppress
 
+from core.kernel.calls.processes import NOT_SIMULATED
 from core.kube.errors import ApiError
 from core.kube.objects import Obj, key_of, labels_of
 from core.kube.pods import is_finished, is_ready, phase_of
@@ -88,7 +89,10 @@ def service_for(pod: Obj, port: int) -> Obj:
 def run_attached(call: Invocation, pod: Obj) -> Output:
     """Attach once the Pod runs. If it is not restarted, exit with the status of its container."""
     target, seconds = Target.of(PODS, pod), call.seconds("pod-running-timeout", "1m")
-    pod = yield from await_pod(call, target, lambda pod: is_finished(pod) or is_ready(pod), seconds)
+    pod = yield from await_pod(call, target, lambda pod: is_finished(pod) or is_ready(pod) or is_refused(pod), seconds)
+    if is_refused(pod) and not is_finished(pod):  # the log says why, and --rm would delete it unread
+        yield from print_logs(call, [(pod, pod["spec"]["containers"][0]["name"])])
+        raise Failed("", NOT_SIMULATED)
     yield from attach_or_log(call, pod, pod["spec"]["containers"][0]["name"], has_ended=is_finished(pod))
     if pod["spec"]["restartPolicy"] == "Always" or call.command.has("leave-stdin-open"):
         return
@@ -99,6 +103,13 @@ def run_attached(call: Invocation, pod: Obj) -> Output:
         message = f"\n{state['message']}" if state.get("message") else ""
         reason = state.get("reason") or pod["status"].get("reason", "")
         raise Failed(TERMINATED.format(key=key_of(pod), reason=reason, message=message), state.get("exitCode") or 1)
+
+
+def is_refused(pod: Obj) -> bool:
+    """Return whether a container waits for a restart after a command that the simulator cannot run."""
+    waiting = (each for each in pod["status"].get("containerStatuses") or () if "waiting" in each["state"])
+    ends = ((each.get("lastState") or {}).get("terminated") or {} for each in waiting)
+    return any(each.get("exitCode") == NOT_SIMULATED for each in ends)
 
 
 def await_pod(
