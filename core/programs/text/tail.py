@@ -12,6 +12,7 @@ from core.programs.text.inputs import Inputs, check_size, count_of, is_busybox
 
 MISSING = -1  # the offset in a file that does not exist yet
 POLL_SECONDS = 1
+MIB_PER_SECOND, SECONDS_MAX = 500, 120  # of `tail /dev/zero`; no node has that much memory
 
 
 def main(system: System) -> int:
@@ -25,6 +26,8 @@ def main(system: System) -> int:
     last = ""
     for path, fd in inputs:
         system.write(heading(options, path, is_first=not last))
+        if path == "/dev/zero" and "c" not in options and not options.get("n").startswith(("+", "0")):
+            _fill_memory(system)
         offsets[path], last = _print_end(system, options, fd), path
     if not follows:
         return int(inputs.failed)
@@ -36,6 +39,16 @@ def main(system: System) -> int:
         if not any(printed) and system.activity().changes == changes:
             system.wait_for_file_change(POLL_SECONDS if _may_be_container_log(system, options) else None)
     return 0
+
+
+def _fill_memory(system: System) -> None:
+    """The line never ends, so tail buffers it until the kernel kills the container."""
+    for state in system.loop(seconds=0):
+        if state["seconds"] == SECONDS_MAX:
+            fail(system, "out of memory")
+        system.sleep(1)
+        state["seconds"] += 1
+        system.use(memory_mib=state["seconds"] * MIB_PER_SECOND)
 
 
 def _may_be_container_log(system: System, options: Options) -> bool:
