@@ -7,6 +7,7 @@ from typing import NoReturn
 from core.kernel.calls import System
 from core.kernel.spec import BUSYBOX
 from core.programs.manual import help_text, real_options, real_program
+from core.programs.manual.typos import NC_LETTERS, typo_error
 from core.programs.tool import BUSYBOX_BANNER
 
 NO_APPLETS = ("curl", "jq", "yq")  # these have their own parsers, also in an image with BusyBox
@@ -67,6 +68,9 @@ def parse(
             if not target and word == "--help":
                 system.write(help_text(system.name, short, long))
                 system.exit(0)
+            if not target and long and (error := typo_error(system.name, word, long)):
+                system.print(error, 2)
+                system.exit(1)
             if not target or (has_value and not target.endswith(":")):
                 reject(system, word)
             found.given.append(
@@ -88,6 +92,8 @@ def reject(system: System, option: str) -> NoReturn:
     """End with the real program's error if it is known to lack the option too, and otherwise with a refusal."""
     real, is_long = real_program(system.name), option.startswith("--")
     name = option[2:] if is_long else option[1:]
+    if system.name == "nc" and not is_long and name not in NC_LETTERS:
+        fail(system, f"invalid option -- '{name}'")
     stem = name.partition("=")[0].removeprefix("no-")  # curl and wget can negate each option
     prefixes = (f"--{stem}", f"--no-{stem}") if is_long else (option,)
     if "status" not in real or any(each.startswith(prefixes) for each in real_options(system.name)):

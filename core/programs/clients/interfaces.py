@@ -4,7 +4,8 @@ from ipaddress import IPv4Interface
 from typing import NamedTuple
 
 from core.kernel.calls import System
-from core.programs.clients.connecting import has_network_tools
+from core.programs.clients.connecting import has_network_tools, is_busybox
+from core.programs.manual.typos import IP_INITIALS
 from core.programs.options import fail, parse
 
 CHANGES = ("add", "append", "change", "del", "delete", "flush", "replace", "set")
@@ -26,6 +27,10 @@ class Interface(NamedTuple):
 
 def ip(system: System) -> int:
     """Show addresses, links or routes."""
+    first, is_iproute = "".join(system.argv[1:2]), has_network_tools(system) or not is_busybox(system)
+    if is_iproute and first.startswith("-") and (name := first.lstrip("-"))[:1] not in IP_INITIALS:
+        system.print(f'Option "-{name}" is unknown, try "ip -help".', 2)
+        return 255
     options = parse(system, "4o")
     subject, *rest = options.operands or [""]
     if rest and rest[0] in CHANGES:

@@ -10,6 +10,7 @@ from core.kube.go.flags import FlagError, FlagSet, Syntax, UnknownFlag, declare
 from core.kubeadm import documents, packages, paths
 from core.programs.kubeadm import certs, join, node, reconfigure, reset, shared_certs, tokens, upgrade, user_kubeconfig
 from core.programs.kubeadm.node import KubeadmError
+from core.programs.manual.typos import is_typo
 from core.programs.options import Options
 from core.programs.tool import NOT_FOUND
 
@@ -135,6 +136,8 @@ def _options(system: System, name: str, words: list[str]) -> Options:
     try:
         parsed = flags.parse(words)
     except UnknownFlag as error:
+        if is_typo(error.word, flags.flags):
+            raise KubeadmError(str(error)) from None
         system.not_simulated(f"the option {error.word} of kubeadm")
     except FlagError as error:
         raise KubeadmError(str(error)) from None

@@ -11,6 +11,7 @@ from core.kernel.errors import HostCallError
 from core.kernel.filesystem import READ
 from core.kube.go.duration import parse_duration
 from core.kube.go.flags import FlagError, FlagSet, Syntax, UnknownFlag, declare
+from core.programs.manual.typos import is_typo
 from core.programs.node import crictl_exec
 from core.programs.node import crictl_output as output
 from core.programs.node.crictl_output import Record
@@ -58,6 +59,8 @@ def _parse(system: System, arguments: Sequence[str], synopsis: str, *, intersper
     try:
         parsed = flags.parse(arguments, interspersed=interspersed)
     except UnknownFlag as error:
+        if is_typo(error.word, flags.flags):
+            _fatal(system, str(error))
         system.not_simulated(f"the option {error.word} of crictl")
     except FlagError as error:
         _fatal(system, str(error))
