@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import cache
 
+from core.classroom.kit_check.findings import Problem
 from core.kits.kit import Kit
 from core.workstation.addons import addon_files
 
@@ -24,6 +25,7 @@ class Course:
     programs: set[str] = field(default_factory=set)
     built_images: set[str] = field(default_factory=set)
     buildable_images: set[str] = field(default_factory=set)
+    image_problems: dict[str, list[Problem]] = field(default_factory=dict)
     repositories: dict[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:

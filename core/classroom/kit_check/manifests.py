@@ -48,12 +48,18 @@ def check_image(course: Course, image: str) -> Iterator[Problem]:
     name = without_tag(image)
     if not IMAGE_NAME.fullmatch(image) or ".." in image or name in course.buildable_images:
         return
+    if image not in course.image_problems:
+        course.image_problems[image] = list(_check_pull(course, image))
+    yield from course.image_problems[image]
+
+
+def _check_pull(course: Course, image: str) -> Iterator[Problem]:
     shared = {each["metadata"]["name"]: each for each in shared_configmaps(KIT, course.kit.config.images)}
     try:
         description = find_description(image, nothing_found, lambda resource, source: shared.get(source))
         logins = image_of(image, description).application.get("logins", ())
         if not pull(image, description, logins).known:
-            yield Problem(IMAGE, image, tr(STAND_IN), Entry("images", name))
+            yield Problem(IMAGE, image, tr(STAND_IN), Entry("images", without_tag(image)))
     except PullError as error:
         yield Problem(IMAGE, image, tr(NO_PULL, reason=error.reason))
 
