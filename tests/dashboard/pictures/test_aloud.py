@@ -89,6 +89,7 @@ PAGES = {
     "404.html": ("nowhere", "laptop"),
 }
 MISHAPS = ("403.html", "403_csrf.html", "500.html", "hosting/refused.html")  # no address leads to these
+CAMPUS = [f"campus/{name}.html" for name in ("connect", "join", "linked", "new-window", "refused")]
 
 
 class Visitor:
@@ -181,7 +182,7 @@ def test_no_panel_and_no_page_is_forgotten() -> None:
         "manual/base.html",
         "recording/base.html",
     }
-    assert pages - bases == {*PAGES, *MISHAPS, *on_the_way}
+    assert pages - bases == {*PAGES, *MISHAPS, *CAMPUS, *on_the_way}
     assert SUBJECTS.keys() == PANELS.keys()
 
 
@@ -359,6 +360,12 @@ def test_a_class(visit: Visit) -> None:
     teacher.page.goto(f"class/{code}/")
     teacher.press(".students a.button", "[value=show]")
     teacher.judge("classroom/student.html")
+    teacher.press("main table a[href*='/grade']", "[value=override]")
+    teacher.judge("classroom/grade.html")
+    teacher.press(".class-tabs [href$='/kit/']", "#upload-kit")
+    teacher.judge("classroom/kit.html")
+    teacher.page.goto(f"class/{code}/campus/")
+    teacher.judge("campus/class.html")
     teacher.press(".class-tabs [href$='/students/']", "[name=file]")
     roster = {"name": "roster.csv", "mimeType": "text/csv", "buffer": b"ID,Name\n007,Kim\n"}
     teacher.page.set_input_files("[name=file]", roster)
@@ -396,6 +403,18 @@ def test_a_class(visit: Visit) -> None:
     teacher.page.goto(f"class/{code}/room/")
     teacher.see("#room-poll rect[width='100%']")
     teacher.judge("classroom/room/page.html")
+
+
+def test_the_pages_of_a_campus_login(visit: Visit) -> None:
+    """Only a provider leads to them, so they are rendered here."""
+    one = visit("screen")
+    login = {"claims": {"name": "Student"}, "provider": {"name": "Campus"}}
+    context = {"login": login, "code": "ABCDE", "course": "Cloud", "problem": "expired", "csrf_token": "token"}
+    for template in CAMPUS:
+        body = render_to_string(template, context)
+        one.page.route(f"**/{template}", lambda route, _, body=body: route.fulfill(body=body, content_type="text/html"))
+        one.page.goto(template)
+        one.judge(template)
 
 
 def test_staff_of_an_upload(visit: Visit, album_machine: Machine) -> None:
