@@ -10,8 +10,7 @@ from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_http_methods
 
 from core.classroom.kit_check import findings
-from core.classroom.kit_check.findings import Finding
-from core.classroom.kit_check.report import Report, check_kit
+from core.classroom.kit_check.findings import Finding, Report
 from core.classroom.lookup import course_to_edit
 from core.dashboard.security import HtmxHttpRequest
 from core.kits.attachment import attach_to_class
@@ -64,6 +63,8 @@ def _change_kit(request: HtmxHttpRequest, course: Course) -> None:
 
 @lru_cache(maxsize=4)
 def _report(digest: str, language_code: str) -> Report:
+    from core.classroom.kit_check.report import check_kit  # on first use, because it loads the whole terminal
+
     with speaking(language_code):
         return check_kit(load(digest))
 

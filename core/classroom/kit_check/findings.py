@@ -33,3 +33,12 @@ class Finding(NamedTuple):
     def __str__(self) -> str:
         kind, subject, message, _ = self.problem
         return f"{self.path}:{self.line}: {kind} {subject}: {message}"
+
+
+class Report(NamedTuple):
+    """`checked` counts the files that were read, and `draft` is the text of a `kit.toml`."""
+
+    checked: int
+    findings: list[Finding]
+    draft: str
+    notices: list[str]

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterator
 from functools import cache, partial
-from typing import NamedTuple
 
 from django.conf import settings
 
@@ -11,7 +10,7 @@ from core.classroom.kit_check.classes import missing_classes
 from core.classroom.kit_check.commands import check_command
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.draft import draft_config
-from core.classroom.kit_check.findings import COMMAND, FILE, Finding, Problem
+from core.classroom.kit_check.findings import COMMAND, FILE, Finding, Problem, Report
 from core.classroom.kit_check.manifests import check_manifest_file, check_objects, has_unpinned_volume
 from core.classroom.kit_check.markdown import INLINE, Block, code_blocks
 from core.classroom.kit_check.shell import Invocation, invocations
@@ -33,15 +32,6 @@ ONE_NODE = marked(
     "The course has a hostPath PersistentVolume, whose files stay on one node. "
     "If the course assumes a single node, use one worker or cordon the others."
 )
-
-
-class Report(NamedTuple):
-    """`checked` counts the files that were read, and `draft` is the text of a `kit.toml`."""
-
-    checked: int
-    findings: list[Finding]
-    draft: str
-    notices: list[str]
 
 
 def check_kit(kit: Kit) -> Report:
