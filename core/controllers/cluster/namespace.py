@@ -108,7 +108,7 @@ class NamespaceController(Reconciler):
             return None
         grace = parse_timestamp(namespace["metadata"]["deletionTimestamp"]) + GRACE_SECONDS - self.now
         if 0 < grace <= GRACE_SECONDS and self.context.profile != "instant":
-            self.queue.add_after(key, grace, 0)
+            self.queue.add_after(key, grace, int(namespace["metadata"]["resourceVersion"]))
             return None
         left = {
             name: found for name, informer in self._contents().items() if (found := informer.indexed("namespace", key))
