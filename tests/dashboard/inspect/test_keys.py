@@ -4,6 +4,7 @@ from base64 import b64encode
 
 import pytest
 
+from core.apiserver.configuration import Configuration, ConfigurationCache
 from core.dashboard.inspect.everything.panel import everything
 from core.dashboard.inspect.keys import facts
 from core.dashboard.inspect.keys.panel import keys, values
@@ -149,3 +150,10 @@ def test_folder_ends_where_its_prefix_does(world: World) -> None:
     assert resource.storage_key("default", "a") == facts.ROOT + "configmaps/default/a"
     world.create("configmaps", config("a-b", "1"))
     assert {entry.name for entry in seen(world, "configmaps/default/").rows["entries"]} >= {"a", "a-b"}
+
+
+def test_an_encrypted_value_names_its_prefix(world, monkeypatch):
+    encrypting = Configuration("node", encryption=[{"resource": "configmaps", "keys": ["aescbc:v1:key1:digest"]}])
+    monkeypatch.setattr(ConfigurationCache, "of", lambda *_: encrypting)
+    world.create("configmaps", config("b", "1"))
+    assert "it is encrypted and starts with k8s:enc:aescbc:v1:key1:" in seen(world, "configmaps/default/b").notes[0]
