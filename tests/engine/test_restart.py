@@ -77,4 +77,8 @@ def test_the_whole_cluster_starts_over_and_converges(world, restart):
     assert world.get("poddisruptionbudgets.policy", "default", "whole")["status"]["currentHealthy"] == 3
     world.api("delete", "namespaces", "", "whole")
     world.run(30)
+    assert is_true(world.get("namespaces", "", "whole"), "NamespaceDeletionDiscoveryFailure")
+    (unavailable,) = (obj for obj in examples() if obj["kind"] == "APIService")
+    world.api("delete", row_of(unavailable).name, "", unavailable["metadata"]["name"])
+    world.run(30)
     assert "whole" not in {namespace["metadata"]["name"] for namespace in world.all("namespaces")}
