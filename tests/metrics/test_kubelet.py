@@ -101,7 +101,7 @@ def test_the_terminal_reads_the_kubelets_pages_and_no_other_proxy(world):
     assert "nodeName" in on_workstation(world, f"kubectl get --raw {NODE}/stats/summary")[0]
     pod = "namespaces/default/pods/idle/proxy/metrics"
     for path in (f"/api/v1/{pod}", f"{NODE}/metrics/../../../../{pod}"):
-        assert "use kubectl port-forward" in on_workstation(world, f"kubectl get --raw {path}")[0]
+        assert "use kubectl proxy or kubectl port-forward" in on_workstation(world, f"kubectl get --raw {path}")[0]
 
 
 def test_the_cpu_time_of_a_pod_and_of_its_node_outlasts_the_containers(world, api):
