@@ -20,6 +20,7 @@ TYPED_MAX = 10 * NAME_MAX  # characters before normalization
 STUDENTS_MAX = 200
 ACCESS_WORDS = 4  # they guard a term's grades, and classmates know the name that goes with them
 
+ID_TAKEN = marked("{name} already has the student ID {id}")
 CLOSED = marked("the class {code} has ended, so new students cannot join")
 FULL = marked("this class is full; it can have at most {most} students")
 NO_NAME = marked("enter a name of at most {most} characters")
@@ -196,7 +197,7 @@ def rename(enrollment: Enrollment, name: str, student_id: str) -> None:
     with courses.locked(enrollment.course) as course:
         for other in course.enrollments.exclude(pk=enrollment.pk).exclude(student_id=""):
             if names.key(other.student_id) == names.key(student_id):
-                raise BadRequest(tr("{name} already has the student ID {id}", name=other.name, id=student_id))
+                raise BadRequest(tr(ID_TAKEN, name=other.name, id=student_id))
         enrollment.name, enrollment.student_id = name, student_id
         enrollment.is_on_roster |= bool(student_id)
         enrollment.save(update_fields=["name", "student_id", "is_on_roster"])

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from core.classroom import courses, names, recovery_words
-from core.classroom.roster import ACCESS_WORDS, STUDENTS_MAX
+from core.classroom.roster import ACCESS_WORDS, ID_TAKEN, STUDENTS_MAX
 from core.classroom.roster_file import Entry
 from core.dashboard.errors import BadRequest
 from core.language import tr
@@ -88,7 +88,7 @@ def add(course: Course, name: str, student_id: str) -> Enrollment:
                 if names.key(other.name) == names.key(name):
                     return other
                 if student_id:
-                    raise BadRequest(tr("{name} already has the student ID {id}", name=other.name, id=student_id))
+                    raise BadRequest(tr(ID_TAKEN, name=other.name, id=student_id))
         entry = Entry(1, student_id, name)
         if problem := Plan(new=[entry], absent=enrollments).problem:
             raise BadRequest(problem)

@@ -4,7 +4,7 @@ Each volume is a directory on a node. Neither provisioner enforces the requested
 """
 
 from core.kube.objects import Obj, annotations_of
-from core.kube.storage import PROVISIONED_BY
+from core.kube.storage import AWS_EBS, PROVISIONED_BY
 
 LOCAL_PATH, MINIKUBE = "rancher.io/local-path", "k8s.io/minikube-hostpath"
 DIRECTORIES = {
@@ -16,7 +16,7 @@ LOCAL_CLASSES = {
     "local-path": (LOCAL_PATH, "WaitForFirstConsumer"),
     "microk8s-hostpath": (LOCAL_PATH, "WaitForFirstConsumer"),
     "hostpath": (MINIKUBE, "Immediate"),
-    "gp2": ("kubernetes.io/aws-ebs", "WaitForFirstConsumer"),
+    "gp2": (AWS_EBS, "WaitForFirstConsumer"),
     "standard-rwo": ("pd.csi.storage.gke.io", "WaitForFirstConsumer"),
 }
 """The StorageClasses of k3s, MicroK8s, Docker Desktop, EKS and GKE, with a provisioner and a binding mode for each."""

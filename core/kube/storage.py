@@ -34,12 +34,13 @@ ONE_POD_ONLY = "ReadWriteOncePod"
 MANY_NODES = frozenset({"ReadOnlyMany", "ReadWriteMany"})
 
 DISK_DRIVER = "disk.csi.cluster-viz.dev"
+"""The simulated driver of the simulated cloud's disks: `core/cloud/csi`."""
+AWS_EBS = "kubernetes.io/aws-ebs"
 DISK_PROVISIONERS = (  # the disk driver also stands in for those of AWS, Google Cloud and Azure
     DISK_DRIVER,
     *("ebs.csi.aws.com", "pd.csi.storage.gke.io", "disk.csi.azure.com"),
-    *("kubernetes.io/aws-ebs", "kubernetes.io/gce-pd", "kubernetes.io/azure-disk"),
+    *(AWS_EBS, "kubernetes.io/gce-pd", "kubernetes.io/azure-disk"),
 )
-"""The simulated driver of the simulated cloud's disks: `core/cloud/csi`."""
 
 
 def class_of(obj: Obj) -> str:

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from core.apiserver.admission.webhooks.review import STATUS_ERRORS
 from core.apiserver.availability import REFUSED
 from core.kube.controlplane import API_ENDPOINT
 from core.kube.errors import ApiError, NotConnected
@@ -34,4 +35,4 @@ def _cause(symptom: str) -> str:
         return f"{request}dial tcp {API_ENDPOINT}: connect: connection refused"
     if symptom.startswith(UNABLE):
         return request + symptom.removeprefix(UNABLE)
-    return "the server has asked for the client to provide credentials"
+    return STATUS_ERRORS[401]
