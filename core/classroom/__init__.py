@@ -12,6 +12,7 @@
 `core.labs.runs.activities` starts and scores the runs, and
 `core.dashboard.guards` keeps each student inside their own clusters.
 
-May import: `dashboard`, `engine`, `journal`, `kernel`, `kits`, `kube`, `kubectl`, `labs`, `language`, `models`,
-`processes`, `programs`, `runtime`, `workstation`. Start with: `roster.py`.
+May import: `apiserver`, `dashboard`, `engine`, `journal`, `kernel`, `kits`, `kube`, `kubectl`, `labs`, `language`,
+`models`, `processes`, `programs`, `runtime`, `workstation`.
+Start with: `roster.py`.
 """
