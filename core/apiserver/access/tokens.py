@@ -24,7 +24,7 @@ ISSUER = "https://kubernetes.default.svc.cluster.local"
 ALGORITHM = "RS256"
 KEY_BITS = 2048
 CLOCK_OFFSET = "cluster-viz.dev/clock-offset"
-CLUSTER = "cluster-viz.dev/cluster"
+CLUSTER_MARK = "-9d41b7"  # in the last group of `jti`, before the number of the cluster
 
 
 class BadToken(Exception):
@@ -69,11 +69,10 @@ def issue(
         "exp": issued + seconds,
         "iat": issued,
         "iss": ISSUER,
-        "jti": str(uuid.UUID(int=draw.getrandbits(128), version=4)),
+        "jti": str(uuid.UUID(int=draw.getrandbits(128), version=4)).rpartition("-")[0] + _id_suffix(cluster),
         "kubernetes.io": private,
         "nbf": issued,
         "sub": service_account(meta["namespace"], meta["name"]).name,
-        CLUSTER: cluster.pk,
     }
     if clock_offset:
         claims[CLOCK_OFFSET] = clock_offset
@@ -114,9 +113,15 @@ def verify(cluster: Cluster, token: str, audiences: Sequence[str], now: float) -
 def is_foreign(cluster: Cluster, token: str) -> bool:
     """Return whether another cluster issued a token. A fork has the key of its original, so `verify` accepts both."""
     try:
-        return bool(jwt.decode(token, options={"verify_signature": False}).get(CLUSTER, cluster.pk) != cluster.pk)
+        token_id = str(jwt.decode(token, options={"verify_signature": False}).get("jti"))
     except (jwt.PyJWTError, ValueError, RecursionError):
         return False
+    return CLUSTER_MARK in token_id and not token_id.endswith(_id_suffix(cluster))
+
+
+def _id_suffix(cluster: Cluster) -> str:
+    """The token's ID names its cluster, because a real token has no claim for that."""
+    return f"{CLUSTER_MARK}{cluster.pk & 0xFFFFFF:06x}"
 
 
 def jwks(cluster: Cluster) -> Obj:
