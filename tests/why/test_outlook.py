@@ -68,7 +68,10 @@ def test_each_timer_of_a_node_failure_fires_when_the_line_says():
 @pytest.mark.parametrize(
     ("faults", "expected"),
     [
-        (["kill node/worker-1", "kill etcd-1", "kill etcd-2"], "etcd-1 is stopped. etcd-2 is stopped. Writes resume"),
+        (
+            ["kill node/worker-1", "kill etcd-1", "kill etcd-2"],
+            "etcd-1 is stopped. etcd-2 is stopped. Writes and consistent reads resume",
+        ),
         (["kill etcd-1"], "etcd-1 is not responding. etcd still has a quorum: 2 of 3 members"),
         (["kill apiserver"], "The API server is stopped. Pods keep running"),
         (
