@@ -5,6 +5,7 @@
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
     proofs                          what `drill check` and the tests prove about a drill
     jobs, warm_up                   running those in the server of `core.labs.runner`
+    requirements                    the programs of the server that a drill can require
     kind, urls                      the parts that `KIND` registers
     session, results                a learner's run, and its outcome
     saving/                         *Save as drill*

@@ -23,8 +23,8 @@ class DrillActivity(LabActivity):
     label: ClassVar[str] = marked("Drill")
 
     def choices(self) -> list[Choice]:
-        """Return the drills in the order of the list."""
-        labs = drill_catalog().labs.values()
+        """Return the drills that this server can run, in the order of the list."""
+        labs = [lab for lab in drill_catalog().labs.values() if lab.drill.is_available]
         return [Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab)) for lab in labs]
 
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from core.labs.drills.requirements import installation_advice
 from core.labs.drills.script import DrillScripts
 from core.labs.parsing.variants import Variant
 from core.language import phrase
@@ -33,6 +34,17 @@ class Drill:
     variant: Variant
     scripts: DrillScripts
     has_single_repair: bool = False
+    requires: tuple[str, ...] = ()
+
+    @property
+    def installation_advice(self) -> str:
+        """What the server must install for this drill, or an empty string. Show it with `retold`."""
+        return installation_advice(self.requires)
+
+    @property
+    def is_available(self) -> bool:
+        """Whether the server has every program that the drill requires."""
+        return not self.installation_advice
 
     @property
     def namespace(self) -> str:

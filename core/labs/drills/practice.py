@@ -114,4 +114,4 @@ def suggestion(drills: Sequence[DrillProgress]) -> DrillProgress | None:
         domain = domains[one.card.domain]
         return one.status == TRIED, domain.solved / domain.total, levels.index(one.card.difficulty)
 
-    return min((one for one in drills if one.status != SOLVED), key=rank, default=None)
+    return min((one for one in drills if one.status != SOLVED and one.card.is_available), key=rank, default=None)

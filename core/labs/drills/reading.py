@@ -11,6 +11,7 @@ from core.kube.objects import Obj
 from core.labs.drills import KIND
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS, Drill
 from core.labs.drills.goals import Criteria, Goal
+from core.labs.drills.requirements import read_requirements
 from core.labs.drills.script import SCRIPTS, read_scripts
 from core.labs.drills.steps import DRILL_STEPS, Cause, Clue, Debrief, Repair
 from core.labs.loading.format import Format, ReadObjects
@@ -107,7 +108,10 @@ def read_drill(folder: Path, card: Fields, seed: int) -> Drill | None:
     with card.collecting():
         if find_file(folder, SCRIPTS).exists():
             scripts = read_scripts(variant.fill_all(SCRIPTS, text_of(folder / SCRIPTS)))
-    return Drill(domain, difficulty, number, seed, variant, scripts, card.take("single_repair", bool, False))
+    requires = read_requirements(card)
+    return Drill(
+        domain, difficulty, number, seed, variant, scripts, card.take("single_repair", bool, False), requires=requires
+    )
 
 
 def check_kinds(place: str, steps: Sequence[Step], drill: Drill | None) -> None:

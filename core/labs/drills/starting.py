@@ -64,6 +64,8 @@ def start_drill(name: str, seed: int | None = None, cluster_name: str = "", stud
         raise BadCluster(BAD_SEED)
     edition = student.classroom.edition if student else ""
     lab = drill_named(name, seed, edition)
+    if advice := DrillLab(lab).card.installation_advice:
+        raise BadCluster(advice)
     try:
         broken = jobs.set_up(DrillLab(with_class_images(lab, student)))
     except jobs.JobFailed as error:
