@@ -24,6 +24,7 @@ class IdentityProvider(models.Model):
     keys_url = models.TextField()
     options = JSONField(default=dict, help_text="scopes, student ID claim, deployments and further endpoints")
     next_delivery = models.FloatField(null=True, help_text="wall-clock time of the next round; null without links")
+    last_resync = models.FloatField(default=0, help_text="wall-clock time at which a round last read every gradebook")
 
     def __str__(self) -> str:
         return self.name

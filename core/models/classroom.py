@@ -23,6 +23,9 @@ class Course(Staffed):
     images = JSONField(default=dict, blank=True, help_text="last part of an image's name → its description")
     has_known_images_only = models.BooleanField(default=False, help_text="its labs cannot pull unknown images")
     kit = models.ForeignKey("StoredKit", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
+    forks = models.ManyToManyField(
+        Cluster, blank=True, related_name="forked_in", help_text="of its students' clusters; only its staff opens them"
+    )
     current = models.ForeignKey(
         "Classroom",
         null=True,
@@ -73,6 +76,8 @@ class Classroom(models.Model):
     edition = models.CharField(
         max_length=32, blank=True, default="", help_text="the pinned copy of its added exercises"
     )
+    scale = JSONField(default=dict, blank=True, help_text="step id → points of a built-in exercise, as it was assigned")
+    manual_maximum = models.FloatField(default=0, help_text="the maximum points of an empty cluster")
     template = models.ForeignKey(
         Cluster,
         null=True,

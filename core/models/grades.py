@@ -21,6 +21,14 @@ class GradeChange(models.Model):
         ATTEMPT = "attempt", marked("Allowed attempts")
         EXTEND = "extend", marked("Extension")
         REVIEW = "review", marked("Review of task")
+        WRITTEN = "written", marked("Written answer")
+        COLLECT = "collect", marked("Work collected")
+        MAXIMUM = "maximum", marked("Maximum points")
+        OPENS = "opens", marked("Opening date")
+        DUE = "due", marked("Due date")
+        CLOSES = "closes", marked("Closing date")
+        DEBRIEFS = "debriefs", marked("Debrief date")
+        ANSWERS = "answers", marked("Attempts per question")
 
     assignment = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="changes")
     student = models.ForeignKey(Student, null=True, on_delete=models.CASCADE, related_name="changes")
@@ -42,6 +50,7 @@ class ArchivedRun(models.Model):
     lab = models.CharField(max_length=63)
     steps = JSONField(default=dict)
     experiments = JSONField(default=list, help_text="the number and the outcome of each run of a game day")
+    ended = models.FloatField(default=0, help_text="wall-clock time at which its cluster was deleted")
 
     def __str__(self) -> str:
         return f"archived run of {self.lab}"
