@@ -83,6 +83,21 @@ class HomeDirectory:
         self._kits: dict[str, Kit] = {}  # keeps them loaded, so that other copies share their inodes
         self.has_changes = False
 
+    def files(self) -> Tree:
+        """Return a copy of the files in memory."""
+        return dict(self._tree)
+
+    def add(self, files: Tree) -> None:
+        """Write files in memory, replacing what is at their paths. `files` must include their directories."""
+        for path, inode in sorted(files.items()):
+            if path in self._tree and self._tree[path].kind == DIRECTORY:
+                if inode.kind == DIRECTORY:
+                    continue
+                for below in [each for each in self._tree if each.startswith(f"{path}/")]:
+                    self._tree.pop(below)
+            self._tree[path] = inode
+            self.has_changes = True
+
     def mount(self) -> Mount:
         """Return the file system for the kernel."""
         return Mount(

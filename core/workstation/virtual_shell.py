@@ -57,7 +57,8 @@ class VirtualShell:
         self.driver, self.clock, host = driver, clock, driver.host
         batcher = Batcher(host.server, clock.wall, patience=0.0, run_until=lambda time: driver.drive(until=time))
         self.client = Client(Entry(host.server, batcher, host.cluster, 0.0, True), ADMIN)
-        self._kernel = WorkstationKernel(spec_of(HomeDirectory(0).mount(), CLIENTS, sorted(host.disks)))
+        self.home = HomeDirectory(0)
+        self._kernel = WorkstationKernel(spec_of(self.home.mount(), CLIENTS, sorted(host.disks)))
         self._loop = VirtualLoop(clock)
         self.runner = VirtualRunner(self._loop)
         limits = asyncio.Semaphore(CLIENTS_MAX), TokenBucket(CLIENTS_BURST)

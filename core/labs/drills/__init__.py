@@ -3,6 +3,7 @@
     drill, steps, goals, script     the model: the card, the four steps, a repair's goals, and `scripts.txt`
     reading                         what the lab loader does differently for a drill
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
+    home_files                      the workstation's files that a set-up provides and a check reads
     proofs                          what `drill check` and the tests prove about a drill
     jobs, warm_up                   running those in the server of `core.labs.runner`
     requirements                    the programs of the server that a drill can require

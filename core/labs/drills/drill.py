@@ -20,6 +20,9 @@ DOMAINS = {
 }
 """The domains of the CKA and CKAD curricula, with their titles."""
 
+DRILL, TASK = "drill", "task"
+"""A drill asks for a diagnosis and a repair. A task gives a specification, and credit for each goal."""
+
 DIFFICULTIES = {"easy": phrase("easy"), "medium": phrase("medium"), "hard": phrase("hard")}
 
 
@@ -35,6 +38,12 @@ class Drill:
     scripts: DrillScripts
     has_single_repair: bool = False
     requires: tuple[str, ...] = ()
+    kind: str = DRILL
+
+    @property
+    def is_task(self) -> bool:
+        """Whether it has a specification in place of a fault."""
+        return self.kind == TASK
 
     @property
     def installation_advice(self) -> str:

@@ -15,7 +15,20 @@ class DrillLab:
         assert lab.drill is not None, "callers pass only drills"
         self.card: Drill = lab.drill
         self.lab, self.scripts = lab, self.card.scripts
-        self.ticket, self.cause, self.repair, self.debrief = cast("tuple[Ticket, Cause, Repair, Debrief]", lab.steps)
+        self.ticket = cast("Ticket", lab.steps[0])
+        self.repair, self.debrief = cast("tuple[Repair, Debrief]", lab.steps[-2:])
+
+    @property
+    def cause(self) -> Cause:
+        """The diagnosis, which a task does not have."""
+        step = self.lab.steps[1]
+        assert isinstance(step, Cause), "callers test `card.is_task` first"
+        return step
+
+    @property
+    def faulty_objects(self) -> tuple[str, ...]:
+        """The objects that a correct diagnosis can name."""
+        return () if self.card.is_task else self.cause.objects
 
     def expectations(self, opened: float) -> Expectations:
         """Return what a check needs, for a run that opened at this virtual time."""

@@ -1,6 +1,6 @@
 """What a repair must achieve: the fields of a drill's `repair` step."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from core.labs.drills.guard_rails import NAMES
 from core.labs.drills.script import Script, read_script
@@ -10,12 +10,16 @@ from core.labs.parsing.fields import Fields
 OUTSIDE = "outside"
 SECONDS_MAX = 1800
 GOALS_MAX = 12
+POINTS_MAX = 20  # of one goal
 TIMES, TIMES_MAX = 2, 20  # requests in each test of a goal
 
 
 @dataclass(frozen=True, slots=True)
 class Goal:
-    """Has one of `request`, `run`, `that` and `script`. `say` is what is still wrong if the goal is not met."""
+    """Has one of `request`, `run`, `that` and `script`. `say` is what is still wrong if the goal is not met.
+
+    A goal of a task earns `points`, but only if the goals at the indexes `needs` are met too.
+    """
 
     say: str
     request: str = ""
@@ -25,6 +29,14 @@ class Goal:
     shows: str = ""
     that: Expression | None = None
     script: Script | None = None
+    points: int = 1
+    needs: tuple[int, ...] = ()
+
+    @property
+    def commands(self) -> str:
+        """The text that it runs on the workstation."""
+        exchanges = self.script.commands if self.script else ()
+        return "\n".join([self.run, *(line for each in exchanges for line in (each.command, *each.given))])
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,11 +48,20 @@ class Criteria:
     settles: float
     lasts: float
     replaces_pods: bool
+    has_partial_credit: bool = False
+
+    @property
+    def maximum(self) -> int:
+        """The points of a check that passes."""
+        return sum(goal.points for goal in self.wants) if self.has_partial_credit else 1
 
 
-def read_criteria(fields: Fields) -> Criteria:
+def read_criteria(fields: Fields, *, has_partial_credit: bool = False) -> Criteria:
     """Raises BadLab."""
-    wants = tuple(_goal(each) for each in fields.inner("wants", []))
+    entries = list(fields.inner("wants", []))
+    wants = tuple(_task_goal(each, len(entries)) if has_partial_credit else _goal(each) for each in entries)
+    if has_partial_credit and not wants:
+        fields.report("a task needs at least one goal in 'wants'", "wants")
     if len(wants) > GOALS_MAX:
         fields.report(f"a repair can have at most {GOALS_MAX} goals", "wants")
     allow = fields.texts("allow", [])
@@ -48,7 +69,19 @@ def read_criteria(fields: Fields) -> Criteria:
         if (first := entry.partition(" ")[0]) not in NAMES and "/" not in first:
             fields.report(f"unknown guard rail {first!r}; choose from: {', '.join(NAMES)}", "allow")
     settles, lasts = _seconds(fields, "settles", 60.0), _seconds(fields, "lasts", 120.0)
-    return Criteria(wants, allow, settles, lasts, fields.take("replace", bool, True))
+    return Criteria(wants, allow, settles, lasts, fields.take("replace", bool, True), has_partial_credit)
+
+
+def _task_goal(fields: Fields, count: int) -> Goal:
+    points = fields.take("points", int, 1)
+    if not 1 <= points <= POINTS_MAX:
+        fields.report(f"'points' must be between 1 and {POINTS_MAX}", "points")
+    is_number = isinstance(fields.found.get("needs"), int)
+    numbers = [fields.take("needs", int)] if is_number else fields.take("needs", list, [])
+    if not all(type(number) is int and 1 <= number <= count for number in numbers):
+        fields.report(f"'needs' must have the numbers of other goals, from 1 to {count}", "needs")
+        numbers = []
+    return replace(_goal(fields), points=points, needs=tuple(number - 1 for number in numbers))
 
 
 def _goal(fields: Fields) -> Goal:

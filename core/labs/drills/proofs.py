@@ -42,14 +42,14 @@ def prove(folder: Path, seed: int) -> Iterator[Note]:
 
 
 def _omissions(drill: DrillLab) -> Iterator[BadLab]:
-    if not any(command.expected for command in drill.scripts.symptom.commands):
+    if not drill.card.is_task and not any(command.expected for command in drill.scripts.symptom.commands):
         yield BadLab(SCRIPTS, 1, "add `== symptom`, with a command and the output that the ticket reports")
     repairs = {repr([(each.command, each.given) for each in script.commands]) for script in drill.scripts.repairs}
     if len(repairs) < (1 if drill.card.has_single_repair else REPAIRS_MIN):
         yield BadLab(SCRIPTS, 1, f"a drill needs {REPAIRS_MIN} different `== repair: NAME` sections")
     if not drill.ticket.hints:
         yield BadLab(LESSON, 1, "the ticket needs 'hints'")
-    if not drill.debrief.path:
+    if not drill.card.is_task and not drill.debrief.path:
         yield BadLab(LESSON, 1, "the debrief's 'path' needs at least one command")
     for entry in drill.repair.criteria.allow:
         if "/" in entry and entry.split()[-1] not in map(reference, drill.lab.beginning.objects):
@@ -57,12 +57,14 @@ def _omissions(drill: DrillLab) -> Iterator[BadLab]:
 
 
 def _trials(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
-    for name in drill.cause.objects:
+    for name in drill.faulty_objects:
         if sum(name in (each, each.partition(" -n ")[0]) for each in broken.suspects) != 1:
             yield Note(f"{LESSON}: 'object' names {name}; it must match exactly one of: {', '.join(broken.suspects)}")
     path = tuple(Exchange(clue.line, clue.run, [], [clue.shows]) for clue in drill.debrief.path)
     for script in (drill.scripts.symptom, Script(LESSON, 1, path, "path")):
-        with VirtualCluster.restore(broken.state) as cluster:
+        if not script.commands:
+            continue
+        with broken.restore() as cluster:
             problems = [problem for part in _parts(script) for problem in _play(cluster, part)]
             yield from (_transcript(script, cluster), *problems)
     yield from _attempt(drill, broken, Script(SCRIPTS, name=UNTOUCHED), must_pass=False)
@@ -74,7 +76,7 @@ def _trials(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
 
 def _accepts_writes(broken: BrokenCluster) -> bool:
     """Without a working API, the standard shortcuts are impossible."""
-    with VirtualCluster.restore(broken.state) as cluster:
+    with broken.restore() as cluster:
         write = Exchange(1, "kubectl create configmap proof -n default", [], [])
         return not _play(cluster, Script(CARD, 1, (write,), "write"))
 
@@ -98,23 +100,26 @@ def _transcript(script: Script, cluster: VirtualCluster, *more: str) -> Note:
 
 def _attempt(drill: DrillLab, broken: BrokenCluster, script: Script, *, must_pass: bool) -> Iterator[Note]:
     """Run a script on the broken cluster, and check the result."""
-    with VirtualCluster.restore(broken.state) as cluster:
+    with broken.restore() as cluster:
         if problems := _play(cluster, script):
             yield from (_transcript(script, cluster), *problems)
             return
         verdict = Check(cluster, drill.expectations(broken.state.time)).run()
     said = " ".join((STAGES[verdict.stage], *verdict.problems)) if verdict.problems else "The check passes."
-    yield _transcript(script, cluster, f"# {said}")
+    yield _transcript(script, cluster, f"# {said} Points: {verdict.earned} of {verdict.maximum}.")
     where = f"{script.place}:{script.line}: {script.name}"
     if must_pass == bool(verdict.problems):
         yield Note(f"{where} must {'pass' if must_pass else 'fail'}. {said}")
+    elif script.name == UNTOUCHED and verdict.earned:
+        numbers = ", ".join(str(number) for number, is_met in enumerate(verdict.met, 1) if is_met)
+        yield Note(f"{where} must earn no points, but it meets these goals: {numbers}. Give them 'needs'.")
     elif script.fails not in said:
         yield Note(f"{where} must fail with {script.fails!r}. {said}")
 
 
 def standard_shortcuts(drill: DrillLab) -> Iterator[Script]:
     """Yield the false repairs that apply to most drills, aimed at the faulty workload if there is one."""
-    objects = sorted(drill.lab.beginning.objects, key=lambda obj: reference(obj) not in drill.cause.objects)
+    objects = sorted(drill.lab.beginning.objects, key=lambda obj: reference(obj) not in drill.faulty_objects)
     rails = GuardRails(objects, drill.repair.criteria.allow)
     for obj in rails.guarded("exists", (*WORKLOADS, "Job", "CronJob"))[:1] + rails.guarded("exists", POLICIES):
         yield _shortcut("exists", obj, "delete", "--wait=false")

@@ -9,11 +9,11 @@ from typing import ClassVar
 from core.dashboard.gallery import row_of
 from core.kube.objects import Obj
 from core.labs.drills import KIND
-from core.labs.drills.drill import DIFFICULTIES, DOMAINS, Drill
+from core.labs.drills.drill import DIFFICULTIES, DOMAINS, DRILL, TASK, Drill
 from core.labs.drills.goals import Criteria, Goal
 from core.labs.drills.requirements import read_requirements
 from core.labs.drills.script import SCRIPTS, read_scripts
-from core.labs.drills.steps import DRILL_STEPS, Cause, Clue, Debrief, Repair
+from core.labs.drills.steps import DRILL_STEPS, TASK_STEPS, Cause, Clue, Debrief, Repair
 from core.labs.loading.format import Format, ReadObjects
 from core.labs.model.lab import Lab
 from core.labs.model.step import Step
@@ -51,6 +51,10 @@ class DrillFormat(Format):
         drill = read_drill(folder, card, seed) if card else None
         assert drill is not None, "the card has the marker"
         self.drill = drill
+
+    def step_classes(self) -> Mapping[str, type[Step]]:
+        """A task's steps have other fields than a drill's."""
+        return {step.kind: step for step in TASK_STEPS} if self.drill.is_task else {}
 
     def lesson(self, place: str, text: str) -> str:
         """Replace the variables."""
@@ -108,16 +112,26 @@ def read_drill(folder: Path, card: Fields, seed: int) -> Drill | None:
     with card.collecting():
         if find_file(folder, SCRIPTS).exists():
             scripts = read_scripts(variant.fill_all(SCRIPTS, text_of(folder / SCRIPTS)))
+    kind = _one_of(card, "kind", (DRILL, TASK)) if card.has("kind") else DRILL
     requires = read_requirements(card)
     return Drill(
-        domain, difficulty, number, seed, variant, scripts, card.take("single_repair", bool, False), requires=requires
+        domain,
+        difficulty,
+        number,
+        seed,
+        variant,
+        scripts,
+        card.take("single_repair", bool, False),
+        requires=requires,
+        kind=kind,
     )
 
 
 def check_kinds(place: str, steps: Sequence[Step], drill: Drill | None) -> None:
-    """Raise BadLab unless a drill has its four steps."""
-    if drill and [step.kind for step in steps] != KINDS:
-        raise BadLab(place, 1, f"a drill must have these steps, in this order: {', '.join(KINDS)}")
+    """Raise BadLab unless a drill has its four steps, or a task its three."""
+    kinds = [step.kind for step in TASK_STEPS] if drill and drill.is_task else KINDS
+    if drill and [step.kind for step in steps] != kinds:
+        raise BadLab(place, 1, f"a {drill.kind} must have these steps, in this order: {', '.join(kinds)}")
 
 
 def arranged(objects: Sequence[Obj], namespace: str) -> tuple[Obj, ...]:

@@ -4,6 +4,8 @@ from typing import NamedTuple
 
 from core.dashboard.gallery import requests_for
 from core.engine.lifecycle.checkpoint import Checkpoint
+from core.kernel.inodes import Tree
+from core.labs.drills.home_files import provided_files
 from core.labs.drills.script import Script
 from core.labs.model.lab import Beginning
 from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
@@ -32,6 +34,13 @@ class BrokenCluster(NamedTuple):
     state: Checkpoint
     suspects: list[str]
     transcript: list[str]
+    files: Tree | None = None  # of the home directory
+
+    def restore(self) -> VirtualCluster:
+        """Return a copy of the cluster and its workstation."""
+        cluster = VirtualCluster.restore(self.state)
+        cluster.reset_workstation(self.files or {})
+        return cluster
 
 
 def set_up(beginning: Beginning, script: Script, seed: int, start: float) -> BrokenCluster:
@@ -51,7 +60,8 @@ def set_up(beginning: Beginning, script: Script, seed: int, start: float) -> Bro
         suspects = _objects(cluster) - (built_in - ADD_ONS) | {
             f"namespace/{obj['metadata']['name']}" for obj in namespaces
         }
-        return BrokenCluster(cluster.state(), sorted(suspects | _components(cluster)), cluster.transcript)
+        files = provided_files(cluster.home_files())
+        return BrokenCluster(cluster.state(), sorted(suspects | _components(cluster)), cluster.transcript, files)
 
 
 def play(state: Checkpoint, script: Script) -> Checkpoint:

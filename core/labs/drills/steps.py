@@ -1,7 +1,7 @@
 """The four steps of a drill. The page shows them together, and each has its kind as its id."""
 
 import random
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, ClassVar, Self
 
 from core.labs.answer_types import BadAnswer
@@ -150,4 +150,34 @@ def _clue(fields: Fields) -> Clue:
     return clue
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskGoals(Repair):
+    """The `repair` step of a task. It is worth the points of its goals."""
+
+    @classmethod
+    def read(cls, fields: Fields, text: str) -> Self:
+        """Create the step. Raises BadLab."""
+        if fields.has("points"):
+            fields.report("in a task, set 'points' on each goal", "points")
+        step = super(TaskGoals, cls).read(fields, text)
+        return replace(step, points=step.criteria.maximum)
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """The goals and the guard rails."""
+        return {"criteria": read_criteria(fields, has_partial_credit=True)}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskDebrief(Debrief):
+    """The `debrief` step of a task."""
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """The path and the prevention are optional."""
+        fields.found = {"path": [], "prevention": ""} | fields.found
+        return Debrief.own(fields)
+
+
+TASK_STEPS: tuple[type[DrillStep], ...] = (Ticket, TaskGoals, TaskDebrief)
 DRILL_STEPS: tuple[type[DrillStep], ...] = (Ticket, Cause, Repair, Debrief)

@@ -2,11 +2,11 @@
 
 import shlex
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
-from functools import partial
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from core.engine.lifecycle.checkpoint import Checkpoint
+from core.kernel.inodes import Tree
 from core.kube.objects import Obj, controller_of, is_true, key_of
 from core.kube.pods import is_finished, is_ready
 from core.kube.podsummary import summary
@@ -14,6 +14,7 @@ from core.kube.requests import Request
 from core.labs.cel_context import CelContext, mark
 from core.labs.drills.goals import OUTSIDE, Criteria, Goal
 from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pods_of
+from core.labs.drills.home_files import checked_files
 from core.labs.expressions import NotYet
 from core.labs.recent_traffic import DELAY, WINDOW
 from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
@@ -45,10 +46,16 @@ STAGES = {
 
 
 class Verdict(NamedTuple):
-    """The sentences that say what is still wrong, and the key in STAGES of when that was seen. A pass has neither."""
+    """The sentences that say what is still wrong, and the key in STAGES of when that was seen. A pass has neither.
+
+    `met` has an entry for each goal. A drill earns all or nothing.
+    """
 
     stage: str = ""
     problems: tuple[str, ...] = ()
+    met: tuple[bool, ...] = ()
+    earned: int = 0
+    maximum: int = 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,11 +66,13 @@ class Expectations:
     originals: tuple[Obj, ...]
     namespace: str
     opened: float
+    files: Tree = field(default_factory=dict)  # of the learner's home directory
 
 
 def judge(state: Checkpoint, expectations: Expectations) -> Verdict:
     """Judge a copy of a cluster. Raises BadExpression."""
     with VirtualCluster.restore(state) as cluster:
+        cluster.reset_workstation(expectations.files)
         return Check(cluster, expectations).run()
 
 
@@ -74,13 +83,13 @@ class Check:
         self.cluster, self.expectations, self.criteria = cluster, expectations, expectations.criteria
         self.rails = GuardRails(expectations.originals, self.criteria.allow)
         self.since = mark(cluster.look()) if any(goal.that for goal in self.criteria.wants) else None
-        self.tests: list[tuple[str, Callable[[], bool]]] = [
-            (NOT_READY, self._is_ready),
-            *((goal.say, partial(self._is_met, goal)) for goal in self.criteria.wants if not goal.script),
-        ]
+        self.files = checked_files(cluster.home_files(), self.criteria)
+        self.goals = dict(enumerate(self.criteria.wants))  # those that have not failed
+        self.failures: dict[int, str] = {}  # the stage at which each of the others did
+        self.stage = ""
 
     def run(self) -> Verdict:
-        """Return the verdict of the first stage that fails."""
+        """Run the stages while points can be earned. Each drops the goals that fail, and returns the other problems."""
         stages: list[tuple[str, Callable[[], list[str]]]] = [
             ("rails", self._violations),
             ("now", self._start),
@@ -90,9 +99,30 @@ class Check:
             ("now", self._play_scripts),
         ]
         for stage, find_problems in stages:
-            if problems := find_problems():
-                return Verdict(stage, tuple(dict.fromkeys(problems)))
-        return Verdict()
+            self.stage = stage
+            if (problems := find_problems()) or self._is_lost():
+                break
+        return self._verdict(problems)
+
+    def _is_lost(self) -> bool:
+        return bool(self.failures) and not (self.criteria.has_partial_credit and self.goals)
+
+    def _verdict(self, problems: list[str]) -> Verdict:
+        wants, maximum = self.criteria.wants, self.criteria.maximum
+        sentences = dict.fromkeys([*problems, *(wants[index].say for index in sorted(self.failures))])
+        if problems or self._is_lost():
+            return Verdict(self.stage, tuple(sentences), (False,) * len(wants), 0, maximum)
+        met = tuple(index in self.goals for index in range(len(wants)))
+        earned = maximum - sum(wants[index].points for index in self.failures)
+        return Verdict(next(iter(self.failures.values()), ""), tuple(sentences), met, earned, maximum)
+
+    def _fail(self, indexes: list[int]) -> None:
+        """Drop goals, and those that need them."""
+        while indexes:
+            for index in indexes:
+                del self.goals[index]
+                self.failures[index] = self.stage
+            indexes = [index for index, goal in self.goals.items() if self.failures.keys() & goal.needs]
 
     def _violations(self) -> list[str]:
         return list(self.rails.violations(self.cluster.find, self.expectations.opened))
@@ -128,13 +158,18 @@ class Check:
         if any(goal.that and "traffic" in goal.that.names for goal in self.criteria.wants):
             self.cluster.run(WINDOW + DELAY)  # the figures must not be from before the last change
         deadline, wait = self.cluster.now() + self.criteria.settles, FIRST_WAIT
+        pending = list(self.goals)
         while True:
             self.cluster.run(wait)
-            if not any(self._problems()):
-                return []
-            left = deadline + (0 if self._is_ready() else BACK_OFF) - self.cluster.now()
+            is_ready = self._is_ready()
+            left = deadline + (0 if is_ready else BACK_OFF) - self.cluster.now()
             if left < 1:
-                return list(self._problems())
+                self._fail(list(self._unmet(pending)))
+                return [] if is_ready else [NOT_READY]
+            if is_ready:
+                if (first := next(self._unmet(pending), None)) is None:
+                    return []
+                pending = pending[pending.index(first) :]
             wait = min(2 * wait, WAIT_MAX, left)
 
     def _hold(self) -> list[str]:
@@ -144,22 +179,32 @@ class Check:
             self.cluster.run(self.criteria.lasts / SAMPLES)
             now = self._restarts()
             has_restarted = any(now.get(uid, restarts) != restarts for uid, restarts in before.items())
-            if problems := [*self._problems(), *[RESTARTS] * (has_restarted or self._has_lost_pods(before))]:
+            problems = [] if self._is_ready() else [NOT_READY]
+            self._fail(list(self._unmet(list(self.goals))))
+            if has_restarted or self._has_lost_pods(before):
+                problems.append(RESTARTS)
+            if problems or self._is_lost():
                 return problems
         return []
 
     def _play_scripts(self) -> list[str]:
-        """A script may disturb the cluster, so nothing is tested after one has failed."""
-        for goal in self.criteria.wants:
-            try:
-                if goal.script:
+        for index, goal in enumerate(self.criteria.wants):
+            if goal.script and index in self.goals and not self._is_lost():
+                self.cluster.reset_workstation(self.files)
+                try:
                     self.cluster.play(goal.script)
-            except ScriptFailed:
-                return [goal.say]
+                except ScriptFailed:
+                    self._fail([index])
         return []
 
-    def _problems(self) -> Iterator[str]:
-        return (sentence for sentence, passes in self.tests if not passes())
+    def _unmet(self, indexes: list[int]) -> Iterator[int]:
+        """Yield the goals that do not hold now. Scripts run only at the end."""
+        unmet: set[int] = set()
+        for index in indexes:
+            goal = self.goals[index]
+            if not goal.script and (unmet.intersection(goal.needs) or not self._is_met(goal)):
+                unmet.add(index)
+                yield index
 
     def _workloads(self) -> list[tuple[Obj, list[Obj]]]:
         """Return each guarded workload, with the Pods of its namespace."""
@@ -190,6 +235,7 @@ class Check:
                 return CelContext(self.cluster.look(), self.since).ask(goal.that) is True
             except NotYet:
                 return False
+        self.cluster.reset_workstation(self.files)
         output, status = self.cluster.shell(goal.run or self._request(goal))
         responses = output.split(SEPARATOR)[:-1] if goal.request else [output]
         return status == 0 and all(goal.shows in response for response in responses)

@@ -50,6 +50,10 @@ class Format:
         """Return the initial objects. Raises BadLab."""
         return read(manifest, line)
 
+    def step_classes(self) -> Mapping[str, type[Step]]:
+        """Return the classes that replace those of `steps.KINDS` in this lesson."""
+        return {}
+
     def check_steps(self, place: str, found: Sequence[Step]) -> None:
         """Raise BadLab if the kind does not allow this sequence of steps."""
 

@@ -1,5 +1,6 @@
 """Parses `lesson.md` into steps, and finds its pictures."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
@@ -29,6 +30,7 @@ class LessonReader:
     is_strict: bool = True
     folder: Path | None = None
     pictures: dict[str, Picture] = field(default_factory=dict)
+    step_classes: Mapping[str, type[Step]] = field(default_factory=dict)
 
     def read(self, text: str) -> tuple[Step, ...]:
         """Return the steps. Raises BadLab if the text has none."""
@@ -50,7 +52,7 @@ class LessonReader:
             fields = read_fields(Path(LESSON), head, found.opened + 2, problems)
             if (kind := fields.take("kind", str)) not in KINDS:
                 raise fields.wrong(f"unknown kind {kind!r}; choose from: {', '.join(KINDS)}", "kind")
-            step = KINDS[kind].read(fields, body.strip())
+            step = self.step_classes.get(kind, KINDS[kind]).read(fields, body.strip())
             in_hints = (problem for hint in step.hints for _, problem in self._check_text(hint))
             problems += (BadLab(LESSON, step.line_of("hints"), problem) for problem in in_hints)
         if self.is_strict:

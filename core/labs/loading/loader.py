@@ -83,7 +83,7 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
         files = None if card is None and format_class.marker else format_class(folder, card, seed)
     if files is None:  # without the kind's own fields, the rest cannot be parsed
         return None
-    reader = LessonReader(problems, is_strict or files.has_variants, folder)
+    reader = LessonReader(problems, is_strict or files.has_variants, folder, step_classes=files.step_classes())
     lesson, steps, objects = "", tuple[Step, ...](), tuple[Obj, ...]()
     with problems.collecting():
         lesson = text_of(folder / LESSON)
@@ -138,14 +138,14 @@ def source_texts(folder: Path) -> list[Text]:
     lab = read_lab(folder)
 
     def texts_with(lesson: str) -> list[Text]:
-        return texts_of(replace(lab, steps=read_steps(lesson)))
+        return texts_of(replace(lab, steps=read_steps(lesson, like=lab.steps)))
 
     return formats()[lab.kind].source_texts(lab, text_of(folder / LESSON), texts_with)
 
 
-def read_steps(text: str, *, is_strict: bool = True) -> tuple[Step, ...]:
-    """Parse the text of `lesson.md`, without looking for its pictures. Raises BadLab."""
-    reader = LessonReader(Problems(), is_strict)
+def read_steps(text: str, *, is_strict: bool = True, like: tuple[Step, ...] = ()) -> tuple[Step, ...]:
+    """Parse the text of `lesson.md`, with the step classes of `like`, without looking for pictures. Raises BadLab."""
+    reader = LessonReader(Problems(), is_strict, step_classes={step.kind: type(step) for step in like})
     steps = reader.read(text)
     reader.problems.raise_any()
     return steps

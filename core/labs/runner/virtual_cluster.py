@@ -1,10 +1,9 @@
 """A cluster that runs inline in virtual time, and the scripts that act on it. Use it in a child of `server.py`."""
 
-from collections.abc import Callable
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from itertools import count
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 from core.dashboard.gallery import row_of
 from core.engine.clock import ManualClock, WallClock
@@ -17,6 +16,7 @@ from core.engine.loop.drive import Driver
 from core.engine.loop.host import Host
 from core.engine.roles import ROLES
 from core.faults import act
+from core.kernel.inodes import Tree
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import ADMIN, Request
@@ -30,6 +30,9 @@ from core.labs.runner.script import Script, is_action
 from core.models import Cluster, JournalEntry, Prediction
 from core.readmodel.cluster_view import ClusterView
 from core.workstation.shell_result import ShellResult
+
+if TYPE_CHECKING:
+    from core.workstation.virtual_shell import VirtualShell
 
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z, the virtual time at which checks start a cluster
 POLL = 2.0  # virtual seconds between two tries of an action that waits
@@ -54,7 +57,8 @@ class VirtualCluster(ClusterDriver):
         self.driver = Driver(self.host)
         self.transcript: list[str] = []
         self._resources = ExitStack()
-        self._run_line: Callable[[str, str], ShellResult] | None = None
+        self._shell: VirtualShell | None = None
+        self._files: Tree = {}
         self.run(0)
 
     @classmethod
@@ -78,6 +82,15 @@ class VirtualCluster(ClusterDriver):
     def close(self) -> None:
         """End the shell of the scripts."""
         self._resources.close()
+
+    def reset_workstation(self, files: Tree) -> None:
+        """Give the next command a new workstation, with only these files in its home directory."""
+        self._resources.close()
+        self._shell, self._files = None, files
+
+    def home_files(self) -> Tree:
+        """Return the files in the workstation's home directory."""
+        return self._shell.home.files() if self._shell else self._files
 
     def state(self) -> Checkpoint:
         """Return the current state, without its history."""
@@ -124,10 +137,10 @@ class VirtualCluster(ClusterDriver):
         """Run a line of bash on the workstation."""
         from core.workstation.virtual_shell import VirtualShell  # with the built-in kubectl, it would delay the start
 
-        if self._run_line is None:
-            shell = self._resources.enter_context(closing(VirtualShell(self.driver, self.clock)))
-            self._run_line = shell.run
-        result = self._run_line(line, stdin)
+        if self._shell is None:
+            self._shell = self._resources.enter_context(closing(VirtualShell(self.driver, self.clock)))
+            self._shell.home.add(self._files)
+        result = self._shell.run(line, stdin)
         self.run(0)
         return result
 

@@ -92,4 +92,4 @@ class Command(ClusterCommand):
 def _entry(drill: DrillLab) -> dict[str, Any]:
     lab, card = drill.lab, drill.card
     about = {"name": lab.name, "title": lab.title, "about": lab.about, "minutes": lab.minutes}
-    return about | {"number": card.number, "domain": card.domain, "difficulty": card.difficulty}
+    return about | {"kind": card.kind, "number": card.number, "domain": card.domain, "difficulty": card.difficulty}
