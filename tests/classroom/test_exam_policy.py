@@ -5,7 +5,7 @@ import time
 import pytest
 
 from core.classroom import assignments
-from core.engine.clock import ManualClock, WallClock
+from core.engine.clock import WallClock
 from core.engine.creation import clusters
 from core.labs.drills import jobs
 from core.labs.drills.verdict import Verdict
@@ -15,7 +15,6 @@ from core.models import Classroom, Cluster, Exam, ExamTask
 from tests.classroom.test_policy import Assigned, in_hours
 from tests.drills.test_exams import fail, four_tasks, outcomes
 from tests.drills.test_runs import NAME, Learner
-from tests.world import World
 
 __all__ = ["four_tasks"]
 
@@ -35,16 +34,12 @@ def die(*_):
 def test_overload_earns_nothing_and_other_undecided_tasks_go_to_the_instructor(monkeypatch):
     work = Assigned("exam/cka")
     page = work.open()
-    cluster, world = Cluster.objects.get(), World.__new__(World)
-    world._live_in(cluster, ManualClock(cluster.clock_base))
-    spec = {"containers": [{"name": "chatter", "image": "busybox"}]}
-    for number in range(26):
-        world.create("pods", {"metadata": {"namespace": "default", "name": f"chatter-{number}"}, "spec": spec})
+    Cluster.objects.update(speed=2)  # marks the first task
     work.browser.post(f"{page}tasks/2")
     with monkeypatch.context() as busy:
         busy.setattr(jobs, "set_up", fail)
         work.browser.post(f"{page}tasks/3")
-    monkeypatch.setattr(jobs, "judge", die)
+    monkeypatch.setattr(jobs, "judge", lambda state, *_: None if next(iter(state.cluster))["speed"] == 2 else die())
     work.browser.post(f"{page}end")
     assert [outcome for _, outcome in outcomes()] == ["overload", "review", "review", "skipped"]
     assert work.exported() == ("0", "8", "handed in")

@@ -1,6 +1,7 @@
 """Runs the set-ups, checks and proofs of drills on the runner. Each function blocks the calling thread."""
 
 from collections.abc import Iterator
+from math import inf
 from pathlib import Path
 
 from core.engine.clock import WallClock
@@ -9,6 +10,7 @@ from core.labs.drills import proofs, setup, verdict
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.runner.jobs import AT_ONCE, NO_PROGRESS, NO_RESULT, TIMEOUT, JobFailed, Note, call, forks, set_up_slots
 from core.labs.runner.script import Script
+from core.labs.runner.work import metered
 from core.processes.fork_client import NoResult
 
 __all__ = [
@@ -43,9 +45,10 @@ def play(state: Checkpoint, script: Script) -> Checkpoint:
         return call(setup.play, state, script)
 
 
-def judge(state: Checkpoint, expectations: verdict.Expectations) -> verdict.Verdict:
-    """Return the verdict on a cluster. Raises JobFailed."""
-    return call(verdict.judge, state, expectations)
+def judge(state: Checkpoint, expectations: verdict.Expectations, work_max: float = inf) -> verdict.Verdict | None:
+    """Return the verdict on a cluster, or None if that takes more than `work_max` units. Raises JobFailed."""
+    result: tuple[verdict.Verdict | None, int] = call(metered, work_max, verdict.judge, state, expectations)
+    return result[0]
 
 
 def prove(folder: Path, seed: int) -> Iterator[Note]:

@@ -1,28 +1,45 @@
-"""Decides whether the learner's own workload is why a check ran out of resources.
+"""Limits the work of a check, and decides whether the learner's own workload is why it exceeds that limit."""
 
-A slow host can exhaust the check of an honest repair too, so only a workload that no repair needs counts.
-"""
+from contextlib import suppress
+from dataclasses import replace
+from math import inf
 
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
-from core.labs.runner.virtual_cluster import VirtualCluster
+from core.labs.drills.script import Script
+from core.labs.drills.setup import BrokenCluster
+from core.labs.drills.verdict import OVERLOAD, Expectations, Verdict, judge
+from core.labs.runner.virtual_cluster import ScriptFailed
+from core.labs.runner.work import metered
 from core.language import noted
 
-ADDED_PODS_MAX = 25
+WORK_MAX = 250_000  # units; the check of a typical drill takes 15,000
+FACTOR = 4  # a check can always take this many times the work that the drill's own solution causes
 TOO_MANY_PODS = noted("The Pods that you added used up the resources of the check.")
 
 
-def is_overloaded(state: Checkpoint, drill: DrillLab) -> bool:
-    """Return whether the cluster has far more Pods than the drill starts with, or False if that is unknown."""
-    try:
-        original = jobs.set_up(drill).state
-        return jobs.call(count_pods, state) - jobs.call(count_pods, original) > ADDED_PODS_MAX
-    except jobs.JobFailed:
-        return False
+def judge_within_limit(state: Checkpoint, expectations: Expectations, drill: DrillLab) -> Verdict:
+    """Return the verdict, whose stage is OVERLOAD if the cluster causes far more work than the drill needs.
+
+    Raises JobFailed.
+    """
+    if verdict := jobs.judge(state, expectations, WORK_MAX):
+        return verdict
+    broken = jobs.set_up(drill)
+    original = drill.expectations(broken.state.time)
+    limit = FACTOR * jobs.call(work_of_solution, broken, drill.scripts.repairs[:1], original)
+    if limit > WORK_MAX and (verdict := jobs.judge(state, expectations, limit)):
+        return verdict
+    criteria = expectations.criteria
+    return Verdict(OVERLOAD, (TOO_MANY_PODS,), (False,) * len(criteria.wants), maximum=criteria.maximum)
 
 
-def count_pods(state: Checkpoint) -> int:
-    """Return the number of Pods in a copy of a cluster. It runs on the runner."""
-    with VirtualCluster.restore(state) as cluster:
-        return len(cluster.all("pods"))
+def work_of_solution(broken: BrokenCluster, solution: tuple[Script, ...], expectations: Expectations) -> int:
+    """Return the work of checking the drill's own solution. It runs on the runner."""
+    with broken.restore() as cluster:
+        with suppress(ScriptFailed):  # the runner has no Helm
+            for script in solution:
+                cluster.play(script)
+        state, files = cluster.state(), cluster.home_files()
+    return metered(inf, judge, state, replace(expectations, files=files))[1]

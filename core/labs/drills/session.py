@@ -15,14 +15,13 @@ from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import Mark
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.overload import TOO_MANY_PODS, is_overloaded
+from core.labs.drills.overload import judge_within_limit
 from core.labs.drills.results import DrillResult, result_of
 from core.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
-from core.labs.drills.verdict import OVERLOAD
+from core.labs.drills.verdict import Verdict
 from core.labs.model.lab import Lab
 from core.labs.records import Record, record_of
 from core.labs.runner import checks
-from core.labs.runner.jobs import JobDied
 from core.labs.runner.virtual_cluster import state_of
 from core.labs.runs.lab_run import DIAGNOSED, GONE, CheckpointGone
 from core.labs.runs.policy import CLOSED, DEBRIEF_HELD, Policy, policy_of_cluster
@@ -138,19 +137,25 @@ class DrillSession:
 
     def judge(self, state: Checkpoint, *, counts: bool) -> str:
         """Check a copy of the cluster, and store the verdict. Return PASSED, NOT_EVALUATED or the stage that failed."""
-        own = None
         try:
-            own, restored = without_instructor(self.run, state, jobs.call)
-            expectations = self.drill.expectations(self.record(Repair.kind).began.time)
-            allow = (*expectations.criteria.allow, *(f"data {name}" for name in restored))
-            stage, problems = jobs.judge(
-                own, replace(expectations, criteria=replace(expectations.criteria, allow=allow))
-            )
+            verdict = self.evaluate(state)
         except jobs.JobFailed as error:
             logger.warning("cannot check the drill %s: %s", self.run.lab, error)
-            stage, problems = NOT_EVALUATED, ()
-            if isinstance(error, JobDied) and own is not None and is_overloaded(own, self.drill):
-                stage, problems = OVERLOAD, (TOO_MANY_PODS,)
+            verdict = Verdict(NOT_EVALUATED)
+        self.store(verdict, state, counts=counts)
+        return verdict.stage or PASSED
+
+    def evaluate(self, state: Checkpoint) -> Verdict:
+        """Return the verdict on a copy of the cluster, and store nothing. Raises JobFailed."""
+        own, restored = without_instructor(self.run, state, jobs.call)
+        expectations = self.drill.expectations(self.record(Repair.kind).began.time)
+        allow = (*expectations.criteria.allow, *(f"data {name}" for name in restored))
+        expectations = replace(expectations, criteria=replace(expectations.criteria, allow=allow))
+        return judge_within_limit(own, expectations, self.drill)
+
+    def store(self, verdict: Verdict, state: Checkpoint, *, counts: bool) -> None:
+        """Store the verdict on `state`."""
+        stage, problems = verdict.stage, verdict.problems
         with suppress(LabRun.DoesNotExist), self._locked():
             stored = self.run.steps[Repair.kind]
             stored["verdict"] = [stage or PASSED, *problems]
@@ -159,7 +164,6 @@ class DrillSession:
                 if not stage:
                     (cluster,) = state.cluster
                     self.run.events.create(kind=DrillEvent.Kind.RECOVERY, time=state.time, revision=cluster["revision"])
-        return stage or PASSED
 
     def _refuse_in_exam(self) -> None:
         if self.is_in_exam:

@@ -37,12 +37,16 @@ class JobDied(JobFailed):
     """The process ended without a result, as it does at its limit on CPU time or memory."""
 
 
+class JobStalled(JobFailed):
+    """The process got no CPU time. That says nothing about the job, which can be repeated."""
+
+
 def call(function: Callable[..., T], *arguments: Any) -> T:
     """Return the result of a module-level function, which runs in a child. Raises JobFailed."""
     try:
         (result,) = forks.results((function, *arguments), TIMEOUT)
     except NoProgress:
-        raise JobFailed(NO_PROGRESS) from None
+        raise JobStalled(NO_PROGRESS) from None
     except NoResult:
         raise JobDied(NO_RESULT) from None
     if isinstance(result, Exception):

@@ -12,7 +12,6 @@ from core.engine.injection import node_drain
 from core.engine.injection.dispatch import DRAIN, NODE
 from core.engine.lifecycle import checkpoint
 from core.engine.lifecycle.checkpoint import Checkpoint
-from core.engine.loop.drive import Driver
 from core.engine.loop.host import Host
 from core.engine.roles import ROLES
 from core.faults import act
@@ -27,6 +26,7 @@ from core.labs.runner.beginning import Beginning
 from core.labs.runner.cluster_driver import ClusterDriver, Declined
 from core.labs.runner.scenario import Exchange
 from core.labs.runner.script import Script, is_action
+from core.labs.runner.work import MeteredDriver
 from core.models import Cluster, JournalEntry, Prediction
 from core.readmodel.cluster_view import ClusterView
 from core.workstation.shell_result import ShellResult
@@ -54,7 +54,7 @@ class VirtualCluster(ClusterDriver):
         Cluster.objects.filter(pk=cluster.pk).update(watched_until=0)
         self.clock = ManualClock(now, WallClock().wall)
         self.host = Host(cluster.pk, ROLES, self.clock, "drill")
-        self.driver = Driver(self.host)
+        self.driver = MeteredDriver(self.host)
         self.transcript: list[str] = []
         self._resources = ExitStack()
         self._shell: VirtualShell | None = None
