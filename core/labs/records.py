@@ -24,6 +24,10 @@ class Record:
     draw     of a diagnose step: how many wrong diagnoses came before this fault was drawn
     offered  of a drill's diagnosis: the objects to choose from
     verdict  of a drill's repair: the stage of the last check, followed by its problems
+    met      of a drill's repair: whether each goal earned its points in the last check
+    failures of a drill's repair: the index of each failed goal → the stage, followed by its `Mismatch` if it has one
+    earned   of a task's goals: the points of the best check, of `maximum`
+    files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam
     has_earlier_pass  the step was passed before the student started over
     passing_answer    the answer that passed, if the student has changed it since
     answered of a written answer: the wall-clock time at which it was given
@@ -52,6 +56,12 @@ class Record:
     awarded: float | None = None
     setup: int | None = None
     setup_error: str = ""
+    met: list[bool] = field(default_factory=list)
+    failures: dict[str, list[str]] = field(default_factory=dict)
+    earned: int = 0
+    maximum: int = 0
+    files: dict[str, str] = field(default_factory=dict)
+    home: int | None = None
 
 
 def record_of(kept: dict[str, Any]) -> Record:

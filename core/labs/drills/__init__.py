@@ -9,6 +9,7 @@
     requirements                    the programs of the server that a drill can require
     kind, urls                      the parts that `KIND` registers
     session, results                a learner's run, and its outcome
+    goal_list                       the last check of a run, goal by goal
     saving/                         *Save as drill*
     starting, page, views           starting a run, its column on the lab page, and the list
     practice, curricula, activity   progress, the CKA and CKAD weights, and drills as assignments

@@ -41,6 +41,8 @@ class DrillActivity(LabActivity):
         if run is None:
             return None
         lab, result = lab_of(run), result_of(run)
+        if lab.drill is None and result.is_task:
+            return Score(result.earned, result.maximum, is_finished=result.is_finished)
         if lab.drill is None:
             return Score(result.is_diagnosed + result.is_repaired, 2, is_finished=result.is_finished)
         needs_review = not result.is_repaired and run.steps[Repair.kind].get("verdict") == [NOT_EVALUATED]

@@ -9,7 +9,14 @@ from core.labs.drills.timeline import timeline_of
 from core.labs.records import record_of
 from core.models import LabRun
 
-TONES = {"injection": "bad", "manifests": "bad", "symptom": "wait", "reported": "wait", "recovery": "ok"}
+TONES = {
+    "injection": "bad",
+    "manifests": "bad",
+    "symptom": "wait",
+    "reported": "wait",
+    "recovery": "ok",
+    "completed": "ok",
+}
 
 
 def debrief_history(run: LabRun) -> dict[str, Any]:

@@ -60,7 +60,7 @@ class DrillRules(Result):
     def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
         """Hide the internals until the diagnosis, and the explanations until the debrief."""
         result = result_of(run)
-        internals = {} if result.is_answered else {INTERNALS: WHY_HIDDEN}
+        internals = {} if result.is_answered else {INTERNALS: UNTIL_DEBRIEF if result.is_task else WHY_HIDDEN}
         return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
 
     def stand_in(self, run: LabRun) -> Lab | None:

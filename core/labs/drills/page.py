@@ -6,6 +6,7 @@ from typing import Any
 from core.engine.clock import WallClock
 from core.labs.drills import jobs
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS
+from core.labs.drills.goal_list import goal_states
 from core.labs.drills.history import debrief_history
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
@@ -45,7 +46,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "ticket": html(say(drill.ticket.text), _pictures(session)),
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
         "has_more_hints": result.hints < len(drill.ticket.hints),
-        "diagnosis": _diagnosis(session),
+        "diagnosis": None if drill.card.is_task else _diagnosis(session),
         "repair": _repair(session) | {"is_checking": position is not None, "position": position},
         "debrief": _debrief(session) if result.has_debrief else None,
         "held": say(DEBRIEF_HELD) if session.is_debrief_held else "",
@@ -91,13 +92,18 @@ def _diagnosis(session: DrillSession) -> dict[str, Any]:
 def _repair(session: DrillSession) -> dict[str, Any]:
     say = session.drill.lab.translations.say
     stage, *problems = session.record(Repair.kind).verdict or [""]
-    own = {goal.say for goal in session.drill.repair.criteria.wants}
+    wants, goals = session.drill.repair.criteria.wants, goal_states(session)
+    own = {goal.say for goal in wants}
+    mismatches = {wants[goal.number - 1].say: goal.mismatch for goal in goals if goal.mismatch}
+    if session.drill.card.is_task:  # its goals have their own list
+        problems = [each for each in problems if each not in own]
     return {
         "text": html(say(session.drill.repair.text), _pictures(session)),
         "has_passed": stage == PASSED,
         "is_unknown": stage == NOT_EVALUATED,
         "stage": retold(STAGES.get(stage, "")),
-        "problems": [html(say(each) if each in own else retold(each)) for each in problems],
+        "problems": [(html(say(each) if each in own else retold(each)), mismatches.get(each)) for each in problems],
+        "goals": [(goal, html(goal.text)) for goal in goals],
     }
 
 
@@ -113,8 +119,8 @@ def review_context(session: DrillSession) -> dict[str, Any]:
 def _solution(session: DrillSession) -> dict[str, Any]:
     drill, say = session.drill, session.drill.lab.translations.say
     return {
-        "object": drill.cause.objects[0],
-        "cause": html(say(drill.cause.cause)),
+        "object": "" if drill.card.is_task else drill.cause.objects[0],
+        "cause": "" if drill.card.is_task else html(say(drill.cause.cause)),
         "text": html(say(drill.debrief.text), _pictures(session)),
         "path": [(html(f"~~~~\n{clue.run}\n~~~~"), html(say(clue.say))) for clue in drill.debrief.path],
         "prevention": html(say(drill.debrief.prevention)),

@@ -1,11 +1,13 @@
 """A debrief as a Markdown document."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
+from core.labs.drills.goal_list import goal_states
 from core.labs.drills.session import DrillSession
 from core.labs.drills.steps import Cause
 from core.labs.drills.timeline import timeline_of
+from core.labs.model.step import StepStatus
 from core.labs.parsing.text import TERM, THING
 from core.language import tr
 from core.workstation.screen import printable
@@ -22,15 +24,8 @@ def post_mortem(session: DrillSession) -> str:
     return "\n\n".join(filter(None, _blocks(session))) + "\n"
 
 
-def _blocks(session: DrillSession) -> Iterator[str]:
+def _incident(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]:
     drill, result = session.drill, session.result
-
-    def say(text: str) -> str:
-        """Translate the author's Markdown, and replace the links that only the lab page understands."""
-        plain = TERM.sub(lambda found: found[2] or found[1], drill.lab.translations.say(text))
-        return THING.sub(lambda found: found[2] or found[1], plain).strip()
-
-    yield "# " + tr("Post-mortem: {title}", title=say(drill.lab.title))
     yield tr("A simulated incident from the drill `{name}`, seed {seed}.", name=drill.lab.name, seed=drill.card.seed)
     yield from (f"## {tr('Ticket')}", say(drill.ticket.text))
     yield from (f"## {tr('Cause')}", f"`{drill.cause.objects[0]}`: {say(drill.cause.cause)}", say(drill.debrief.text))
@@ -41,11 +36,36 @@ def _blocks(session: DrillSession) -> Iterator[str]:
         choice, cause = drill.cause.chosen(given, drill.card.seed)
         yield tr("Your diagnosis is correct.") if result.is_diagnosed else tr("Your diagnosis is not correct.")
         yield from (fenced(choice), say(cause))
+
+
+def _task(session: DrillSession, say: Callable[[str], str]) -> Iterator[str]:
+    drill, result = session.drill, session.result
+    yield tr("The task `{name}`, seed {seed}.", name=drill.lab.name, seed=drill.card.seed)
+    yield from (f"## {tr('Ticket')}", say(drill.ticket.text), f"## {tr('Goals')}")
+    yield tr("Your best check earned {earned} of {maximum} points.", earned=result.earned, maximum=result.maximum)
+    for goal in goal_states(session):
+        box = "[x]" if goal.status == StepStatus.PASSED else "[ ]"
+        yield f"- {box} **{tr('Goal {number}', number=goal.number)}** {say(goal.text)}".rstrip()
+    yield from (f"## {tr('Debrief')}", say(drill.debrief.text))
+
+
+def _blocks(session: DrillSession) -> Iterator[str]:
+    drill = session.drill
+
+    def say(text: str) -> str:
+        """Translate the author's Markdown, and replace the links that only the lab page understands."""
+        plain = TERM.sub(lambda found: found[2] or found[1], drill.lab.translations.say(text))
+        return THING.sub(lambda found: found[2] or found[1], plain).strip()
+
+    yield "# " + tr("Post-mortem: {title}", title=say(drill.lab.title))
+    yield from _task(session, say) if drill.card.is_task else _incident(session, say)
     yield from (f"## {tr('Timeline')}", tr("Times are on the cluster’s clock, in minutes from the start of the drill."))
     for entry in timeline_of(session.run):
         yield f"- **{entry.time}** {entry.title}"
         yield fenced(entry.text, "  ") if entry.text else ""
-    yield f"## {tr('The shortest way to the cause')}"
+    if drill.debrief.path:
+        yield "## " + (tr("Useful commands") if drill.card.is_task else tr("The shortest way to the cause"))
     for clue in drill.debrief.path:
         yield from (fenced(clue.run), say(clue.say))
-    yield from (f"## {tr('How to prevent it')}", say(drill.debrief.prevention))
+    if drill.debrief.prevention:
+        yield from (f"## {tr('How to prevent it')}", say(drill.debrief.prevention))

@@ -4,13 +4,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from core.labs.drills.curricula import WEIGHTS
-from core.labs.drills.drill import DIFFICULTIES, DOMAINS, Drill
+from core.labs.drills.drill import DIFFICULTIES, DOMAINS, DRILL, TASK, Drill
 from core.labs.drills.results import result_of
 from core.labs.model.lab import Lab
 from core.language import marked, tr
 from core.models import ArchivedRun, LabRun
 
 NEW, STARTED, TRIED, SOLVED = "new", "started", "tried", "solved"
+KINDS = {DRILL: marked("Repair drill"), TASK: marked("Hands-on task")}
 STATUSES = {
     NEW: marked("Not started"),
     STARTED: marked("In progress"),
@@ -21,12 +22,17 @@ STATUSES = {
 
 @dataclass(frozen=True, slots=True)
 class DrillProgress:
-    """One drill, with the learner's newest run. It is solved if any run has a correct diagnosis and a repair."""
+    """One drill, with the learner's newest run. It is solved if any run has earned all of its points."""
 
     lab: Lab
     card: Drill
     run: LabRun | None
     status: str
+
+    @property
+    def kind(self) -> str:
+        """Its kind, in the reader's language."""
+        return tr(KINDS[self.card.kind])
 
     @property
     def domain(self) -> str:
@@ -75,18 +81,23 @@ def progress_of(
 
 def _status(runs: Sequence[LabRun]) -> str:
     results = [result_of(run) for run in runs]
-    if any(result.is_diagnosed and result.is_repaired for result in results):
+    if any(result.is_solved for result in results):
         return SOLVED
     return NEW if not results else TRIED if results[-1].is_finished else STARTED
 
 
 def matching(drills: Iterable[DrillProgress], filters: Mapping[str, str]) -> list[DrillProgress]:
-    """Apply the filters `exam`, `domain`, `difficulty`, `status` and `q`. An empty or missing one matches all."""
+    """Apply the filters `exam`, `kind`, `domain`, `difficulty`, `status` and `q`. An empty or missing one matches all."""
 
     def matches(one: DrillProgress) -> bool:
         say = one.lab.translations.say
         text = f"{one.lab.name} {say(one.lab.title)} {say(one.lab.about)}".casefold()
-        values = {"domain": one.card.domain, "difficulty": one.card.difficulty, "status": one.status}
+        values = {
+            "kind": one.card.kind,
+            "domain": one.card.domain,
+            "difficulty": one.card.difficulty,
+            "status": one.status,
+        }
         return (
             all(filters.get(name, "") in ("", value) for name, value in values.items())
             and one.card.domain in WEIGHTS.get(filters.get("exam", ""), DOMAINS)

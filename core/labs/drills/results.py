@@ -4,12 +4,16 @@ from dataclasses import dataclass
 from typing import Any
 
 from core.labs.drills.steps import Cause, Debrief, Repair, Ticket
+from core.labs.drills.verdict import Verdict
 from core.models import LabRun
 
 
 @dataclass(frozen=True, slots=True)
 class DrillResult:
-    """`is_diagnosed` and `is_repaired` are what earns points. `checks` counts the verdicts."""
+    """`is_diagnosed` and `is_repaired` are what earns points. `checks` counts the verdicts.
+
+    Only a task has a `maximum`. `earned` is what its best check has earned of it.
+    """
 
     is_answered: bool
     is_diagnosed: bool
@@ -17,11 +21,23 @@ class DrillResult:
     has_debrief: bool
     hints: int
     checks: int
+    earned: int = 0
+    maximum: int = 0
+
+    @property
+    def is_task(self) -> bool:
+        """Whether the run has goals with points, and no diagnosis."""
+        return self.maximum > 0
+
+    @property
+    def is_solved(self) -> bool:
+        """Whether the run has earned all of its points."""
+        return self.is_repaired and (self.is_task or self.is_diagnosed)
 
     @property
     def is_complete(self) -> bool:
         """Whether nothing is left to earn, so that the debrief costs nothing."""
-        return self.is_answered and self.is_repaired
+        return self.is_repaired and (self.is_task or self.is_answered)
 
     @property
     def is_finished(self) -> bool:
@@ -30,8 +46,8 @@ class DrillResult:
 
 
 def is_drill(run: LabRun) -> bool:
-    """Return whether a run is that of a drill."""
-    return bool(_record(run, Cause.kind).get("offered"))
+    """Return whether a run is that of a drill or a task."""
+    return bool(_record(run, Cause.kind).get("offered") or _record(run, Repair.kind).get("maximum"))
 
 
 def result_of(run: LabRun) -> DrillResult:
@@ -44,7 +60,20 @@ def result_of(run: LabRun) -> DrillResult:
         has_debrief=Debrief.kind in run.steps,
         hints=_record(run, Ticket.kind).get("hints", 0),
         checks=repair.get("tries", 0),
+        earned=repair.get("earned", 0),
+        maximum=repair.get("maximum", 0),
     )
+
+
+def goal_fields(record: dict[str, Any], verdict: Verdict, *, counts: bool) -> dict[str, Any]:
+    """Return what a verdict changes about the goals in the repair's record. The best check counts."""
+    maximum = record.get("maximum", 0)  # the author may have changed the points since the run started
+    earned = maximum * verdict.earned // verdict.maximum if verdict.stage else maximum
+    return {
+        "met": list(verdict.met),
+        "failures": {str(each.goal): [each.stage, *(each.mismatch or ())] for each in verdict.failures},
+        "earned": max(record.get("earned", 0), earned if counts else 0),
+    }
 
 
 def _record(run: LabRun, kind: str) -> dict[str, Any]:

@@ -11,14 +11,16 @@ from django.db import transaction
 from core.engine.clock import WallClock
 from core.engine.history import forks
 from core.engine.lifecycle.checkpoint import Checkpoint
+from core.kernel.inodes import Tree
 from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import Mark
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
+from core.labs.drills.home_files import checked_files
 from core.labs.drills.overload import judge_within_limit
-from core.labs.drills.results import DrillResult, result_of
+from core.labs.drills.results import DrillResult, goal_fields, result_of
 from core.labs.drills.steps import INCOMPLETE, Cause, Debrief, Repair, Ticket
-from core.labs.drills.verdict import Verdict
+from core.labs.drills.verdict import Expectations, Verdict
 from core.labs.model.lab import Lab
 from core.labs.records import Record, record_of
 from core.labs.runner import checks
@@ -28,8 +30,9 @@ from core.labs.runs.policy import CLOSED, DEBRIEF_HELD, Policy, policy_of_cluste
 from core.labs.runs.result import hidden_parts, lab_of
 from core.labs.teacher_undo import without_instructor
 from core.language import phrase, tr
-from core.models import Cluster, DrillEvent, ExamTask, LabRun
+from core.models import Cluster, DrillEvent, ExamTask, LabRun, Student
 from core.models.turns import turn
+from core.workstation.task_files import decode_files, encode_files, learner_files, provide_files
 
 __all__ = ["NOT_EVALUATED", "PASSED", "UNAVAILABLE", "DrillSession", "lab_of"]
 
@@ -40,6 +43,7 @@ PASSED, NOT_EVALUATED = "passed", "not evaluated"
 
 TOO_LATE = phrase("You have opened the debrief, which names the cause.")
 NOT_IN_EXAM = phrase("Hints, checks and the debrief are unavailable until the exam ends.")
+NO_DIAGNOSIS = phrase("A task has no diagnosis.")
 TIME_IS_UP = phrase("The exam has ended.")
 UNAVAILABLE = phrase("the drill {name!r} was removed or has an error; your results are kept")
 
@@ -47,8 +51,9 @@ UNAVAILABLE = phrase("the drill {name!r} was removed or has an error; your resul
 class DrillSession:
     """Works on one drill run during a request."""
 
-    def __init__(self, run: LabRun, lab: Lab) -> None:
+    def __init__(self, run: LabRun, lab: Lab, files: Tree | None = None) -> None:
         self.run, self.drill = run, DrillLab(lab)
+        self._files = files
 
     @property
     def result(self) -> DrillResult:
@@ -80,6 +85,26 @@ class DrillSession:
         if self.exam_task and not (self.result.has_debrief or self.is_in_exam or self.is_debrief_held):
             self.open_debrief()
 
+    @cached_property
+    def is_assigned(self) -> bool:
+        """Whether the run is a student's work for a class."""
+        return Student.owning(self.run.cluster_id) is not None
+
+    def store_files(self) -> None:
+        """Keep the learner's files for a check that runs later, such as after an exam."""
+        if files := self._current_files():
+            with self._locked():
+                self.run.steps[Repair.kind]["files"] = encode_files(files)
+
+    def expectations(self) -> Expectations:
+        """Return what a check needs, with the files of the time at which it was requested."""
+        record = self.record(Repair.kind)
+        files = decode_files(record.files) if self._files is None else self._files
+        return replace(self.drill.expectations(record.began.time), files=files)
+
+    def _current_files(self) -> Tree:
+        return checked_files(learner_files(self.run), self.drill.repair.criteria)
+
     def record(self, kind: str) -> Record:
         """Return the record of the ticket, the cause or the repair."""
         return record_of(self.run.steps[kind])
@@ -92,6 +117,8 @@ class DrillSession:
 
     def diagnose(self, text: str) -> None:
         """Store the one diagnosis of the run. Sending the same one again does nothing. Raises BadAnswer."""
+        if self.drill.card.is_task:
+            raise BadAnswer(NO_DIAGNOSIS)
         cause, seed, now = self.drill.cause, self.drill.card.seed, self._mark().time
         given = cause.take(text)
         if self.exam_task and not self.exam_task.exam.seconds_left(WallClock().wall()):
@@ -114,7 +141,8 @@ class DrillSession:
         self._refuse_if_closed()
         if checks.position(self.run.pk) is None:
             state = state_of(self.run.cluster)
-            own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab)
+            files = self._current_files()
+            own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab, files)
             checks.submit(self.run.pk, partial(own.judge, state, counts=not own.result.has_debrief))
 
     def open_debrief(self) -> None:
@@ -127,13 +155,14 @@ class DrillSession:
             self.run.steps.setdefault(Debrief.kind, asdict(Record(here, passed=here.time)))
 
     def start_over(self) -> None:
-        """Restore the broken cluster. The diagnosis and a pass stay. Raises CheckpointGone."""
+        """Restore the cluster and the set-up's files. The diagnosis and the points stay. Raises CheckpointGone."""
         try:
             forks.go_back(self.run.cluster)
         except forks.NoCheckpoint:
             raise CheckpointGone(tr(GONE)) from None
         with self._locked():
-            self.run.steps[Repair.kind]["verdict"] = []
+            self.run.steps[Repair.kind] |= {"verdict": [], "met": [], "failures": {}}
+        provide_files(self.run)
 
     def judge(self, state: Checkpoint, *, counts: bool) -> str:
         """Check a copy of the cluster, and store the verdict. Return PASSED, NOT_EVALUATED or the stage that failed."""
@@ -148,7 +177,7 @@ class DrillSession:
     def evaluate(self, state: Checkpoint) -> Verdict:
         """Return the verdict on a copy of the cluster, and store nothing. Raises JobFailed."""
         own, restored = without_instructor(self.run, state, jobs.call)
-        expectations = self.drill.expectations(self.record(Repair.kind).began.time)
+        expectations = self.expectations()
         allow = (*expectations.criteria.allow, *(f"data {name}" for name in restored))
         expectations = replace(expectations, criteria=replace(expectations.criteria, allow=allow))
         return judge_within_limit(own, expectations, self.drill)
@@ -159,6 +188,7 @@ class DrillSession:
         with suppress(LabRun.DoesNotExist), self._locked():
             stored = self.run.steps[Repair.kind]
             stored["verdict"] = [stage or PASSED, *problems]
+            stored |= goal_fields(stored, verdict, counts=counts)
             if counts and stage != NOT_EVALUATED and stored["passed"] is None:
                 stored |= {"tries": stored["tries"] + 1, "passed": None if stage else state.time}
                 if not stage:
@@ -197,4 +227,6 @@ class DrillSession:
 
 def _current_step(result: DrillResult) -> int:
     """Return the position that a class's console shows."""
+    if result.is_task:
+        return 2 if result.has_debrief else 1 if result.checks else 0
     return 3 if result.has_debrief else 2 if result.is_answered else 1 if result.checks else 0

@@ -27,6 +27,7 @@ from core.labs.runs.result import hidden_parts
 from core.language import marked, noted, tr
 from core.models import LabRun, Student
 from core.models.turns import turn
+from core.workstation.task_files import encode_files, existing_home, provide_files
 
 logger = logging.getLogger(__name__)
 
@@ -75,6 +76,10 @@ def start_drill(name: str, seed: int | None = None, cluster_name: str = "", stud
         run = _create(lab, broken, cluster_name or lab.name, edition)
     except IntegrityError:  # another process has taken the name
         run = _create(lab, broken, cluster_name or lab.name, edition)
+    if student is None:
+        provide_files(run)
+    elif home_id := existing_home(student):  # the student does not own the cluster yet
+        provide_files(run, home_id)
     forks.activate(run.cluster, Continued("drill", lab.name))
     return run
 
@@ -85,10 +90,13 @@ def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> 
         cluster = put(broken.state, name)
         began = Mark(broken.state.time, cluster.revision, cluster.journal_seq)
         records = {
-            Ticket.kind: Record(began, passed=began.time),
+            Ticket.kind: Record(began, passed=began.time, files=encode_files(broken.files or {})),
             Cause.kind: Record(began, offered=broken.suspects),
             Repair.kind: Record(began),
         }
+        if lab.drill.is_task:
+            del records[Cause.kind]
+            records[Repair.kind] = Record(began, maximum=DrillLab(lab).repair.criteria.maximum)
         steps = {kind: asdict(record) for kind, record in records.items()}
         run = LabRun(cluster=cluster, lab=lab.name, edition=edition, steps=steps, moved=WallClock().wall())
         run.fog = hidden_parts(run, lab, [])

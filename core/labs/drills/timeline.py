@@ -15,6 +15,7 @@ from core.kube.times import parse_timestamp
 from core.labs.attribution import OF_CLIENTS
 from core.labs.cel_context import Mark
 from core.labs.drills.drill_lab import DrillLab
+from core.labs.drills.results import result_of
 from core.labs.drills.setup import BEFORE, NODES_READY
 from core.labs.drills.steps import Debrief, Ticket
 from core.labs.records import record_of
@@ -36,7 +37,11 @@ TITLES = {
     "reset": marked("You restored an earlier state. The API writes before it are not listed."),
     "recovery": marked("Recovery: the repair passed its check"),
     "unrepaired": marked("The drill ended without a confirmed repair"),
+    "started": marked("The task was opened"),
+    "completed": marked("Every goal passed its check"),
 }
+IN_TASK = {"opened": "started", "reported": "started", "recovery": "completed"}
+OF_INCIDENT = ("injection", "manifests", "symptom", "unrepaired")
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,6 +96,8 @@ def timeline_of(run: LabRun) -> list[Entry]:
     found.sort(key=lambda row: (row[0], row[1] not in ("write", "reset"), row[2]))  # a write begins its revision
     if DrillEvent.Kind.RECOVERY not in kinds and Debrief.kind in run.steps:
         found.append((ended.revision, "unrepaired", ended.time, ""))
+    if result_of(run).is_task:
+        found = [(at, IN_TASK.get(kind, kind), time, text) for at, kind, time, text in found if kind not in OF_INCIDENT]
     return [Entry(kind, time - opened.time, text) for _, kind, time, text in found]
 
 

@@ -16,6 +16,7 @@ from core.labs.drills.goals import OUTSIDE, Criteria, Goal
 from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pods_of
 from core.labs.drills.home_files import checked_files
 from core.labs.expressions import NotYet
+from core.labs.mismatch import Mismatch
 from core.labs.recent_traffic import DELAY, WINDOW
 from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 from core.language import noted
@@ -45,6 +46,14 @@ STAGES = {
 }
 
 
+class Failure(NamedTuple):
+    """The index of a goal that is not met, and the key in STAGES of when that was seen."""
+
+    goal: int
+    stage: str
+    mismatch: Mismatch | None = None
+
+
 class Verdict(NamedTuple):
     """The sentences that say what is still wrong, and the key in STAGES of when that was seen. A pass has neither.
 
@@ -56,6 +65,7 @@ class Verdict(NamedTuple):
     met: tuple[bool, ...] = ()
     earned: int = 0
     maximum: int = 1
+    failures: tuple[Failure, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,11 +120,12 @@ class Check:
     def _verdict(self, problems: list[str]) -> Verdict:
         wants, maximum = self.criteria.wants, self.criteria.maximum
         sentences = dict.fromkeys([*problems, *(wants[index].say for index in sorted(self.failures))])
+        failures = tuple(Failure(*each) for each in self.failures.items())
         if problems or self._is_lost():
-            return Verdict(self.stage, tuple(sentences), (False,) * len(wants), 0, maximum)
+            return Verdict(self.stage, tuple(sentences), (False,) * len(wants), 0, maximum, failures)
         met = tuple(index in self.goals for index in range(len(wants)))
         earned = maximum - sum(wants[index].points for index in self.failures)
-        return Verdict(next(iter(self.failures.values()), ""), tuple(sentences), met, earned, maximum)
+        return Verdict(next(iter(self.failures.values()), ""), tuple(sentences), met, earned, maximum, failures)
 
     def _fail(self, indexes: list[int]) -> None:
         """Drop goals, and those that need them."""

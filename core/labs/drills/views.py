@@ -33,7 +33,12 @@ def drill_list(request: HttpRequest) -> HttpResponse:
         visible(request, catalog.labs).values(), list(own_runs(request).filter(exam_task=None)), own_archive(request)
     )
     domains = practice.by_domain(drills)
-    options: dict[str, Mapping[str, str]] = {"domain": DOMAINS, "difficulty": DIFFICULTIES, "status": practice.STATUSES}
+    options: dict[str, Mapping[str, str]] = {
+        "kind": practice.KINDS,
+        "domain": DOMAINS,
+        "difficulty": DIFFICULTIES,
+        "status": practice.STATUSES,
+    }
     context = {
         "drills": practice.matching(drills, filters),
         "total": len(drills),

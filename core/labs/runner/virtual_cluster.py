@@ -1,9 +1,10 @@
 """A cluster that runs inline in virtual time, and the scripts that act on it. Use it in a child of `server.py`."""
 
+from collections.abc import Callable
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from itertools import count
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from core.dashboard.gallery import row_of
 from core.engine.clock import ManualClock, WallClock
@@ -31,9 +32,6 @@ from core.models import Cluster, JournalEntry, Prediction
 from core.readmodel.cluster_view import ClusterView
 from core.workstation.shell_result import ShellResult
 
-if TYPE_CHECKING:
-    from core.workstation.virtual_shell import VirtualShell
-
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z, the virtual time at which checks start a cluster
 POLL = 2.0  # virtual seconds between two tries of an action that waits
 SHOWN_MAX = 1500  # characters of output in a message
@@ -57,8 +55,8 @@ class VirtualCluster(ClusterDriver):
         self.driver = MeteredDriver(self.host)
         self.transcript: list[str] = []
         self._resources = ExitStack()
-        self._shell: VirtualShell | None = None
-        self._files: Tree = {}
+        self._run_line: Callable[[str, str], ShellResult] | None = None
+        self._read_home: Callable[[], Tree] = dict
         self.run(0)
 
     @classmethod
@@ -86,11 +84,11 @@ class VirtualCluster(ClusterDriver):
     def reset_workstation(self, files: Tree) -> None:
         """Give the next command a new workstation, with only these files in its home directory."""
         self._resources.close()
-        self._shell, self._files = None, files
+        self._run_line, self._read_home = None, files.copy
 
     def home_files(self) -> Tree:
         """Return the files in the workstation's home directory."""
-        return self._shell.home.files() if self._shell else self._files
+        return self._read_home()
 
     def state(self) -> Checkpoint:
         """Return the current state, without its history."""
@@ -137,10 +135,11 @@ class VirtualCluster(ClusterDriver):
         """Run a line of bash on the workstation."""
         from core.workstation.virtual_shell import VirtualShell  # with the built-in kubectl, it would delay the start
 
-        if self._shell is None:
-            self._shell = self._resources.enter_context(closing(VirtualShell(self.driver, self.clock)))
-            self._shell.home.add(self._files)
-        result = self._shell.run(line, stdin)
+        if self._run_line is None:
+            shell = self._resources.enter_context(closing(VirtualShell(self.driver, self.clock)))
+            shell.home.add(self._read_home())
+            self._run_line, self._read_home = shell.run, shell.home.files
+        result = self._run_line(line, stdin)
         self.run(0)
         return result
 

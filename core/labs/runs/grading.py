@@ -94,13 +94,16 @@ def _rows(session: LabSession, submission: Submission) -> tuple[Row, ...]:
 
 
 def _with_points(row: Row, step: Step, submission: Submission) -> Row:
-    """Count a pass that the history or the seal confirms. Only the seal vouches for earlier passes and awarded points."""
+    """Count a pass that the history or the seal confirms. Only the seal vouches for all other points."""
     record, is_trusted = submission.steps.get(step.id, {}), submission.origin != Origin.CHANGED
     if record.get("has_earlier_pass") and not row.passed:
         note = "" if submission.origin == Origin.SEALED else NOT_KEPT.format(title=step.title)
         row = replace(row, passed=is_trusted, note=note)
     awarded = record.get("awarded") if is_trusted else None
     counted = {"given": record.get("given"), "has_earlier_pass": row.passed, "awarded": awarded}
+    if record.get("earned") and not row.passed:
+        counted |= {"earned": record["earned"], "maximum": record.get("maximum")} if is_trusted else {}
+        row = replace(row, note="" if submission.origin == Origin.SEALED else NOT_KEPT.format(title=step.title))
     if awaits_grading(step, counted):
         row = replace(row, note=NOT_GRADED.format(title=step.title))
     answer = record.get("given") or "" if isinstance(step, Write) else ""

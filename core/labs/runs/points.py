@@ -23,6 +23,8 @@ def step_points(step: Step, record: Mapping[str, Any]) -> float:
     """Return the points of one step. A prediction passes with any answer, because a wrong guess teaches as much."""
     if isinstance(step, Write) and record.get("awarded") is not None:
         return min(float(record["awarded"]), step.points)
+    if record.get("maximum") and not has_passed(record):
+        return round(step.points * min(float(record["earned"] / record["maximum"]), 1), 2)
     return step.points if has_passed(record) and not awaits_grading(step, record) else 0
 
 

@@ -115,6 +115,7 @@ def _can_be(step: Step, kept: Any, revision: int, seq: int) -> bool:
             0 <= mark.revision <= revision and 0 <= mark.seq <= seq for mark in (record.began, record.judged) if mark
         )
         and min(record.tries, record.hints, record.draw, record.awarded or 0) >= 0
+        and 0 <= record.earned <= record.maximum
     )
 
 

@@ -1,0 +1,83 @@
+"""Copies the files of a drill's set-up into the learner's home directory, and reads that directory for a check.
+
+The record of the run's ticket has the set-up's `files`, and the id of the `home` that received them.
+"""
+
+from base64 import b64decode, b64encode
+from collections.abc import Mapping
+
+from django.db import transaction
+
+from core.kernel.encoding import from_bytes, to_bytes
+from core.kernel.inodes import Inode, Tree
+from core.models import Cluster, Home, LabRun, Student, StudentHome
+from core.models.turns import turn
+from core.workstation.home import HomeDirectory, home_of_user
+from core.workstation.image import UID
+
+TICKET = "ticket"
+
+
+def encode_files(files: Tree) -> dict[str, str]:
+    """Return files in a form that JSON can hold."""
+    return {
+        path: f"{inode.kind} {inode.mode} {inode.mtime} {inode.zeros} {b64encode(to_bytes(inode.data)).decode()}"
+        for path, inode in files.items()
+    }
+
+
+def decode_files(encoded: Mapping[str, str]) -> Tree:
+    """Reverse `encode_files`."""
+    files = {}
+    for path, text in encoded.items():
+        kind, mode, mtime, zeros, data = text.split(" ")
+        files[path] = Inode(kind, from_bytes(b64decode(data)), int(mode), UID, UID, float(mtime), int(zeros))
+    return files
+
+
+def learner_files(run: LabRun) -> Tree:
+    """Return the learner's home directory as it is now."""
+    home_id = _home_of(run)
+    return {} if home_id is None else _load(home_id).files()
+
+
+def existing_home(student: Student) -> int | None:
+    """Return the id of a student's home directory. Only a terminal creates one, because it can be shared."""
+    return StudentHome.objects.filter(student=student.enrollment_id).values_list("home", flat=True).first()
+
+
+def provide_files(run: LabRun, home_id: int | None = None) -> None:
+    """Write the set-up's files. A student who has no home directory yet gets them with the first terminal."""
+    if (home_id := home_id or _home_of(run)) is None:
+        return
+    with turn(), transaction.atomic():
+        run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps
+        if files := run.steps[TICKET].get("files"):
+            home = _load(home_id)
+            home.add(decode_files(files))
+            home.save()
+        run.steps[TICKET]["home"] = home_id
+        run.save(update_fields=["steps"])
+
+
+def attach_home(cluster: Cluster, home_id: int) -> None:
+    """Note that a terminal opens with this home directory. Only in a cluster without an owner can it be anyone's."""
+    run = LabRun.objects.filter(cluster=cluster).first()
+    if run is None or run.steps.get(TICKET, {}).get("home", home_id) == home_id:
+        return
+    has_owner = cluster.owner_id is not None or Student.owning(cluster.pk) is not None
+    if not has_owner or _home_of(run) == home_id:
+        provide_files(run, home_id)
+
+
+def _home_of(run: LabRun) -> int | None:
+    if (student := Student.owning(run.cluster_id)) is not None:
+        return existing_home(student)
+    attached = Home.objects.filter(pk=run.steps[TICKET].get("home")).first()
+    return attached.pk if attached else home_of_user(run.cluster.owner)
+
+
+def _load(home_id: int) -> HomeDirectory:
+    home = HomeDirectory(home_id)
+    home.reload()
+    return home

@@ -1,0 +1,107 @@
+"""A hands-on task through its views: its files, the credit for each goal, and where that credit shows."""
+
+import io
+import json
+from functools import cache
+
+import pytest
+from django.core.management import call_command
+
+from core.engine.clock import ManualClock
+from core.kernel.inodes import FILE, Inode
+from core.labs.drills import jobs
+from core.labs.drills.drill_lab import DrillLab
+from core.labs.drills.results import result_of
+from core.labs.drills.session import DrillSession
+from core.labs.drills.verdict import Failure, Verdict
+from core.labs.loading.registry import lab_named
+from core.labs.mismatch import Mismatch
+from core.labs.runs.grading import grade
+from core.labs.runs.points import maximum_of, points_of
+from core.workstation.home import HomeDirectory, home_of_user
+from core.workstation.task_files import learner_files
+from tests.drills.test_runs import SEED, Learner, set_up
+from tests.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+NAME, ANSWER = "publish-a-web-server", "/publish/address.txt"
+PARTIAL = Verdict("now", (), (True, True, False), 3, 4, (Failure(2, "now", Mismatch("", "<b>mine", "the-answer")),))
+
+
+@cache
+def prepared_cluster():
+    return set_up(DrillLab(lab_named(NAME, SEED)))
+
+
+@pytest.fixture(autouse=True)
+def _set_up_once(monkeypatch):
+    monkeypatch.setattr(jobs, "set_up", lambda drill: prepared_cluster())
+
+
+@pytest.fixture
+def learner(client):
+    return Learner(client, NAME)
+
+
+def write(path, text, home_id=None):
+    home = HomeDirectory(home_id or home_of_user(None))
+    home.reload()
+    home.add({path: Inode(FILE, text)})
+    home.save()
+
+
+def test_check_reads_the_learners_file_and_the_best_check_counts(learner):
+    assert "0 of 4 points" in learner.client.get(learner.url).text
+    assert "A task has no diagnosis" in learner.do("answer", "node/worker-1", 0)
+    cluster, world = learner.run.cluster, World.__new__(World)
+    world._live_in(cluster, ManualClock(cluster.clock_base))
+    metadata = {"name": learner.values["app"], "namespace": learner.values["namespace"]}
+    service = world.create("services", {"metadata": metadata, "spec": {"ports": [{"port": 1}]}})
+    write(ANSWER, service["spec"]["clusterIP"])
+    column = learner.check()
+    assert "1 of 4 points" in column
+    assert "The Service does not answer" in column
+    assert "The file does not contain" not in column
+    assert "The Service does not answer" not in learner.do("over")
+    assert learner_files(learner.run)[ANSWER].data == ""
+    assert "The file does not contain" in learner.check()
+    assert (points_of(learner.run, learner.drill.lab), maximum_of(learner.drill.lab)) == (1, 4)
+
+
+def test_partial_credit_reaches_the_submission_and_ends_with_the_debrief(learner, monkeypatch):
+    monkeypatch.setattr(jobs, "judge", lambda *_: PARTIAL)
+    column = learner.check()
+    assert "&lt;b&gt;mine" in column
+    assert "uses the same number" not in column
+    assert "uses the same number" in learner.do("debrief")
+    document = learner.client.get(f"{learner.url}post-mortem.md").text
+    assert "3 of 4 points" in document
+    assert "[x] **Goal 2**" in document
+    assert "injected" not in document
+    monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
+    assert "3 of 4 points" in learner.check()
+    rows = grade(io.BytesIO(learner.client.get(f"{learner.url}hand-in").content)).rows
+    assert sum(row.points for row in rows) == 3
+
+
+def test_task_is_solved_without_a_diagnosis_and_listed_by_kind(learner, monkeypatch):
+    monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
+    assert "4 of 4 points" in learner.check()
+    assert result_of(learner.run).is_finished
+    for kind, expected in (("task", [NAME]), ("drill", [])):
+        listed = learner.client.get("/drills/", {"kind": kind, "status": "solved"}).context["drills"]
+        assert [one.lab.name for one in listed] == expected
+    call_command("drill", "list", "--json", stdout=(out := io.StringIO()))
+    kinds = {entry["name"]: entry["kind"] for entry in json.loads(out.getvalue())}
+    assert (kinds[NAME], kinds["service-unreachable"]) == ("task", "drill")
+
+
+def test_stored_files_do_not_follow_later_changes(learner, monkeypatch):
+    monkeypatch.setattr(jobs, "judge", lambda *_: PARTIAL)
+    write(ANSWER, "in time")
+    write("/diary.txt", "private")
+    DrillSession(learner.run, learner.drill.lab).store_files()
+    write(ANSWER, "too late")
+    learner.check()
+    files = DrillSession(learner.run, learner.drill.lab).expectations().files
+    assert {path: inode.data for path, inode in files.items()} == {"/publish": "", ANSWER: "in time"}
