@@ -1,0 +1,90 @@
+title: Restrict incoming traffic
+about: Open each port of a backend to one kind of client.
+kind: task
+domain: networking
+difficulty: medium
+minutes: 8
+workers: 1
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{app}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: {{app}}}}
+  template:
+    metadata: {labels: {app: {{app}}}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: server
+          image: busybox:1.36
+          command: [sh, -c, "mkdir /www; echo {{app}} is up > /www/index.html; httpd -p {{port2}} -h /www; exec httpd -f -p {{port}} -h /www"]
+          ports: [{name: http, containerPort: {{port}}}, {name: admin, containerPort: {{port2}}}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: {{app}}}
+spec:
+  selector: {app: {{app}}}
+  ports: [{name: http, port: {{port}}}, {name: admin, port: {{port2}}}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{app2}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: {{app2}}}}
+  template:
+    metadata: {labels: {app: {{app2}}}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: main
+          image: busybox:1.36
+          command: [sleep, infinity]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: monitor}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: monitor}}
+  template:
+    metadata: {labels: {app: monitor}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: main
+          image: busybox:1.36
+          command: [sleep, infinity]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{app2}}, namespace: {{namespace2}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: {{app2}}}}
+  template:
+    metadata: {labels: {app: {{app2}}}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: main
+          image: busybox:1.36
+          command: [sleep, infinity]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: monitor, namespace: {{namespace2}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: monitor}}
+  template:
+    metadata: {labels: {app: monitor}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: main
+          image: busybox:1.36
+          command: [sleep, infinity]

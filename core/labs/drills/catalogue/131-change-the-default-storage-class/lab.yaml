@@ -1,0 +1,14 @@
+title: Change the default StorageClass
+about: Define how new volumes are provisioned.
+kind: task
+domain: storage
+difficulty: easy
+minutes: 5
+workers: 1
+variants:
+  class: [durable, retained, records, safe]
+  size: [2Gi, 3Gi, 5Gi, 8Gi]
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: {{namespace}}}
