@@ -1,0 +1,15 @@
+title: Run a parallel Job
+about: Create a Job with several completions, limited retries and a deadline.
+kind: task
+domain: design
+difficulty: easy
+minutes: 5
+workers: 1
+variants:
+  count: [3, 4]
+  retries: [1, 2, 4]
+  deadline: [120, 180, 300]
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: {{namespace}}}
