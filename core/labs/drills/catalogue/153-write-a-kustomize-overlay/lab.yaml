@@ -1,0 +1,14 @@
+title: Write a Kustomize overlay
+about: Adapt shared manifests to one environment without copying them.
+kind: task
+domain: deployment
+difficulty: medium
+minutes: 8
+workers: 1
+variants:
+  stage: [staging, preview, production]
+  tag: ["1.27", "1.28"]
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: {{namespace}}}

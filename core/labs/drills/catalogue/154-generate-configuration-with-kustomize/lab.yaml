@@ -1,0 +1,14 @@
+title: Generate configuration with Kustomize
+about: Make each change to a settings file start a rollout, and patch a variable away.
+kind: task
+domain: deployment
+difficulty: hard
+minutes: 12
+workers: 1
+variants:
+  currency: [EUR, CHF, JPY]
+  flag: [DEBUG, TRACE, PROFILING]
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: {{namespace}}}
