@@ -3,11 +3,13 @@
 import shutil
 
 import pytest
+from django.core.management import call_command
 
 from core.labs.drills.practice import progress_of, suggestion
 from core.labs.loading.loader import read_lab
 from core.labs.loading.registry import DRILLS
 from core.labs.parsing.problems import BadLab
+from core.models import Cluster
 
 
 def requiring(program, tmp_path):
@@ -28,3 +30,16 @@ def test_a_drill_is_suggested_only_if_the_server_has_its_program(settings, tmp_p
 def test_an_unknown_program_is_an_error(tmp_path):
     with pytest.raises(BadLab, match="unknown program 'terraform'; choose from: helm"):
         requiring("terraform", tmp_path)
+
+
+@pytest.mark.django_db
+def test_without_helm_the_task_says_what_to_install_and_does_not_start(client, settings):
+    settings.HELM = ""
+    assert "can install Helm on the PATH" in client.get("/drills/install-a-helm-chart/").text
+    assert client.post("/drills/install-a-helm-chart/").status_code == 409
+    assert not Cluster.objects.exists()
+
+
+def test_drill_check_names_the_scripts_that_it_cannot_run(capsys):
+    call_command("drill", "check", str(DRILLS / "151-install-a-helm-chart"), "--seed", "1")
+    assert "not proven: the repair “set the values on the command line”" in capsys.readouterr().out

@@ -9,6 +9,7 @@ from core.kube.objects import Obj
 from core.labs.drills import guard_rails
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, GuardRails, pod_spec, reference
+from core.labs.drills.requirements import needs_server
 from core.labs.drills.script import SCRIPTS, Script
 from core.labs.drills.setup import BrokenCluster, set_up
 from core.labs.drills.verdict import STAGES, Check
@@ -21,6 +22,7 @@ from core.labs.runner.virtual_cluster import START, ScriptFailed, VirtualCluster
 
 REPAIRS_MIN = 2
 SEEDS = [1, 2, 3]  # that `drill check` proves by default
+NOT_PROVEN = "not proven:"
 UNTOUCHED = "the untouched cluster"
 
 
@@ -100,6 +102,9 @@ def _transcript(script: Script, cluster: VirtualCluster, *more: str) -> Note:
 
 def _attempt(drill: DrillLab, broken: BrokenCluster, script: Script, *, must_pass: bool) -> Iterator[Note]:
     """Run a script on the broken cluster, and check the result."""
+    if needs_server(script, drill.card.requires):
+        yield Note(f"{NOT_PROVEN} {script.name} needs a running server; try it in the terminal", False)
+        return
     with broken.restore() as cluster:
         if problems := _play(cluster, script):
             yield from (_transcript(script, cluster), *problems)

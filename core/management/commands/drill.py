@@ -12,7 +12,7 @@ from core.engine.creation.clusters import BadCluster
 from core.engine.lifecycle.addresses import web_url
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.proofs import SEEDS
+from core.labs.drills.proofs import NOT_PROVEN, SEEDS
 from core.labs.drills.starting import drill_named, start_drill
 from core.labs.game_days import proofs as game_day_proofs
 from core.labs.loading.registry import UnknownLab, drill_catalog
@@ -81,6 +81,8 @@ class Command(ClusterCommand):
                 if note.is_problem and (place := note.text.partition(" ")[0]) not in reported:
                     places.add(place)
                     self.stdout.write(f"{folder.name} (seed {seed}): {note.text}")
+                elif note.text.startswith(NOT_PROVEN) and seed == seeds[0]:
+                    self.stdout.write(f"{folder.name}: {note.text}")
                 elif is_verbose and not note.is_problem:
                     self.stdout.write(f"{note.text}\n\n")
             reported |= places

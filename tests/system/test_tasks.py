@@ -1,0 +1,80 @@
+"""Solves tasks in a running server's terminal, with the real Helm and kubectl. `drill check` can run neither."""
+
+import html
+import json
+import re
+
+import pytest
+from websockets.sync.client import connect
+
+from bench.visitor import Browser
+from core.labs.drills.requirements import needs_server
+from core.labs.loading.loader import read_lab
+from core.labs.runner.virtual_cluster import expect
+from core.workstation.shell_result import ShellResult
+from tests.drills.proving import FOLDERS
+from tests.machine import eventually
+
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+
+SEED = 5
+WORKED_SOLUTIONS = ("141-build-and-publish-an-image", "154-generate-configuration-with-kustomize")
+"""Their images and files must reach the check, whose built-in Kustomize must agree with the real one."""
+
+
+def scripts():
+    for folder in FOLDERS:
+        if folder.name in WORKED_SOLUTIONS:
+            lab = read_lab(folder, seed=SEED)
+            yield lab.name, lab.drill.scripts.repairs[0]
+        elif "\nrequires:" in (folder / "lab.yaml").read_text():
+            lab = read_lab(folder, seed=SEED)
+            for script in (*lab.drill.scripts.repairs, *lab.drill.scripts.shortcuts):
+                if needs_server(script, lab.drill.requires):
+                    yield lab.name, script
+
+
+def run(socket, line, given=()):
+    stdin = "".join(f"{each}\n" for each in given)
+    socket.send(json.dumps({"t": "run", "line": f"{line}; echo status=$?", "draft": stdin}))
+    messages = iter(lambda: json.loads(socket.recv(120)), {"t": "done"})
+    output, _, status = "".join(message["text"] for message in messages).rpartition("status=")
+    return ShellResult(output, int(status))
+
+
+def check(browser, page):
+    """Select *Check my work*, and return the text of the result."""
+
+    def finished_column():
+        column = browser.get(f"{browser.url}{page}step", timeout=60).text
+        return 'id="checking"' not in column and column
+
+    browser.press(f"{page}do/check")
+    column = eventually(finished_column, seconds=180, every=0.5)
+    return " ".join(html.unescape(re.sub(r"<[^>]*>", " ", column)).split())
+
+
+@pytest.fixture
+def browser_session(empty_machine):
+    with Browser(f"http://127.0.0.1:{empty_machine.port}") as browser:
+        yield browser
+    empty_machine.delete_clusters()
+
+
+@pytest.mark.parametrize(("name", "script"), list(scripts()), ids=lambda value: getattr(value, "name", value))
+def test_a_solution_earns_every_point_and_a_shortcut_does_not(browser_session, name, script):
+    browser = browser_session
+    browser.look(f"/drills/{name}/")
+    page = browser.press(f"/drills/{name}/", seed=SEED)
+    address = f"{browser.url.replace('http', 'ws')}/ws/clusters/{page.split('/')[2]}/terminal/"
+    with connect(address, origin=browser.url, proxy=None, open_timeout=60) as socket:
+        socket.recv(60)
+        try:
+            for exchange in script.commands:
+                expect(script.place, exchange, run(socket, exchange.command, exchange.given), {})
+            result = check(browser, page)
+        finally:
+            run(socket, "rm -rf ~/*")  # later tests share this home directory
+    earned, maximum = re.search(r"(\d+) of (\d+) points", result).groups()
+    assert (earned != maximum) == bool(script.fails), result
+    assert script.fails in result
