@@ -136,9 +136,11 @@ SQLITE = {
         "transaction_mode": "IMMEDIATE",
         "timeout": 20,
         "init_command": (
-            "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=20000;"
+            "PRAGMA page_size=1024;"  # of a new database; a commit writes a whole page for each index that it changes
+            " PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=20000;"
             " PRAGMA fullfsync=ON;"  # on macOS, a plain fsync leaves the data in the drive's cache
-            " PRAGMA journal_size_limit=16777216;"  # the log shrinks back to 16 MiB after a burst of writes
+            " PRAGMA temp_store=MEMORY;"  # for the pages that a savepoint can restore
+            " PRAGMA journal_size_limit=41943040;"  # the log shrinks back to 40 MiB after a burst of writes
             " PRAGMA secure_delete=FAST;"  # free pages are not overwritten; core.models.space removes them from the file
         ),
     },

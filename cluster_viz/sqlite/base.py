@@ -14,6 +14,7 @@ from django.db.backends.sqlite3 import base
 
 from cluster_viz.sqlite.turns import turn_at
 
+LOG_BYTES = 32 << 20  # between two checkpoints, which write a page once, however often it has changed
 READ = re.compile(r"[\s(]*(SELECT|EXPLAIN|PRAGMA (?!wal_checkpoint|incremental_vacuum|optimize))", re.IGNORECASE)
 
 
@@ -39,6 +40,12 @@ class Cursor(base.SQLiteCursorWrapper):
         with self.db.turn():
             return super().executemany(query, param_list)
 
+    def convert_query(self, query: str, *, param_names: Any = None) -> str:
+        """Convert the placeholders without a regular expression, which takes longer than a small query."""
+        if param_names is None and "%%" not in query:
+            return query.replace("%s", "?")
+        return super().convert_query(query, param_names=param_names)
+
     def __iter__(self) -> Any:
         return self if self.returned is None else self.returned
 
@@ -61,6 +68,13 @@ class DatabaseWrapper(base.DatabaseWrapper):
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, **options)
         self._transaction_turn = ExitStack()
+
+    def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
+        """Set the size of the write-ahead log, which SQLite counts in pages."""
+        connection = super().get_new_connection(conn_params)
+        (page_size,) = connection.execute("PRAGMA page_size").fetchone()
+        connection.execute(f"PRAGMA wal_autocheckpoint={LOG_BYTES // page_size}")
+        return connection
 
     def turn(self) -> AbstractContextManager[None]:
         """Return the turn to write. A transaction already has it."""

@@ -15,7 +15,8 @@ from django.db import DatabaseError, connection, transaction
 from core.models.turns import turn
 
 INCREMENTAL = 2  # the value of PRAGMA auto_vacuum
-STEP_PAGES = 256  # 1 MiB
+ENABLE = f"PRAGMA temp_store=FILE; PRAGMA auto_vacuum={INCREMENTAL}; VACUUM"  # the copy may not fit into memory
+STEP_BYTES = 1 << 20
 NOTABLE_BYTES = 4 << 20  # less free space is not worth a message or a slower start
 QUIET_SECONDS = 10.0  # after a deletion; a fork or an import that follows at once reuses the free pages
 TRUNCATE_TRIES, TRUNCATE_WAIT_MS = 20, 20
@@ -36,7 +37,7 @@ def compact_at_start(report: Callable[[str], object]) -> None:
     if (size := _pragma("page_count") * page) >= NOTABLE_BYTES:
         report(f"compacting the database ({size >> 20} MiB)")
     try:
-        _run("PRAGMA incremental_vacuum" if is_enabled else f"PRAGMA auto_vacuum={INCREMENTAL}; VACUUM")
+        _run("PRAGMA incremental_vacuum" if is_enabled else ENABLE)
         _run("PRAGMA wal_checkpoint(TRUNCATE)")
     except sqlite3.OperationalError as error:
         report(f"cannot compact the database ({error}); the next start tries again")
@@ -66,7 +67,7 @@ def _reclaim() -> None:
             while _pragma("freelist_count"):
                 with turn():  # the wait for it does not count
                     started = time.monotonic()
-                    _run(f"PRAGMA incremental_vacuum({STEP_PAGES})")
+                    _run(f"PRAGMA incremental_vacuum({STEP_BYTES // _pragma('page_size')})")
                 time.sleep(time.monotonic() - started)  # noqa: TID251  leaves half of the time to other writers
             _truncate_log()
         except (DatabaseError, sqlite3.DatabaseError) as error:

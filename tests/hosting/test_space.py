@@ -72,7 +72,7 @@ def test_deleting_a_cluster_or_class_shrinks_the_files_in_short_turns(own_databa
         monkeypatch.setattr(space, "QUIET_SECONDS", 0)
         wait_for_reclaim()
         assert size_of(own_database) < 3 * MIB
-    assert max(before - after for before, after in pairwise(free_pages)) <= space.STEP_PAGES
+    assert max(before - after for before, after in pairwise(free_pages)) <= space.STEP_BYTES // 1024
 
 
 def test_database_of_an_earlier_version_is_compacted_once(own_database):
