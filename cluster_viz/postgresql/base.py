@@ -13,6 +13,7 @@ import threading
 from functools import cache, cached_property
 from typing import Any
 
+import psycopg
 from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, OperationalError
 from django.db.backends import utils
@@ -20,6 +21,8 @@ from django.db.backends.postgresql import base
 
 WAIT_SECONDS = 20.0  # for a connection, as long as for the lock of SQLite
 RECONNECT_SECONDS = 2.0  # after which the pool stops backing off, so that the next request tries at once
+PREPARED = "<prepared>"  # in place of a cursor's name
+PREPARE_AFTER, PREPARED_MAX = 2, 200  # executions of a statement; statements of a connection
 READER_SHARE = 4  # one in this many connections is kept for reads
 
 SESSION_SETTINGS = {
@@ -31,7 +34,9 @@ SESSION_SETTINGS = {
     # For a process that is frozen on a live host. A worker that waits for its lock ends after 30 s.
     "idle_in_transaction_session_timeout": "25s",
 }
-CONFIGURE = "SELECT " + ", ".join(f"set_config('{name}', '{value}', false)" for name, value in SESSION_SETTINGS.items())
+CONFIGURE = "SELECT pg_backend_pid(), " + ", ".join(
+    f"set_config('{name}', '{value}', false)" for name, value in SESSION_SETTINGS.items()
+)
 # The probes stop while sent data is unacknowledged, and this timeout covers that case. It also ends a live client that is
 # slow to read a large result, so it applies only to transactions, which hold the locks.
 LIMIT_TRANSACTION = "SET LOCAL tcp_user_timeout = '5s'"
@@ -112,6 +117,14 @@ class DatabaseWrapper(base.DatabaseWrapper):
         self.open_cursors.add(cursor)
         return cursor
 
+    def prepared_cursor(self) -> Any:
+        """Return a cursor whose statements the server plans once. Not every query of the ORM allows that."""
+        return self._cursor(PREPARED)
+
+    def create_cursor(self, name: str | None = None) -> Any:
+        """Return a cursor of psycopg."""
+        return psycopg.Cursor(self.connection) if name == PREPARED else super().create_cursor(name)
+
     def return_if_idle(self) -> None:
         """Return the connection to the pool, unless a transaction or a cursor uses it."""
         is_used = self.open_cursors or self.in_atomic_block or self._is_connecting
@@ -177,7 +190,10 @@ class DatabaseWrapper(base.DatabaseWrapper):
         return (BorrowingDebugCursor if self.queries_logged else BorrowingCursor)(self, name)
 
     def _configure_connection(self, connection: Any) -> bool:
-        connection.execute(CONFIGURE)
+        pid, *_ = connection.execute(CONFIGURE).fetchone()
+        if pid == connection.info.backend_pid:  # a pooler reports a PID of its own, and may lose prepared statements
+            connection.prepare_threshold = PREPARE_AFTER
+            connection.prepared_max = PREPARED_MAX
         super()._configure_connection(connection)  # type: ignore[misc]
         return True
 

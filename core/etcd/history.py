@@ -14,6 +14,7 @@ from django.db import connection
 from core.etcd.mvcc import Change, CompactedError, Entry, Op
 from core.models import Cluster
 from core.models.journal import ACTOR_MAX
+from core.models.prepared import prepared_cursor
 
 Name = tuple[int, int]
 """An entry's (term, index)."""
@@ -88,7 +89,7 @@ def forget(cluster: Cluster, revision: int) -> None:
 
 
 def _write(rows: list[tuple[Any, ...]]) -> None:
-    with connection.cursor() as cursor:
+    with prepared_cursor() as cursor:
         cursor.executemany(WRITE, rows)
 
 
@@ -132,7 +133,7 @@ def applied_entry(cluster_id: int, name: Name) -> Change | None:
 
 def changes_since(cluster_id: int, revision: int, limit: int = 100_000) -> list[Change]:
     """Applied changes after `revision`, oldest first; of what is compacted nothing, though it is kept to look back at."""
-    with connection.cursor() as cursor:
+    with prepared_cursor() as cursor:
         cursor.execute(
             f"SELECT {SEEN} FROM core_revision WHERE cluster_id = %s AND revision > %s AND revision >="
             " (SELECT compacted FROM core_cluster WHERE id = %s) ORDER BY revision LIMIT %s",

@@ -7,13 +7,12 @@ majority could confirm then, is read back. `ClusterObject` rows are the newest v
 
 from collections.abc import Mapping, Sequence
 
-from django.db import connection
-
 from core.etcd import history, mvcc
 from core.etcd.history import Name
 from core.etcd.mvcc import Change, Entry, Failure, Op, Outcome, Version
 from core.etcd.raft import Log, Run
 from core.models import Cluster
+from core.models.prepared import prepared_cursor
 
 CHUNK = 500  # keys in one statement
 
@@ -80,7 +79,7 @@ def _names(run: Run) -> list[Name]:
 def _versions(cluster_id: int, keys: Sequence[str]) -> dict[str, Version]:
     """Where each key stands that is there."""
     found: dict[str, Version] = {}
-    with connection.cursor() as cursor:
+    with prepared_cursor() as cursor:
         for start in range(0, len(keys), CHUNK):
             some = keys[start : start + CHUNK]
             cursor.execute(
@@ -104,7 +103,7 @@ def _write_newest(cluster_id: int, newest: Mapping[str, tuple[Op, Change]]) -> N
         for key, (op, change) in newest.items()
         if change.value is not None
     ]  # fmt: skip
-    with connection.cursor() as cursor:
+    with prepared_cursor() as cursor:
         if gone:
             cursor.executemany("DELETE FROM core_clusterobject WHERE cluster_id = %s AND key = %s", gone)
         if puts:

@@ -2,12 +2,11 @@
 
 from typing import Any
 
-from django.db import connection
-
 from core.journal.happening import Happening
 from core.models import Cluster
 from core.models.fields import dump_json
 from core.models.journal import ACTOR_MAX
+from core.models.prepared import prepared_cursor
 
 WRITE = (
     "INSERT INTO core_journalentry (cluster_id, seq, time, revision, kind, actor, data)"
@@ -54,7 +53,7 @@ class Minutes:
         if self._pack:
             self._close_pack()
         if self._rows:
-            with connection.cursor() as cursor:
+            with prepared_cursor() as cursor:
                 cursor.executemany(WRITE, self._rows)
 
     def _close_pack(self) -> None:

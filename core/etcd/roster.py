@@ -15,6 +15,7 @@ from core.etcd.conditions import Conditions
 from core.etcd.growth import has_only_grown
 from core.etcd.members import COLUMNS, COMMIT, MEMORY, NODE_ID, PK, RUNS, STATE, Member, Row, text
 from core.models import Cluster, EtcdMember
+from core.models.prepared import prepared_cursor
 
 READ = f"SELECT {COLUMNS} FROM core_etcdmember WHERE cluster_id = %s"
 WRITE = (
@@ -81,7 +82,7 @@ class Roster:
         rows = [member.row() for member in self.members]
         changed = [row for row, before in zip(rows, self.rows, strict=True) if row != before]
         if changed:
-            with connection.cursor() as cursor:
+            with prepared_cursor() as cursor:
                 if has_only_grown(self.rows, rows):
                     cursor.executemany(WRITE_GROWTH, list(map(_growth, changed)))
                 else:
@@ -91,7 +92,7 @@ class Roster:
 
 def read_rows(cluster_id: int) -> list[Row]:
     """The rows of a cluster's members by id, comparable with what `Member.row` answers."""
-    with connection.cursor() as cursor:
+    with prepared_cursor() as cursor:
         cursor.execute(READ, [cluster_id])
         rows = sorted(cursor.fetchall(), key=itemgetter(NODE_ID))  # cheaper than ORDER BY node_id
     if connection.vendor == "sqlite":  # gives back the very text

@@ -10,8 +10,6 @@ from contextlib import contextmanager
 from functools import partial
 from operator import attrgetter
 
-from django.db import connection
-
 from core.etcd import growth, health, history, manual, transit
 from core.etcd.impact import judge
 from core.etcd.keyspace import KeySpace
@@ -27,6 +25,7 @@ from core.etcd.wires import Wires
 from core.journal.events import Before, QuorumChanged
 from core.journal.happening import Happening
 from core.models import Cluster
+from core.models.prepared import prepared_cursor
 
 UNCOMMITTED_MAX = 1000  # entries; like etcd's, a leader drops proposals while too many await a quorum
 
@@ -241,7 +240,7 @@ class Section:
         self._note_members(is_settled=is_settled)
         self.minutes.save()
         if self.changes or self.minutes:
-            with connection.cursor() as cursor:
+            with prepared_cursor() as cursor:
                 cursor.execute(
                     "UPDATE core_cluster SET revision = %s, journal_seq = %s WHERE id = %s",
                     [self.cluster.revision, self.cluster.journal_seq, self.cluster.pk],

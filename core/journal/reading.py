@@ -7,7 +7,6 @@ from math import inf
 from operator import attrgetter
 from typing import Any, Generic, NamedTuple, TypeVar
 
-from django.db import connection
 from django.db.models import Max, Min, QuerySet
 
 from core.journal.events import KINDS, UNTOLD, Before
@@ -15,7 +14,7 @@ from core.journal.happening import Happening
 from core.journal.packing import unpack
 from core.models import JournalEntry
 from core.models.fields import load_json
-from core.models.prepared import prepared
+from core.models.prepared import prepared, prepared_cursor
 
 H = TypeVar("H", bound=Happening)
 Rows = dict[str, dict[str, Any] | None]
@@ -57,7 +56,7 @@ def raw_between(cluster_id: int, seq: int, until: int) -> list[RawEntry]:
 
     The fields are not checked, so use `after` for entries that another version may have written.
     """
-    with connection.cursor() as cursor:
+    with prepared_cursor() as cursor:
         cursor.execute(BETWEEN, [cluster_id, seq, until])
         rows = cursor.fetchall()
     parsed = ((last, time, kind, load_json(data)) for last, time, kind, data in rows if kind in SENT)

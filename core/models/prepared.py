@@ -16,12 +16,20 @@ from functools import cache, wraps
 from typing import Any, TypeVar, TypeVarTuple
 
 from django.db import DEFAULT_DB_ALIAS, connections
+from django.db.backends.utils import CursorWrapper
 from django.db.models import QuerySet
 from django.db.models.query import ModelIterable, ValuesListIterable
 
 Row = TypeVar("Row")
 Values = TypeVarTuple("Values")
 UNLIKELY = 2**31 - 1  # and fits every column of numbers
+
+
+def prepared_cursor() -> CursorWrapper:
+    """Return a cursor for frequent statements. PostgreSQL then plans each only once, as SQLite always does."""
+    database = connections[DEFAULT_DB_ALIAS]
+    cursor: CursorWrapper = getattr(database, "prepared_cursor", database.cursor)()
+    return cursor
 
 
 def prepared(query: Callable[[*Values], QuerySet[Any, Row]]) -> Callable[[*Values], list[Row]]:
@@ -55,14 +63,14 @@ class Statement:
         columns = [column for column, _, _ in self.compiler.select]
         self.converters = self.compiler.get_converters(columns)
         self.model = query.model if shape is ModelIterable else None
-        self.names = [column.target.attname for column in columns] if self.model else []
+        self.names = dict.fromkeys(column.target.attname for column in columns) if self.model else {}
 
     def rows(self, values: tuple[Any, ...]) -> list[Any]:
         """Run the query with `values` in the places of the stand-ins."""
         parameters = list(self.given)
         for place, argument in self.places:
             parameters[place] = values[argument]
-        with connections[DEFAULT_DB_ALIAS].cursor() as cursor:
+        with prepared_cursor() as cursor:
             cursor.execute(self.sql, parameters)
             found: list[Any] = cursor.fetchall()
         if self.converters:

@@ -10,6 +10,8 @@ import hmac
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
+from django.db.models import QuerySet
+
 from core.apiserver.access import bound_objects, clientcertificates
 from core.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
 from core.apiserver.access.tokens import ISSUER, BadToken, RejectedToken, verify
@@ -19,6 +21,7 @@ from core.kube.bootstraptokens import NAMESPACE, PREFIX, TOKEN, USER, token_in
 from core.kube.errors import Unauthorized
 from core.kube.requests import ANONYMOUS, AUTHENTICATED, User, service_account
 from core.models import ApiToken, Cluster
+from core.models.prepared import prepared
 
 TOKEN_MAX = 8192
 AUDIENCES = (ISSUER,)
@@ -46,10 +49,15 @@ class Review:
     error: str = ""
 
 
+@prepared
+def _tokens(cluster_id: int, digest: str) -> QuerySet[ApiToken]:
+    return ApiToken.objects.filter(cluster_id=cluster_id, digest=digest)
+
+
 def static_token(credentials: Credentials) -> User | None:
     """A token of `core.models.ApiToken`: what a kubeconfig holds. Compared by digest, so in constant time."""
     digest = hashlib.sha256(credentials.token.encode()).hexdigest()
-    row = ApiToken.objects.filter(cluster_id=credentials.cluster.pk, digest=digest).first()
+    row = next(iter(_tokens(credentials.cluster.pk, digest)), None)
     if row is None or row.expires <= credentials.wall:
         return None
     groups = tuple(str(group) for group in row.groups)

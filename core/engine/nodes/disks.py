@@ -8,12 +8,11 @@ from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import Any, NamedTuple
 
-from django.db import connection
-
 from core.engine.nodes.component_logs import component_lines
 from core.engine.nodes.image_store import ImageStore
 from core.models import Container, Image, KernelTable, LogChunk, Sandbox
 from core.models.fields import dump_json, load_json
+from core.models.prepared import prepared_cursor
 from core.runtime import Disk, records
 from core.runtime.disk import LOGS
 
@@ -98,7 +97,7 @@ class Disks(dict[str, Disk]):
 def load_disk(cluster_id: int, node: str, *shelves: str) -> Disk:
     """What is on a node's disk, as last saved; only these `shelves`, if any are named."""
     disk = _empty_disk(cluster_id, node)
-    with connection.cursor() as cursor:
+    with prepared_cursor() as cursor:
         for shelf, table in TABLES.items():
             if shelf == LOGS or (shelves and shelf not in shelves):
                 continue
@@ -156,6 +155,6 @@ def _take_statements(cluster_id: int, disks: Iterable[Disk]) -> list[Statement]:
 
 def _execute(statements: list[Statement]) -> None:
     if statements:
-        with connection.cursor() as cursor:
+        with prepared_cursor() as cursor:
             for sql, rows in statements:
                 cursor.executemany(sql, rows)
