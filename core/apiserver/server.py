@@ -11,7 +11,6 @@ from contextlib import nullcontext
 from functools import partial
 from typing import Any
 
-from django.db import connection
 from django.db.models import Q, QuerySet
 
 from core.apimachinery.customversions import NeedsWebhook, converting, uses_webhook
@@ -49,8 +48,8 @@ from core.kube.objects import Obj
 from core.kube.requests import ANONYMOUS, Request, User
 from core.kube.resources import CRDS
 from core.kube.webhooks import WEBHOOK_CONFIGURATIONS, Outcome, Post
-from core.models import NO_PREVOTE, PARTITION, Cluster, Component, State
-from core.models.prepared import prepared
+from core.models import NO_PREVOTE, PARTITION, Cluster, Component, State, group_commit
+from core.models.prepared import prepared, prepared_cursor
 
 BROKEN = (
     f"SELECT 1 FROM core_etcdmember WHERE cluster_id = %s AND state <> '{State.RUNNING}'"
@@ -257,7 +256,7 @@ class ApiServer:
         if self.asides:
             with self.group.transaction() as section:
                 self.asides.journal(section, watched=self.watched(section.cluster))
-            self._publish(section)
+            group_commit.after_commit(partial(self._publish, section))
 
     def _answered_aside(self, trace: Trace, answer: Obj | ApiError) -> None:
         trace.conclude(answer)
@@ -286,7 +285,7 @@ class ApiServer:
 
     def is_broken(self) -> bool:
         """Whether a member does not run, a link is cut, etcd is impaired, or an API server has lost its own member."""
-        with connection.cursor() as cursor:
+        with prepared_cursor() as cursor:
             cursor.execute(BROKEN, [self.cluster_id] * 3)
             return cursor.fetchone() is not None
 
@@ -338,6 +337,7 @@ class ApiServer:
         waiting = requests[len(answers) :]
         waits: dict[int, WebhookWait] = {}
         while waiting:
+            group_commit.commit()
             for request in waiting:
                 if request.work is not None:
                     steps -= request.work.run(steps)

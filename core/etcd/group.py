@@ -3,12 +3,10 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from django.db import connection
-
 from core.etcd.lock import locked
 from core.etcd.roster import Roster
 from core.etcd.section import Section
-from core.models import Cluster
+from core.models import Cluster, group_commit
 
 
 def unwatched(cluster: Cluster) -> bool:
@@ -34,16 +32,19 @@ class Group:
     @contextmanager
     def transaction(self) -> Iterator[Section]:
         """One critical section. Raises Cluster.DoesNotExist; an exception inside rolls everything back."""
-        is_nested = connection.in_atomic_block  # then it can be rolled back later, without this object noticing
+        can_keep = group_commit.notify_of_rollback(self._forget_members)
         try:
             with locked(self.cluster_id) as cluster:
                 roster, self._roster = self._roster or Roster(self.cluster_id), None
                 section = Section(cluster, self._now(cluster), roster, watched=self._watched(cluster))
                 yield section
                 section.save()
-                if not is_nested:
+                if can_keep:
                     roster.keep(cluster)
                 self._roster = roster
         except BaseException:
-            self._roster = None  # the commit may have failed
+            self._forget_members()  # the commit may have failed
             raise
+
+    def _forget_members(self) -> None:
+        self._roster = None

@@ -7,10 +7,11 @@ passes on (`heard`) what other processes published.
 
 import threading
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import NamedTuple, Protocol
 
 from core.kube.resources import resource_of_key
-from core.models import Cluster
+from core.models import Cluster, group_commit
 
 
 class Announcement(NamedTuple):
@@ -89,7 +90,8 @@ def announce(section: Section, *, topology: bool = False, also: frozenset[str] =
     cluster = section.cluster
     touched = frozenset(resource_of_key(change.key).name for change in section.changes) | also
     is_asleep = cluster.asleep is not None
-    _tell(Announcement(cluster.pk, cluster.revision, cluster.journal_seq, touched, topology, is_asleep))
+    announcement = Announcement(cluster.pk, cluster.revision, cluster.journal_seq, touched, topology, is_asleep)
+    group_commit.after_commit(partial(_tell, announcement))
 
 
 def announce_creation(cluster: Cluster) -> None:

@@ -8,6 +8,7 @@ Placement only saves work: the fence (`core.engine.loop.fence`) keeps two worker
 """
 
 from collections.abc import Iterable
+from itertools import chain
 
 import redis
 from django.conf import settings
@@ -21,18 +22,20 @@ HANDOVER_MILLISECONDS = 250  # between two handovers to one worker, which has to
 ACTIVE_SECONDS = 60  # after its last drive, for which a cluster counts as load
 HOME_SECONDS = 600  # after which the home of a suspended or deleted cluster is forgotten
 TOLERANCE = 0.2  # the share by which loads may differ, in addition to one cluster
-MARK_SECONDS = 10  # the longest that the mark of a lost task blocks the next wake-up
-TURN_SECONDS = 0.5  # added for each task ahead in the queue, so that a long queue causes no more tasks
-DRIVE_TASK = "core.processes.tasks.drive"
+MARK_SECONDS = 3  # for which a lost task blocks the next one, and as long again for each task in the queue
+DRIVE_TASK = "core.processes.tasks.drive_waiting"
 ALIVE = "alive:"  # followed by a worker's own queue
+WAITING = "waiting:"  # followed by a queue: the IDs of the clusters that wait for its worker, by time
+TAKEN_MAX = 20  # clusters for one task
 
 RULES = f"""
-local mark, home, cluster, role = KEYS[1], KEYS[2], ARGV[1], ARGV[2]
+local time = redis.call('TIME')
 
 local function is_alive(worker) return redis.call('EXISTS', '{ALIVE}' .. worker) == 1 end
 local function load(worker) return redis.call('ZCARD', 'active:' .. worker) end
+local function home(cluster, role) return 'home:' .. cluster .. ':' .. role end
 
-local function least_loaded()
+local function least_loaded(role)
   local best
   for _, worker in ipairs(redis.call('ZRANGE', 'workers:' .. role, 0, -1)) do
     if is_alive(worker) and (not best or load(worker) < load(best)) then best = worker end
@@ -40,51 +43,64 @@ local function least_loaded()
   return best
 end
 
-local function assign(worker)
-  local old = redis.call('GETSET', home, worker)
+local function assign(cluster, role, worker)
+  local old = redis.call('GETSET', home(cluster, role), worker)
   if old and old ~= worker then redis.call('ZREM', 'active:' .. old, cluster) end
-  redis.call('EXPIRE', home, {HOME_SECONDS})
-  redis.call('ZADD', 'active:' .. worker, redis.call('TIME')[1], cluster)
+  redis.call('EXPIRE', home(cluster, role), {HOME_SECONDS})
+  redis.call('ZADD', 'active:' .. worker, time[1], cluster)
 end
 
-local function live_home()
-  local worker = redis.call('GET', home)
+local function live_home(cluster, role)
+  local worker = redis.call('GET', home(cluster, role))
   if worker and is_alive(worker) then return worker end
-  worker = least_loaded()
-  if worker then assign(worker) end
+  worker = least_loaded(role)
+  if worker then assign(cluster, role, worker) end
   return worker
 end
-"""
-WAKE = f"""
-local function wake(KEYS, ARGV)
-  {RULES}
-  local queue = live_home() or role
-  if redis.call('GET', mark) == queue then return '' end
-  local ahead = redis.call('LLEN', queue)
-  redis.call('SET', mark, queue, 'EX', math.ceil({MARK_SECONDS} + {TURN_SECONDS} * ahead))
-  return queue
-end
 
-local queues = {{}}
-for n = 1, #KEYS / 2 do
-  queues[n] = wake({{unpack(KEYS, 2 * n - 1, 2 * n)}}, {{unpack(ARGV, 2 * n - 1, 2 * n)}})
+local function needs_task(queue)
+  local seconds = {MARK_SECONDS} * (1 + redis.call('LLEN', queue))
+  return redis.call('SET', 'wake:' .. queue, 1, 'NX', 'EX', seconds)
 end
-return queues
 """
-BEGIN = f"""{RULES}
-local me, may_move, inbox, items_max = ARGV[3], ARGV[4] == '1', KEYS[3], ARGV[5]
-local worker = live_home() or me
-if worker == me and may_move then
-  local other = least_loaded()
+WAKE = f"""{RULES}
+local tasks = {{}}
+for n = 1, #ARGV, 2 do
+  local cluster, role = ARGV[n], ARGV[n + 1]
+  local queue = live_home(cluster, role) or role
+  redis.call('ZADD', '{WAITING}' .. queue, 'NX', time[1] .. string.format('%06d', time[2]), cluster)
+  redis.call('EXPIRE', '{WAITING}' .. queue, {HOME_SECONDS})
+  if needs_task(queue) then table.insert(tasks, {{role, queue}}) end
+end
+return tasks
+"""
+TAKE = f"""{RULES}
+local role, queue, me, count, inbox, items_max = unpack(ARGV)
+local pinned, taken = {{}}, {{}}
+for n = 7, #ARGV do pinned[ARGV[n]] = true end
+
+local function choose(cluster)
+  local worker = live_home(cluster, role) or me
+  if worker ~= me or pinned[cluster] then return worker end
+  local other = least_loaded(role)
   if other and load(me) > load(other) * (1 + {TOLERANCE}) + 1
       and redis.call('SET', 'loading:' .. other, 1, 'NX', 'PX', {HANDOVER_MILLISECONDS}) then
-    worker = other
+    return other
   end
+  return me
 end
-assign(worker)
-if worker == me or redis.call('GET', mark) ~= worker then redis.call('DEL', mark) end
-if worker ~= me then return false end
-return inbox and redis.call('LPOP', inbox, items_max) or {{}}
+
+local oldest = redis.call('ZPOPMIN', '{WAITING}' .. queue, count)
+for n = 1, #oldest, 2 do
+  local cluster = oldest[n]
+  local worker = choose(cluster)
+  assign(cluster, role, worker)
+  local items = worker == me and inbox ~= '' and redis.call('LPOP', inbox .. cluster, items_max) or {{}}
+  table.insert(taken, {{cluster, worker == me and 1 or 0, items}})
+end
+redis.call('DEL', 'wake:' .. queue)
+local has_more = redis.call('EXISTS', '{WAITING}' .. queue) == 1 and needs_task(queue)
+return {{has_more and 1 or 0, taken}}
 """
 HEARTBEAT = f"""
 local role, me, now = ARGV[1], ARGV[2], redis.call('TIME')[1]
@@ -107,39 +123,33 @@ class Placement:
 
         self._server = server
         self._tasks = TaskSender(url or settings.REDIS_URL)
-        self._wake, self._begin, self._heartbeat = map(server.register_script, (WAKE, BEGIN, HEARTBEAT))
+        self._wake, self._take, self._heartbeat = map(server.register_script, (WAKE, TAKE, HEARTBEAT))
 
-    def wake(self, roles: Iterable[tuple[int, str]]) -> list[str]:
-        """Send a task for each cluster ID and role, unless one already waits.
+    def wake(self, roles: Iterable[tuple[int, str]]) -> None:
+        """Add each cluster ID to those that wait for the role's worker, and send that worker a task unless one waits.
 
-        Return the queue that got each task, or an empty string if one already waits there. While no worker is alive, a
-        task goes to the queue that all workers of the role share. If this process dies after it has set a mark, the
-        mark expires and the sweep sends the task.
+        While no worker is alive, the task goes to the queue that all workers of the role share. If this process dies
+        before it sends the task, the queue's mark expires and the sweep sends it.
         """
-        roles = list(roles)
-        if not roles:
-            return []
-        keys: list[str] = []
-        arguments: list[int | str] = []
-        for cluster_id, role in roles:
-            keys += mark(cluster_id, role), home(cluster_id, role)
-            arguments += cluster_id, role
-        queues = [queue.decode() for queue in self._wake(keys, arguments)]
-        for (cluster_id, role), queue in zip(roles, queues, strict=True):
-            if queue:
-                self._tasks.send(DRIVE_TASK, [cluster_id, role], queue)
-        return queues
+        arguments = list(chain.from_iterable(roles))
+        for role, queue in self._wake(args=arguments) if arguments else ():
+            self._send(role.decode(), queue.decode())
 
-    def begin(
-        self, cluster_id: int, role: str, *, may_move: bool = True, inbox: str = "", items_max: int = 0
-    ) -> list[bytes] | None:
-        """Take a wake-up in this worker, and return up to `items_max` items of the list `inbox`.
+    def take(
+        self, role: str, queue: str, *, pinned: Iterable[int] = (), inbox: str = "", items_max: int = 0
+    ) -> dict[int, list[bytes] | None]:
+        """Take the clusters that have waited longest, each with up to `items_max` items of the list `inbox` + its ID.
 
-        Return None if the role has another home, or has just been given one. The caller must then wake it again.
+        A cluster has None if its role has another home, or has just been given one. The caller must then wake it again.
+        Clusters in `pinned` get no new home.
         """
-        keys = [mark(cluster_id, role), home(cluster_id, role), *([inbox] if inbox else [])]
-        items: list[bytes] | None = self._begin(keys, [cluster_id, role, own_queue(role), int(may_move), items_max])
-        return items
+        has_more, taken = self._take(args=[role, queue, own_queue(role), TAKEN_MAX, inbox, items_max, *pinned])
+        if has_more:
+            self._send(role, queue)
+        return {int(cluster): items if is_mine else None for cluster, is_mine, items in taken}
+
+    def _send(self, role: str, queue: str) -> None:
+        self._tasks.send(DRIVE_TASK, [role, queue], queue)
 
     def send_heartbeat(self, role: str) -> bytes:
         """Report that this worker is alive. Return the server's run ID, which changes when it restarts."""
@@ -149,11 +159,6 @@ class Placement:
         """Give up this worker's clusters at once, and send it a sweep, which ends its wait for a task."""
         self._server.delete(ALIVE + own_queue(role))
         self._tasks.send(SWEEP, [], own_queue(role))
-
-
-def mark(cluster_id: int, role: str) -> str:
-    """Return the key that names the queue in which a wake-up waits."""
-    return f"wake:{cluster_id}:{role}"
 
 
 def home(cluster_id: int, role: str) -> str:

@@ -1,38 +1,35 @@
-"""The Celery tasks: one slice of driving, and the sweep that makes sure nothing is forgotten.
+"""The Celery tasks: driving the clusters that wait for a worker, and the sweep that makes sure none is forgotten.
 
-`drive` is idempotent and fenced: running it twice, late or never does no harm beyond delay. A worker process keeps the
-hosts it drove, so the caches of a cluster stay warm where its tasks go.
+A slice is idempotent and fenced: running it twice, late or never does no harm beyond delay.
 """
 
 import logging
-import os
 import time
-from collections import OrderedDict
-from functools import cache
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import partial
 from math import inf
-from typing import Any, NamedTuple
-from weakref import WeakKeyDictionary
+from typing import Any
 
 from celery.signals import worker_init
-from django.db import close_old_connections, connection, transaction
+from django.db import close_old_connections
 from django.db.models import F, QuerySet
 
 from cluster_viz.broker import SEND_SCORES, SWEEP, SWEEP_EVERY
 from cluster_viz.celery import app
-from core.engine import memory
-from core.engine.clock import WallClock
 from core.engine.lifecycle import suspension
 from core.engine.loop.drive import Driver
 from core.engine.loop.fence import Fenced
-from core.engine.loop.host import Host
 from core.engine.roles import CONTROL_PLANE, NODES, ROLES
 from core.models import Cluster, IdentityProvider, RoleState, WebhookCall
+from core.models.group_commit import GroupCommit
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable, Said
-from core.models.turns import turn
-from core.processes.listing import host_name
-from core.processes.request_totals import share_counts, start_sharing
+from core.processes.driver_cache import driver_of, drivers, let_go, relays, shares, standing_of, unfinished
+from core.processes.placement import DRIVE_TASK
+from core.processes.request_totals import start_sharing
 from core.processes.role_backoff import RoleBackoffs
+from core.processes.role_states import note, notes, owner
 from core.processes.streams.frames import Frame, Kind
 from core.processes.streams.worker import Relay
 from core.processes.timers import LOOKAHEAD, Timers
@@ -41,38 +38,12 @@ from core.processes.watchdog import Watchdog
 
 logger = logging.getLogger(__name__)
 
-HOSTS_MAX = 256  # clusters whose caches one worker keeps: the largest class, and what else there is
-
-NOTE_EVERY = 1.0  # wall seconds
+SLACK_CLUSTERS, SLACK_STEP, SLACK_MAX = 20, 0.05, 0.25  # timers may be one step later for each so many clusters
 REFUSED_EVERY = 2.0  # wall seconds between attempts while the database takes no writes
 said = Said()
 
-STANDING = (
-    "SELECT c.paused, c.asleep, s.owner FROM core_cluster c"
-    " LEFT JOIN core_rolestate s ON s.cluster_id = c.id AND s.role = %s WHERE c.id = %s"
-)
-UPDATE_ROLE = (  # in SQL, because the ORM would build one query for each cluster while other writers wait
-    "UPDATE core_rolestate SET due_at = %s, seen_revision = %s, watched_from = %s, driven_at = %s"
-    " WHERE cluster_id = %s AND role = %s AND owner = %s"
-)
-
-
-class Note(NamedTuple):
-    """What a role's row is to say: `due` in virtual seconds, two revisions, and when it was driven."""
-
-    role: str
-    due: float | None
-    seen: int
-    watched_from: int
-    wall: float
-
-
-notes: WeakKeyDictionary[Driver, Note] = WeakKeyDictionary()  # as last written from here
-unnoted: WeakKeyDictionary[Driver, Note] = WeakKeyDictionary()
-drivers: OrderedDict[tuple[int, str], Driver] = OrderedDict()
-relays: dict[tuple[int, str], Relay] = {}
 backoffs = RoleBackoffs()
-timers = Timers(lambda cluster_id, role: line().try_wake(cluster_id, role))
+timers = Timers(lambda roles: line().wake_all(roles))
 watchdog = Watchdog()
 
 
@@ -85,49 +56,106 @@ worker_init.connect(enable_watchdog)
 worker_init.connect(start_sharing)
 
 
+@app.task(name=DRIVE_TASK)
+def drive_waiting(role: str, queue: str) -> None:
+    """Drive the clusters that have waited longest for this worker, each for a slice."""
+    with_streams = [cluster_id for (cluster_id, _), relay in relays.items() if relay]  # a move would end them
+    drive_all(role, line().take(role, queue, with_streams))
+
+
 @app.task(name="core.processes.tasks.drive")
-@watchdog.watching()
 def drive(cluster_id: int, role: str) -> None:
-    """Drive one role of one cluster for a slice, and see to it that it is woken when it is due next."""
+    """Drive one role of one cluster for a slice."""
+    drive_all(role, {cluster_id: []})
+
+
+def drive_all(role: str, woken: dict[int, list[Frame] | None]) -> None:
+    """Drive the clusters with their frames. Those with input go first, and those that used up their last slice go last."""
     close_old_connections()
-    wakeups = line()
-    frames = wakeups.begin(cluster_id, role, may_move=not relays.get((cluster_id, role)))  # a move ends streams
+    order = sorted(woken, key=lambda cluster_id: ((cluster_id, role) in unfinished, not woken[cluster_id]))
     try:
-        if frames is None:  # the role has moved to another worker
-            if (cluster_id, role) in drivers:
-                drivers[cluster_id, role].flush()
-            let_go((cluster_id, role))
-            return
-        left = backoffs.left(cluster_id, role)
-        if left > 0:
-            wake_after(cluster_id, role, left)
-            return
-        is_opening = any(frame.kind == Kind.OPEN for frame in frames)
-        if is_opening or (frames and relays.get((cluster_id, role))):
-            suspension.keep_awake(cluster_id)
-        driver = driver_of(cluster_id, role, is_opening=is_opening)
-        if is_called := driver is None and role == NODES and has_webhook_calls(cluster_id):
-            driver = driver_of(cluster_id, role, is_opening=True)  # a paused cluster's API still responds
-        if driver is None:
-            return
-        is_first = driver not in notes
-        if frames or relays.get((cluster_id, role)) or is_called:
-            drive_with_streams(driver, frames)
-        else:
+        with GroupCommit() as group:
+            for cluster_id in order:
+                key, frames = (cluster_id, role), woken[cluster_id]
+                if frames == [] and (delay := shares.delay(key, time.monotonic())):
+                    timers.set(key, delay)
+                    continue
+                with watchdog.watching(), handling_errors(cluster_id, role, frames), charging(key):
+                    drive_slice(cluster_id, role, frames, group)
+    except NotWritable as error:
+        said.refused(error)
+    finally:
+        line().end()
+
+
+def drive_slice(cluster_id: int, role: str, frames: list[Frame] | None, group: GroupCommit) -> None:
+    """Drive one role of one cluster, and see to it that it is woken when it is due next."""
+    key = (cluster_id, role)
+    has_streams = bool(frames or relays.get(key))
+    if frames is not None and not has_streams and can_share_commit(key):
+        driver = drivers[key]
+        drivers.move_to_end(key)
+        with group.member(partial(retry_later, key)):
             driven = driver.drive(budget=driver.host.cluster.limits.slice)
-            finish(driver, role, driven.next_due, busy=driven.busy)
-        said.taken()
-        if is_first:
-            backoffs.end(cluster_id, role)
+        if driven.busy:
+            group.commit()
+        finish(driver, role, driven.next_due, busy=driven.busy)
+        return
+    group.commit()
+    if frames is None:  # the role has moved to another worker
+        if key in drivers:
+            drivers[key].flush()
+        let_go(key)
+    elif (left := backoffs.left(cluster_id, role)) > 0:
+        wake_after(cluster_id, role, left)
+    else:
+        drive_alone(cluster_id, role, frames)
+
+
+def can_share_commit(key: tuple[int, str]) -> bool:
+    """Whether this is a running guest cluster with warm caches, whose slice is likely to be short.
+
+    A group holds SQLite's write lock while control loops run. A large cluster is faster if its roles run in parallel.
+    """
+    if key not in drivers or key in unfinished or not drivers[key].host.cluster.guest:
+        return False
+    return standing_of(*key) == (False, None, owner())
+
+
+def drive_alone(cluster_id: int, role: str, frames: list[Frame]) -> None:
+    """Drive a role with a commit for each transaction, and serve its streams."""
+    is_opening = any(frame.kind == Kind.OPEN for frame in frames)
+    if is_opening or (frames and relays.get((cluster_id, role))):
+        suspension.keep_awake(cluster_id)
+    driver = driver_of(cluster_id, role, is_opening=is_opening)
+    if is_called := driver is None and role == NODES and has_webhook_calls(cluster_id):
+        driver = driver_of(cluster_id, role, is_opening=True)  # a paused cluster's API still responds
+    if driver is None:
+        return
+    is_first = driver not in notes
+    if frames or relays.get((cluster_id, role)) or is_called:
+        drive_with_streams(driver, frames)
+    else:
+        driven = driver.drive(budget=driver.host.cluster.limits.slice)
+        finish(driver, role, driven.next_due, busy=driven.busy)
+    said.taken()
+    if is_first:
+        backoffs.end(cluster_id, role)
+
+
+@contextmanager
+def handling_errors(cluster_id: int, role: str, frames: list[Frame] | None) -> Iterator[None]:
+    """Keep the failure of one cluster's slice from the other clusters."""
+    try:
+        yield
     except Fenced as fenced:
         logger.info("%s", fenced)
         let_go((cluster_id, role))
-        wakeups.try_wake(cluster_id, role)
+        line().try_wake(cluster_id, role)
     except Cluster.DoesNotExist:
         let_go((cluster_id, role))  # deleted a moment ago
     except NotWritable as error:
-        let_go((cluster_id, role))
-        timers.set((cluster_id, role), REFUSED_EVERY)
+        retry_later((cluster_id, role))
         if role == ROLES[0]:  # one process says it for all
             said.refused(error)
     except Exception as error:
@@ -136,8 +164,22 @@ def drive(cluster_id: int, role: str) -> None:
         wake_after(cluster_id, role, backoffs.begin(cluster_id, role, error))
     finally:
         if frames:  # no host took them
-            Relay(wakeups.reply).abandon(frames)
-        wakeups.end()
+            Relay(line().reply).abandon(frames)
+
+
+@contextmanager
+def charging(key: tuple[int, str]) -> Iterator[None]:
+    """Count the block's CPU time against a guest cluster that has used up its slice and shares this worker."""
+    began = time.thread_time()
+    yield
+    if key in unfinished and len(drivers) > 1 and drivers[key].host.cluster.guest:
+        shares.charge(key, time.thread_time() - began, time.monotonic())
+
+
+def retry_later(key: tuple[int, str]) -> None:
+    """Drop the caches of a role whose writes the database did not store, and wake it again."""
+    let_go(key)
+    timers.set(key, REFUSED_EVERY)
 
 
 def drive_with_streams(driver: Driver, frames: list[Frame]) -> None:
@@ -165,92 +207,22 @@ def wake_after(cluster_id: int, role: str, delay: float) -> None:
         timers.set((cluster_id, role), delay)
 
 
-@cache
-def owner() -> str:
-    """This process's name in the fence. Not made at import: forks of one process are several owners."""
-    return f"{host_name()}:{os.getpid()}:{time.monotonic_ns()}"
-
-
-def driver_of(cluster_id: int, role: str, *, is_opening: bool = False) -> Driver | None:
-    """The warm driver of this process, or a new one. None while the cluster is asleep or gone, and while it is paused
-    unless a stream is open or opening."""
-    key = (cluster_id, role)
-    with connection.cursor() as cursor:
-        cursor.execute(STANDING, [role, cluster_id])
-        paused, asleep, claimed_by = cursor.fetchone() or (None, None, "")
-    if paused is None or asleep is not None:
-        let_go(key)
-        return None
-    if paused and not is_opening:
-        if key in drivers and claimed_by == owner():
-            drivers[key].flush()
-        if relays.get(key) and claimed_by != owner():  # a step has taken the role
-            let_go(key)
-        return drivers[key] if relays.get(key) else None
-    driver = drivers.get(key)
-    if driver is None or claimed_by != owner():
-        let_go(key)
-        let_go_of_others()
-        driver = drivers[key] = Driver(Host(cluster_id, (role,), WallClock(), owner()))
-        share_counts(driver.host.server)
-        if len(drivers) > HOSTS_MAX:
-            let_go(next(iter(drivers)))
-    drivers.move_to_end(key)
-    return driver
-
-
-def let_go(key: tuple[int, str]) -> None:
-    """Drop the caches of a cluster, and end its streams."""
-    if (relay := relays.pop(key, None)) is not None:
-        relay.abandon()
-    if (driver := drivers.pop(key, None)) is not None:
-        unnoted.pop(driver, None)
-        memory.dropped()
-
-
-def let_go_of_others() -> None:
-    """Drop the caches of clusters that another worker drives by now, or nobody: their next wake-ups go elsewhere."""
-    mine = set(RoleState.objects.filter(owner=owner()).values_list("cluster_id", "role"))
-    for key in drivers.keys() - mine:
-        let_go(key)
-
-
 def finish(driver: Driver, role: str, next_due: float | None, *, busy: bool, within: float = inf) -> None:
     """Record when the role is due next, and arrange for it. Its streams need it `within` wall seconds."""
     host, wall = driver.host, time.time()
     note(driver, role, host.now() if busy else next_due, wall)
     subject, within = (host.cluster_id, role), min(within, driver.detail_delay())
     delay = 0.0 if busy else host.cluster.wall_delay(next_due, wall) if next_due is not None else float("inf")
+    unfinished.discard(subject)
     if busy:
+        unfinished.add(subject)
         line().try_wake(host.cluster_id, role)
     elif delay < LOOKAHEAD or within < inf:
-        timers.set(subject, min(delay, within))
+        is_urgent = relays.get(subject) or host.cluster.speed > 1 or not host.cluster.guest
+        slack = 0.0 if is_urgent else min(SLACK_MAX, len(drivers) // SLACK_CLUSTERS * SLACK_STEP)
+        timers.set(subject, min(delay, within), slack)
     else:
         timers.cancel(subject)
-
-
-def note(driver: Driver, role: str, due: float | None, wall: float) -> None:
-    """Tell the sweep when the role is due and what it has seen.
-
-    The notes of all clusters share one transaction a second, because an outdated note only makes the sweep wake the role
-    once for nothing. The exception is a timer that would be lost with this process: one that is earlier than the stored
-    note says, while that note is not behind the cluster's revision.
-    """
-    host = driver.host
-    unnoted[driver] = Note(role, due, host.informers.revision, host.server.cache.loaded_at, wall)
-    noted = notes.get(driver)
-    is_earlier = noted is not None and due is not None and (noted.due is None or due < noted.due)
-    can_wait = noted is not None and (not is_earlier or noted.seen < host.informers.revision)
-    if can_wait and wall - max(one.wall for one in notes.values()) < NOTE_EVERY:
-        return
-    rows = [
-        (one.due, one.seen, one.watched_from, one.wall, each.host.cluster_id, one.role, owner())
-        for each, one in unnoted.items()
-    ]
-    with turn(), transaction.atomic(), connection.cursor() as cursor:
-        cursor.executemany(UPDATE_ROLE, rows)
-    notes.update(unnoted)
-    unnoted.clear()
 
 
 @app.task(name=SWEEP)
@@ -262,11 +234,13 @@ def sweep() -> None:
     line().note_sweep(wall)
     running = [cluster for cluster in suspension.suspend_idle() if not cluster.stands]
     states = {(state.cluster_id, state.role): state for state in _states_of_awake_clusters()} if running else {}
+    overdue = []
     for cluster in running:
         now = cluster.virtual_time(wall)
         for role in ROLES:
             if is_overdue(states.get((cluster.pk, role)), cluster.revision, now, wall):
-                line().try_wake(cluster.pk, role)
+                overdue.append((cluster.pk, role))
+    line().wake_all(overdue)
     if any(due <= wall for (due,) in _score_deliveries()):
         app.send_task(SEND_SCORES, queue=CONTROL_PLANE)
 

@@ -7,6 +7,7 @@ timeout. If the process exits, its timers are lost, and the sweep finds the over
 import heapq
 import threading
 from collections.abc import Callable
+from math import ceil
 from time import monotonic
 
 LOOKAHEAD = 30.0  # wall seconds: a worker's timers handle shorter delays, and the sweep handles longer ones
@@ -15,24 +16,31 @@ Subject = tuple[int, str]
 
 
 class Timers:
-    """At most one timer per subject. Calls `callback(cluster_id, role)` from its own thread when one expires."""
+    """At most one timer per subject. Calls `callback` from its own thread with the subjects whose timers have expired."""
 
-    def __init__(self, callback: Callable[[int, str], None]) -> None:
+    def __init__(self, callback: Callable[[list[Subject]], None]) -> None:
         self._callback = callback
         self._due: dict[Subject, float] = {}
         self._heap: list[tuple[float, Subject]] = []
         self._changed = threading.Condition()
         self._thread: threading.Thread | None = None
 
-    def set(self, subject: Subject, delay: float) -> None:
-        """Set the subject's timer to expire in `delay` wall seconds, replacing any earlier one."""
+    def set(self, subject: Subject, delay: float, slack: float = 0.0) -> None:
+        """Set the subject's timer to expire in `delay` wall seconds, replacing any earlier one.
+
+        The time is rounded up to a multiple of `slack`, so that timers expire together.
+        """
+        due = monotonic() + delay
+        if slack:
+            due = ceil(due / slack) * slack
         with self._changed:
-            due = self._due[subject] = monotonic() + delay
+            self._due[subject] = due
             heapq.heappush(self._heap, (due, subject))
             if self._thread is None:
                 self._thread = threading.Thread(target=self._run, name="timers", daemon=True)
                 self._thread.start()
-            self._changed.notify()
+            if self._heap[0] == (due, subject):
+                self._changed.notify()
 
     def cancel(self, subject: Subject) -> None:
         """Cancel the subject's timer, if it has one."""
@@ -44,8 +52,15 @@ class Timers:
             with self._changed:
                 while not self._heap or self._heap[0][0] > monotonic():
                     self._changed.wait(self._heap[0][0] - monotonic() if self._heap else None)
-                due, subject = heapq.heappop(self._heap)
-                if self._due.get(subject) != due:
-                    continue  # replaced or canceled since
+                expired = self._pop_expired()
+            if expired:
+                self._callback(expired)
+
+    def _pop_expired(self) -> list[Subject]:
+        expired = []
+        while self._heap and self._heap[0][0] <= monotonic():
+            due, subject = heapq.heappop(self._heap)
+            if self._due.get(subject) == due:  # otherwise it was replaced or canceled
                 del self._due[subject]
-            self._callback(*subject)
+                expired.append(subject)
+        return expired

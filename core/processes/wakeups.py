@@ -1,6 +1,6 @@
-"""Wake-ups: one deduplicated Celery task per (cluster, role), and the line that tells other processes of commits.
+"""Wake-ups for the workers, and the announcements of commits to other processes.
 
-Redis holds nothing that matters. A wake-up is a mark `wake:…` and, if that was new, one task; the task deletes the mark
+Redis holds nothing that matters. A wake-up adds a cluster to those that wait for a worker. A task removes the cluster
 before it looks, so a commit after that wakes again. A lost task, mark or announcement costs at most one sweep (tasks.py),
 because what is due is derived from the database. While Redis is away, commits go on and nothing is published.
 
@@ -22,7 +22,7 @@ from core.journal import Announcement, on_commit
 from core.processes.announcements import Announcer, listen_on_this_loop
 from core.processes.placement import Placement
 from core.processes.publisher import Commits, Publisher
-from core.processes.streams.frames import LIST_SECONDS, Frame, client_list, worker_list
+from core.processes.streams.frames import LIST_SECONDS, WORKER_LIST, Frame, client_list
 
 logger = logging.getLogger(__name__)
 
@@ -39,7 +39,7 @@ class Wakeups:
         self.url = url
         self.placement = Placement(self.redis, url)
         self._away_until = 0.0
-        self._quiet: tuple[int, str] | None = None
+        self._driven: set[tuple[int, str]] = set()
         self.name = f"{os.getpid()}:{monotonic()}"  # of this process, in its announcements
         self._announcer = Announcer(self.name)
         self._publisher = Publisher(self._send)
@@ -48,7 +48,7 @@ class Wakeups:
         """After a commit: soon wake the roles it concerns, and tell the other processes."""
         cluster_id, _, _, resources, topology, _ = announcement
         woken = (role for role in ROLES if topology or is_woken(role, resources))
-        self._publisher.put(announcement, [role for role in woken if self._quiet != (cluster_id, role)])
+        self._publisher.put(announcement, [role for role in woken if (cluster_id, role) not in self._driven])
 
     def _send(self, commits: list[Commits]) -> None:
         if monotonic() < self._away_until:
@@ -66,30 +66,29 @@ class Wakeups:
 
     def try_wake(self, cluster_id: int, role: str) -> None:
         """`wake`, but a missing Redis is only noted."""
+        self.wake_all([(cluster_id, role)])
+
+    def wake_all(self, roles: Iterable[tuple[int, str]]) -> None:
+        """`try_wake` for several cluster IDs and roles, in one round trip."""
         try:
-            self.wake(cluster_id, role)
+            self.placement.wake(roles)
         except redis.RedisError as error:
             self._away(error)
 
-    def begin(self, cluster_id: int, role: str, *, may_move: bool = True) -> list[Frame] | None:
-        """Start a drive: from now on, commits of other processes wake the role again, and its own do not.
+    def take(self, role: str, queue: str, pinned: Iterable[int] = ()) -> dict[int, list[Frame] | None]:
+        """Start a task: from now on, commits of other processes wake its clusters again, and its own do not.
 
-        Return the frames of streams that wait for the role, or None if the wake-up was passed on to another worker.
+        Return the frames of streams that wait for each cluster, or None if its wake-up was passed on to another worker.
         """
-        inbox = worker_list(cluster_id) if role == NODES else ""
+        inbox = WORKER_LIST if role == NODES else ""
         try:
-            items = self.placement.begin(cluster_id, role, may_move=may_move, inbox=inbox, items_max=FRAMES_MAX)
+            taken = self.placement.take(role, queue, pinned=pinned, inbox=inbox, items_max=FRAMES_MAX)
         except redis.RedisError as error:
             self._away(error)
-            items = []
-        if items is None:
-            self.try_wake(cluster_id, role)
-            return None
-        self._quiet = (cluster_id, role)
-        frames = [Frame.decode(item) for item in items]
-        if len(frames) == FRAMES_MAX:
-            self.try_wake(cluster_id, role)
-        return frames
+            return {}
+        self._driven = {(cluster, role) for cluster, items in taken.items() if items is not None}
+        self.wake_all((cluster, role) for cluster, items in taken.items() if items is None or len(items) == FRAMES_MAX)
+        return {cluster: None if items is None else list(map(Frame.decode, items)) for cluster, items in taken.items()}
 
     def push(self, frames: Iterable[tuple[str, Frame]]) -> None:
         """Append frames of streams to the lists with the given keys. Raises RedisError."""
@@ -120,8 +119,8 @@ class Wakeups:
             self._away(error)
 
     def end(self) -> None:
-        """End a drive: announce its last commits without a pause, and let this process wake its role again."""
-        self._quiet = None
+        """End a task: announce its last commits without a pause, and let this process wake its roles again."""
+        self._driven = set()
         self._publisher.flush()
 
     def _away(self, error: Exception) -> None:

@@ -16,7 +16,7 @@ from django.conf import settings
 from core.engine.roles import ROLES
 from core.models import Cluster, RoleState
 from core.processes.listing import children_of, command_of, host_name
-from core.processes.placement import ALIVE, home, mark
+from core.processes.placement import ALIVE, WAITING, home
 from core.processes.wakeups import SWEPT
 
 SUPERVISOR = "core.processes.supervisor"
@@ -87,7 +87,7 @@ def assignment_of(state: RoleState, wall: float) -> Assignment:
 
 
 def owner_of(text: str) -> tuple[str, int | None]:
-    """Host and pid in an owner as `core.processes.tasks.owner` writes it; no pid for one who steps by hand."""
+    """Host and pid in an owner as `core.processes.role_states.owner` writes it; no pid for one who steps by hand."""
     host, _, rest = text.partition(":")
     pid = rest.partition(":")[0]
     return (host, int(pid)) if rest.count(":") == 1 and pid.isascii() and pid.isdigit() else (host, None)
@@ -103,14 +103,14 @@ def ask_redis(cluster_id: int, roles: Iterable[str] = ROLES) -> Broker | None:
         pipeline.get(SWEPT)
         for role in roles:
             pipeline.get(home(cluster_id, role))
-            pipeline.exists(mark(cluster_id, role))
         info, sweep, *rest = pipeline.execute()
-        homes = {role: raw.decode() for role, raw in zip(roles, rest[::2], strict=True) if raw}
+        homes = {role: raw.decode() for role, raw in zip(roles, rest, strict=True) if raw}
         homes = {role: queue for role, queue in homes.items() if server.exists(ALIVE + queue)}
         queues = [*roles, *homes.values()]
         for queue in queues:
             pipeline.llen(queue)
         lengths = dict(zip(queues, pipeline.execute(), strict=True))
+        woken = frozenset(role for role in roles if server.zscore(WAITING + homes.get(role, role), cluster_id))
     except (redis.RedisError, OSError):
         return None
     finally:
@@ -121,7 +121,7 @@ def ask_redis(cluster_id: int, roles: Iterable[str] = ROLES) -> Broker | None:
         uptime=info["uptime_in_seconds"],
         queues=lengths,
         homes=homes,
-        woken=frozenset(role for role, is_marked in zip(roles, rest[1::2], strict=True) if is_marked),
+        woken=woken,
         swept=float(sweep) if sweep else None,
     )
 

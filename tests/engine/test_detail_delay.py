@@ -13,7 +13,7 @@ from core.journal.events import Reconciled, RuntimeCalled, WatchDelivered
 from core.kube.objects import revision_of
 from core.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, RoleState
-from core.processes import tasks
+from core.processes import driver_cache, role_states, tasks
 from tests.engine.test_pacing import Workers
 
 pytestmark = pytest.mark.django_db
@@ -64,7 +64,7 @@ def test_a_write_takes_the_waiting_detail_along(workers):
 def test_a_pause_saves_the_waiting_detail(workers, monkeypatch):
     change(workers, "first")
     second = change(workers, "second")
-    monkeypatch.setattr(tasks, "owner", lambda: CONTROL_PLANE)
+    monkeypatch.setattr(driver_cache, "owner", lambda: CONTROL_PLANE)
     monkeypatch.setitem(tasks.drivers, (workers.pk, CONTROL_PLANE), workers.drivers[CONTROL_PLANE])
     Cluster.objects.filter(pk=workers.pk).update(paused=True)
     assert not second()
@@ -102,9 +102,9 @@ def test_a_worker_stores_the_waiting_events_of_a_cluster_that_has_moved(workers,
     driver = workers.drivers[CONTROL_PLANE]
     driver.host.outbox.send(Request("create", "events", "default", body=event, user=ADMIN), pytest.fail)
     monkeypatch.setitem(tasks.drivers, (workers.pk, CONTROL_PLANE), driver)
-    monkeypatch.setattr(tasks, "line", lambda: Mock(**{"begin.return_value": None}))
+    monkeypatch.setattr(tasks, "line", Mock)
     monkeypatch.setattr(tasks, "close_old_connections", lambda: None)  # it would end the test's transaction
-    tasks.drive(workers.pk, CONTROL_PLANE)
+    tasks.drive_all(CONTROL_PLANE, {workers.pk: None})
     assert (workers.pk, CONTROL_PLANE) not in tasks.drivers
     assert "late" in [one["metadata"]["name"] for one in workers.world.all("events", "default")]
 
@@ -113,15 +113,15 @@ def test_a_worker_stores_the_waiting_events_of_a_cluster_that_has_moved(workers,
     ("due", "is_behind", "seconds", "stored"),
     [
         pytest.param(20.0, False, 0.1, 10.0, id="later timer"),
-        pytest.param(20.0, False, tasks.NOTE_EVERY, 20.0, id="later timer, after the interval"),
+        pytest.param(20.0, False, role_states.NOTE_EVERY, 20.0, id="later timer, after the interval"),
         pytest.param(5.0, False, 0.1, 5.0, id="earlier timer that the sweep would miss"),
         pytest.param(5.0, True, 0.1, 10.0, id="earlier timer of a role that the sweep wakes anyway"),
     ],
 )
 def test_a_workers_note_waits_unless_the_sweep_needs_it(workers, monkeypatch, due, is_behind, seconds, stored):
-    monkeypatch.setattr(tasks, "owner", lambda: CONTROL_PLANE)
+    monkeypatch.setattr(role_states, "owner", lambda: CONTROL_PLANE)
     for name in ("notes", "unnoted"):
-        monkeypatch.setattr(tasks, name, {})
+        monkeypatch.setattr(role_states, name, {})
     driver = workers.drivers[CONTROL_PLANE]
     tasks.note(driver, CONTROL_PLANE, 10.0, 1000.0)
     if is_behind:

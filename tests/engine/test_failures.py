@@ -278,5 +278,4 @@ class TestRole:
 class Silence:
     """A line of wake-ups on which nothing is heard."""
 
-    begin = staticmethod(lambda *subject, **options: [])
     end = try_wake = staticmethod(lambda *subject: None)

@@ -36,10 +36,11 @@ class Workers:
 
     def begin(self, name: str, cluster: int, **options) -> list[bytes] | None:
         with override_settings(WORKER_NAME=name):
-            return self.placement.begin(cluster, ROLE, **options)
+            return self.placement.take(ROLE, f"{ROLE}.{name}", **options)[cluster]
 
     def wake(self, cluster: int) -> str:
-        return self.placement.wake([(cluster, ROLE)])[0]
+        self.placement.wake([(cluster, ROLE)])
+        return self.server.get(placement.home(cluster, ROLE)).decode()
 
     def drive(self, cluster: int, **options) -> str:
         """Wake the cluster, pass the wake-up on as a worker does, and return the worker that takes it."""
@@ -55,7 +56,7 @@ class Workers:
 
 @pytest.fixture
 def workers(monkeypatch: pytest.MonkeyPatch) -> Iterator[Workers]:
-    for name in ("WAKE", "BEGIN", "HEARTBEAT"):
+    for name in ("WAKE", "TAKE", "HEARTBEAT"):
         script = getattr(placement, name).replace("'EX', ", "'EX', 600 + ").replace("'PX', ", "'PX', 600000 + ")
         monkeypatch.setattr(placement, name, script)
     with redis_server() as url:
@@ -95,7 +96,7 @@ def test_a_cluster_with_open_streams_stays(workers: Workers) -> None:
     workers.start("a")
     workers.drive_all()
     workers.start("b")
-    assert set(workers.drive_all(may_move=False)) == {"a"}
+    assert set(workers.drive_all(pinned=CLUSTERS)) == {"a"}
 
 
 def test_only_the_clusters_of_a_lost_worker_move_even_if_tasks_wait_for_it(workers: Workers) -> None:
@@ -110,15 +111,15 @@ def test_only_the_clusters_of_a_lost_worker_move_even_if_tasks_wait_for_it(worke
 
 def test_an_old_task_takes_back_neither_the_cluster_nor_its_frames(workers: Workers) -> None:
     workers.start("a")
-    workers.drive(1)
+    workers.wake(1)
     with override_settings(WORKER_NAME="a"):
         workers.placement.leave(ROLE)
     workers.start("b")
     assert workers.wake(1) == f"{ROLE}.b"
     workers.start("a")
-    workers.server.rpush("frames", b"\0frame")
+    workers.server.rpush("frames1", b"\0frame")
     assert workers.begin("a", 1, inbox="frames", items_max=10) is None
-    assert workers.wake(1) == "", "b already has a task"
+    assert workers.server.llen(workers.wake(1)) == 1, "b already has a task"
     assert workers.begin("b", 1, inbox="frames", items_max=10) == [b"\0frame"]
 
 

@@ -1,6 +1,7 @@
 """A timer fires once, at the time that was set last. These tests use real time."""
 
 import threading
+from queue import Queue
 
 from core.processes.timers import Timers
 
@@ -10,9 +11,9 @@ class Recorder:
         self.calls = []
         self.called = threading.Semaphore(0)
 
-    def __call__(self, cluster_id, role):
-        self.calls.append((cluster_id, role))
-        self.called.release()
+    def __call__(self, subjects):
+        self.calls += subjects
+        self.called.release(len(subjects))
 
 
 def test_subjects_fire_in_order_of_time():
@@ -40,3 +41,13 @@ def test_cancelled_does_not_fire():
     timers.set((1, "nodes"), 0.3)
     timers.cancel((1, "nodes"))
     assert not recorder.called.acquire(timeout=0.4)
+
+
+def test_timers_with_slack_expire_together(monkeypatch):
+    now, calls = 10.0, Queue()
+    monkeypatch.setattr("core.processes.timers.monotonic", lambda: now)
+    timers = Timers(calls.put)
+    for cluster, delay in enumerate((0.2, 0.1, 0.26)):
+        timers.set((cluster, "nodes"), delay, slack=0.25)
+    now = 10.3
+    assert calls.get(timeout=30) == [(0, "nodes"), (1, "nodes")]

@@ -24,14 +24,15 @@ CLUSTERS = range(200)
 
 
 @pytest.fixture
-def line() -> Iterator[Wakeups]:
+def line(monkeypatch) -> Iterator[Wakeups]:
     """That of a worker which is the home of all CLUSTERS, each of which was woken."""
+    for name in ("WAKE", "TAKE"):  # marks expire only when a test lets time pass
+        monkeypatch.setattr(placement, name, getattr(placement, name).replace("'EX', seconds", "'EX', seconds + 100"))
     with redis_server() as url:
         made = Wakeups(url)
         eventually(lambda: answers(made))
         for cluster in CLUSTERS:
             made.placement.send_heartbeat(ROLE)
-            made.begin(cluster, ROLE)
             made.wake(cluster, ROLE)
         yield made
         made.redis.close()
@@ -54,26 +55,27 @@ def waiting(line: Wakeups) -> tuple[int, int]:
     return line.redis.llen(own_queue(ROLE)), line.redis.llen(ROLE)
 
 
-def test_the_last_of_a_long_line_keeps_its_place(line: Wakeups) -> None:
-    let_pass(line, 30)
-    line.placement.send_heartbeat(ROLE)
-    line.begin(CLUSTERS[0], ROLE)
-    line.wake(CLUSTERS[-1], ROLE)
-    assert waiting(line) == (len(CLUSTERS), 0)
+def test_one_task_waits_and_clusters_keep_their_places(line: Wakeups) -> None:
+    line.wake(CLUSTERS[0], ROLE)
+    assert waiting(line) == (1, 0)
+    taken = []
+    while line.redis.rpop(own_queue(ROLE)):
+        taken.append(list(line.take(ROLE, own_queue(ROLE))))
+    assert [cluster for task in taken for cluster in task] == list(CLUSTERS)
+    assert set(map(len, taken)) == {placement.TAKEN_MAX}
 
 
 def test_who_waits_for_a_dead_worker_goes_to_any_once(line: Wakeups) -> None:
     let_pass(line, 30)
     line.wake(CLUSTERS[-1], ROLE)
     line.wake(CLUSTERS[-1], ROLE)
-    assert waiting(line) == (len(CLUSTERS), 1)
+    assert waiting(line) == (1, 1)
 
 
 def test_a_lost_task_is_sent_again(line: Wakeups) -> None:
     line.redis.delete(own_queue(ROLE))
-    let_pass(line, placement.MARK_SECONDS)
+    let_pass(line, placement.MARK_SECONDS + 100)
     line.placement.send_heartbeat(ROLE)
-    line.begin(CLUSTERS[1], ROLE)
     line.wake(CLUSTERS[0], ROLE)
     assert waiting(line) == (1, 0)
 
@@ -82,7 +84,7 @@ def test_a_wakeup_is_a_celery_task(line: Wakeups) -> None:
     with Celery(broker=line.url, set_as_current=False, fixups=[]) as app, app.connection_for_read() as broker:
         message = broker.default_channel.basic_get(own_queue(ROLE), no_ack=True)
     assert message.headers["task"] == placement.DRIVE_TASK
-    assert message.decode()[0] == [CLUSTERS[0], ROLE]
+    assert message.decode()[0] == [ROLE, own_queue(ROLE)]
     assert message.headers["origin"], "only Celery's own sender sets it"
 
 
@@ -107,4 +109,4 @@ def test_a_task_that_a_stopping_worker_returns_is_sent_again_to_the_shared_queue
             assert broker.default_channel.qos.restore_unacked() == []
     line.redis.delete(placement.ALIVE + own_queue(ROLE))
     line.wake(CLUSTERS[0], ROLE)
-    assert waiting(line) == (len(CLUSTERS), 1)
+    assert waiting(line) == (1, 1)

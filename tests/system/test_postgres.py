@@ -20,9 +20,10 @@ pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
 DELETE = "from core.engine import clusters; clusters.delete(Cluster.objects.get())"
 
 
-def test_any_text_can_be_stored():
+def test_any_text_can_be_stored_and_commits_can_be_shared():
+    files = ["tests/models/test_fields.py", "tests/processes/test_group_commit.py"]
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
-        command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "tests/models/test_fields.py"]
+        command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *files]
         result = subprocess.run(
             command, cwd=ROOT, env=os.environ | {"DATABASE_URL": url}, capture_output=True, text=True
         )

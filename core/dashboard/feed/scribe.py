@@ -11,10 +11,13 @@ from collections.abc import Collection
 from contextlib import suppress
 from time import monotonic
 
+from django.db import connection
+
 from core.apiserver.server import ApiServer
 from core.engine.clock import WallClock
 from core.engine.lifecycle.suspension import touch_all
 from core.models import Cluster
+from core.models.group_commit import GroupCommit
 from core.models.refusals import NotWritable
 from core.models.turns import turn
 
@@ -54,12 +57,14 @@ class Scribe:
         return monotonic() - self._marked > WATCH_EVERY
 
     def _journal_reads(self) -> float:
-        with turn():
+        with turn(), GroupCommit() as group:
             began = monotonic()
             while self._due and monotonic() - began < TURN_MAX:
-                with suppress(Cluster.DoesNotExist):
+                with suppress(Cluster.DoesNotExist), group.member():
+                    if connection.vendor == "sqlite":
+                        group.begin()
                     self._due.popleft().tell_asides()
-            return monotonic() - began
+        return monotonic() - began
 
 
 def mark_watched(cluster: Cluster) -> None:

@@ -22,7 +22,7 @@ from core.engine.lifecycle.checkpoint import Checkpoint, take
 from core.engine.lifecycle.upgrade_nodes import upgrade_nodes
 from core.kube.pods import phase_of
 from core.kube.resources import CHATTER
-from core.models import Cluster, Revision, SavedCheckpoint
+from core.models import Cluster, Revision, SavedCheckpoint, group_commit
 from core.models.cluster import REPORT_EVERY
 from core.models.turns import turn
 
@@ -59,6 +59,7 @@ K = TypeVar("K", bound=Kept)
 
 def keep(cluster: Cluster, why: Why, about: str = "", *, found: Checkpoint | None = None) -> SavedCheckpoint:
     """Save the current state, or the state `found` just before, and then delete surplus checkpoints."""
+    group_commit.commit()  # compressing takes long
     checkpoint = found or present(cluster)
     (then,) = checkpoint.cluster
     about = about[:ABOUT_MAX]

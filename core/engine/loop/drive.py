@@ -8,6 +8,7 @@ it inline for all roles, with a manual clock that jumps from timer to timer. Inl
 produce the same journal.
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
 from math import inf
@@ -24,6 +25,7 @@ from core.kernel.clock import SECOND
 from core.kube.errors import ApiError
 from core.kube.objects import Obj
 from core.kube.requests import Request
+from core.models import group_commit
 
 BATCH_MAX = 400  # requests per round; ApiServer cuts them into critical sections
 PROCESS_BATCH = 0.1  # wall seconds between two runs of the containers' processes
@@ -57,10 +59,11 @@ class Driven:
 
 
 class Driver:
-    """Drives one host."""
+    """Drives one host. `timer` returns the seconds that a budget counts."""
 
-    def __init__(self, host: Host) -> None:
+    def __init__(self, host: Host, timer: Callable[[], float] = monotonic) -> None:
         self.host = host
+        self._timer = timer
         self.reconciles = Reconciles(host.units, host.failures, host.notes)
         self.node_links = NodeLinks(host, self.reconciles)
         self._is_inline = isinstance(host.clock, ManualClock)
@@ -70,18 +73,19 @@ class Driver:
     def drive(self, *, until: float | None = None, budget: float | None = None, steps: int | None = None) -> Driven:
         """Work until nothing is ready and no timer is due by `until` (virtual seconds; default: now).
 
-        budget   wall seconds after which to stop with work left (`busy`)
+        budget   seconds after which to stop with work left (`busy`)
         steps    stop after this many reconciles that changed something
         """
         host, done = self.host, Driven()
-        deadline = None if budget is None else monotonic() + budget
+        deadline = None if budget is None else self._timer() + budget
         host.tasks.kernel.load.count_at = int(until * SECOND) if until is not None and until < inf else 0
         while True:
+            group_commit.commit_if_due()
             host.refresh()
             processes_ran = host.now()
             self._run_processes(deadline)
             host.agenda.advance(host.now())
-            if deadline is not None and monotonic() > deadline:
+            if deadline is not None and self._timer() > deadline:
                 done.busy = True
                 break
             self._start_ready(1 if steps is not None else BATCH_MAX, done)
@@ -159,8 +163,15 @@ class Driver:
 
     def _run_processes(self, deadline: float | None) -> None:
         """Run the containers' processes up to now. They get half of the remaining time, and the kubelets the rest."""
-        halfway = inf if deadline is None else (monotonic() + deadline) / 2
-        self.host.tasks.kernel.run(self.host.now(), lambda: monotonic() > halfway)
+        halfway = inf if deadline is None else (self._timer() + deadline) / 2
+
+        def should_stop() -> bool:
+            if deadline is None:
+                return False
+            group_commit.commit_if_due()
+            return self._timer() > halfway
+
+        self.host.tasks.kernel.run(self.host.now(), should_stop)
 
     def _processes_due(self) -> float | None:
         """Return when to run processes next. With the wall clock, they run in batches, a little after their time."""
@@ -185,7 +196,7 @@ class Driver:
                 return False
             assert isinstance(host.clock, ManualClock), "only a manual clock can jump to the next timer"
             host.clock.time = max(host.clock.time, min(timer, process))
-            if timer <= process or (deadline is not None and monotonic() > deadline):
+            if timer <= process or (deadline is not None and self._timer() > deadline):
                 return True
             host.agenda.advance(host.clock.time)
             self._run_processes(deadline)
@@ -230,6 +241,7 @@ class Driver:
         requests = [request for one in waiting for request in one.requests]
         events = host.outbox.take(None if self._is_inline else len(requests))
         host.prepare_save()
+        group_commit.begin()
         answers = host.transport.execute(requests + events, host.save)
         self._detail_due = None
         host.outbox.hear(answers[len(requests) :])

@@ -5,11 +5,11 @@ role's epoch, and every transaction of a driver first compares that epoch. A dri
 everything that it has in memory.
 """
 
-from django.db import IntegrityError, connection
 from django.db.models import F
 
-from core.models import Cluster, RoleState
-from core.models.turns import turn
+from core.etcd.lock import locked
+from core.models import RoleState
+from core.models.prepared import prepared_cursor
 
 
 class Fenced(Exception):
@@ -26,7 +26,7 @@ class Fence:
 
     def check(self) -> None:
         """Called inside a critical section. Raises Fenced."""
-        with connection.cursor() as cursor:
+        with prepared_cursor() as cursor:
             cursor.execute("SELECT role, epoch FROM core_rolestate WHERE cluster_id = %s", [self.cluster_id])
             epochs = {role: epoch for role, epoch in cursor.fetchall() if role in self.roles}
         if epochs != self.epochs:
@@ -42,10 +42,7 @@ class Fence:
         missing = [role for role in self.roles if role not in owners]
         if missing or any(one != owner for one in owners.values()):
             rows = [RoleState(cluster_id=self.cluster_id, role=role) for role in missing]
-            with turn():
-                try:
-                    RoleState.objects.bulk_create(rows, ignore_conflicts=True)
-                except IntegrityError:  # conflicts are ignored, so the foreign key failed
-                    raise Cluster.DoesNotExist(f"cluster {self.cluster_id} was deleted") from None
+            with locked(self.cluster_id):  # the last owner may have a transaction open
+                RoleState.objects.bulk_create(rows, ignore_conflicts=True)
                 states.exclude(owner=owner).update(owner=owner, epoch=F("epoch") + 1, claimed_at=wall)
         return dict(states.filter(owner=owner).values_list("role", "epoch"))

@@ -17,6 +17,7 @@ from core.kube.streams import Attach, Channel, Dial, Exec, ExternalDial, Login, 
 
 PING_EVERY = 3.0  # wall seconds
 SILENCE_MAX = 30.0  # wall seconds without a frame, after which a side gives the stream up
+WORKER_LIST = "streams:cluster:"
 LIST_SECONDS = 60  # after which Redis drops a list that nobody reads
 HEAD = struct.Struct("!8sIIBI")
 TARGETS = {kind.__name__: kind for kind in (Attach, Channel, Dial, Exec, ExternalDial, Login, PortForward)}
@@ -56,7 +57,7 @@ class Frame(NamedTuple):
 
 def worker_list(cluster_id: int) -> str:
     """Return the key of the frames for a cluster's worker."""
-    return f"streams:cluster:{cluster_id}"
+    return f"{WORKER_LIST}{cluster_id}"
 
 
 def client_list(client: bytes) -> str:
