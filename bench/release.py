@@ -16,8 +16,10 @@ from bench.instance import Instance
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
 from tests.machine import ROOT, Machine, eventually
+from tests.scaleout import postgres
 
 OURS, RELEASE = "this tree", "release"
+ON_REQUEST = ("postgresql", "sizing")  # they need PostgreSQL, or a release with terminals
 IDLE_SETTLE, IDLE_WINDOW = classroom.SECONDS / 3, classroom.SECONDS * 2 / 3
 CLIENTS = "/apis/apps/v1/namespaces/clients/deployments/client"  # the demo's traffic
 
@@ -41,18 +43,20 @@ def main() -> None:
         "pods": partial(_alternate, _pod_figures),
         "api": partial(_alternate, _api_figures),
         "class": partial(_alternate, _class_figures),
+        "postgresql": partial(alternate, measure=_postgresql_figures),
+        "sizing": partial(_alternate, partial(sizing.figures, count=classroom.STUDENTS)),
         "idle": _idle_samples,
         **{name: partial(alternate, measure=partial(figures.measure, wanted)) for name, wanted in BENCHMARKS.items()},
     }
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("release", help="a commit, or a folder with a source tree")
-    parser.add_argument("groups", nargs="*", help=f"the groups of figures: {', '.join(groups)} (default: all)")
+    parser.add_argument("groups", nargs="*", help=f"the groups of figures: {', '.join(groups)} (default: most)")
     options = parser.parse_args()
     if unknown := set(options.groups) - set(groups):
         parser.error(f"unknown group {min(unknown)}; choose from {', '.join(groups)}")
     with source_tree(options.release) as folder:
         sides = {OURS: ROOT, RELEASE: folder}
-        for group in options.groups or groups:
+        for group in options.groups or [name for name in groups if name not in ON_REQUEST]:
             samples = groups[group](sides)
             column = {figure: f"{ratio:.2f}" for figure, ratio in ratios(samples, OURS, RELEASE).items()}
             print_table(samples, sides, f"{OURS} / {RELEASE}", column)
@@ -103,6 +107,14 @@ def _class_figures(machine: Machine) -> Figures:
         if machine.cwd == ROOT:
             sizing.start_shells_and_traffic(running)
             yield "class_mib_per_student_with_shells", rss_mib(machine) / count
+
+
+def _postgresql_figures(folder: Path) -> Figures:
+    with tempfile.TemporaryDirectory() as data, postgres(Path(data)) as url:
+        machine = Instance("--no-demo", folder=folder)
+        machine.environment["DATABASE_URL"] = url
+        with machine, classroom.lesson(f"http://127.0.0.1:{machine.port}") as running:
+            yield from running.work().items()
 
 
 def _idle_samples(sides: Mapping[str, Path]) -> Samples:

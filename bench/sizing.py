@@ -69,6 +69,7 @@ def _costs(phase: str, machine: Machine, running: Lesson, run: Callable[[], None
     yield f"{phase}_mib_per_student", rss_mib(machine) / count
     yield f"{phase}_revisions_per_student_second", revisions / seconds / count
     yield f"{phase}_written_kib_per_student_second", rates.written_bytes_per_second / 1024 / count
+    yield f"{phase}_written_kib_per_revision", rates.written_bytes_per_second / 1024 * seconds / max(1, revisions)
 
 
 def start_shells_and_traffic(running: Lesson) -> None:
