@@ -26,6 +26,7 @@ class Record:
     verdict  of a drill's repair: the stage of the last check, followed by its problems
     met      of a drill's repair: whether each goal earned its points in the last check
     failures of a drill's repair: the index of each failed goal → the stage, followed by its `Mismatch` if it has one
+    baseline of a drill's repair: the settings of the cluster when it opened; empty in runs of earlier releases
     earned   of a task's goals: the points of the best check, of `maximum`
     files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam
     has_earlier_pass  the step was passed before the student started over
@@ -61,6 +62,7 @@ class Record:
     earned: int = 0
     maximum: int = 0
     files: dict[str, str] = field(default_factory=dict)
+    baseline: list[list[str]] = field(default_factory=list)
     home: int | None = None
 
 

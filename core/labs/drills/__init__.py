@@ -4,6 +4,8 @@
     reading                         what the lab loader does differently for a drill
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
     home_files                      the workstation's files that a set-up provides and a check reads
+    baseline, delays, exemptions    the guard rails of the whole cluster, such as "no node is cordoned"
+    shortcuts                       the commands that must break those guard rails
     proofs                          what `drill check` and the tests prove about a drill
     jobs, warm_up                   running those in the server of `core.labs.runner`
     requirements                    the programs of the server that a drill can require

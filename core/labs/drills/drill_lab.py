@@ -1,8 +1,11 @@
 """Typed access to the parts of a lab that is a drill."""
 
+from dataclasses import replace
 from typing import cast
 
+from core.labs.drills.baseline import Setting
 from core.labs.drills.drill import Drill
+from core.labs.drills.exemptions import ReferenceRepairs
 from core.labs.drills.steps import Cause, Debrief, Repair, Ticket
 from core.labs.drills.verdict import Expectations
 from core.labs.model.lab import Lab
@@ -30,6 +33,10 @@ class DrillLab:
         """The objects that a correct diagnosis can name."""
         return () if self.card.is_task else self.cause.objects
 
-    def expectations(self, opened: float) -> Expectations:
+    def expectations(self, opened: float, baseline: frozenset[Setting] | None = None) -> Expectations:
         """Return what a check needs, for a run that opened at this virtual time."""
-        return Expectations(self.repair.criteria, self.lab.beginning.objects, self.card.namespace, opened)
+        expectations = Expectations(self.repair.criteria, self.lab.beginning.objects, self.card.namespace, opened)
+        if self.card.is_task or not baseline:
+            return expectations
+        repairs = ReferenceRepairs(self.lab.beginning, self.scripts, self.card.seed)
+        return replace(expectations, baseline=baseline, exemptions=repairs.exemptions)

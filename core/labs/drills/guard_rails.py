@@ -33,6 +33,12 @@ SENTENCES = {
     "data": noted("The {kind} {name} no longer has its original data."),
     "users": noted("The {kind} {name} no longer has its original users."),
     "descriptions": noted("The {kind} {name} runs an image whose description was changed."),
+    "nodes": noted("The {kind} {name} is cordoned, or has a new taint."),
+    "capacity": noted("The cluster has fewer ready nodes than before."),
+    "delays": noted("The {kind} {name} only postpones a failure, with a long sleep or a slow probe."),
+    "admission": noted("The {kind} {name} no longer enforces its original rules."),
+    "isolation": noted("The {kind} {name} allows all traffic."),
+    "privileges": noted("The {kind} {name} grants the rights of an administrator."),
 }
 NAMES = (*SENTENCES, "ready")
 

@@ -7,11 +7,13 @@ from pathlib import Path
 
 from core.kube.objects import Obj
 from core.labs.drills import guard_rails
+from core.labs.drills.baseline import regressions, settings_of
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, GuardRails, pod_spec, reference
 from core.labs.drills.requirements import needs_server
 from core.labs.drills.script import SCRIPTS, Script
 from core.labs.drills.setup import BrokenCluster, set_up
+from core.labs.drills.shortcuts import weakening_shortcuts
 from core.labs.drills.verdict import STAGES, Check
 from core.labs.expressions import BadExpression
 from core.labs.loading.loader import CARD, LESSON, read_lab
@@ -54,7 +56,8 @@ def _omissions(drill: DrillLab) -> Iterator[BadLab]:
     if not drill.card.is_task and not drill.debrief.path:
         yield BadLab(LESSON, 1, "the debrief's 'path' needs at least one command")
     for entry in drill.repair.criteria.allow:
-        if "/" in entry and entry.split()[-1] not in map(reference, drill.lab.beginning.objects):
+        is_of_baseline = entry.partition(" ")[0] in ("nodes", "admission", "isolation", "privileges")
+        if "/" in entry and not is_of_baseline and entry.split()[-1] not in map(reference, drill.lab.beginning.objects):
             yield BadLab(LESSON, 1, f"'allow' names {entry.split()[-1]}, which is not in the manifests")
 
 
@@ -74,6 +77,23 @@ def _trials(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
         yield from _attempt(drill, broken, replace(script, name=f"the repair “{script.name}”"), must_pass=True)
     for script in (*drill.scripts.shortcuts, *(standard_shortcuts(drill) if _accepts_writes(broken) else ())):
         yield from _attempt(drill, broken, replace(script, name=f"the shortcut “{script.name}”"), must_pass=False)
+    if not drill.card.is_task:
+        yield from _weakenings(drill, broken)
+
+
+def _weakenings(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
+    """A guard rail fails the check whatever else holds, so one copy serves all of these shortcuts."""
+    objects = sorted(drill.lab.beginning.objects, key=lambda obj: reference(obj) not in drill.faulty_objects)
+    with broken.restore() as cluster:
+        baseline = settings_of(cluster.all, objects)
+        for rail, line in weakening_shortcuts(baseline, objects, cluster.all("nodes"), drill.card.namespace):
+            before = settings_of(cluster.all, objects)
+            output, status = cluster.shell(line)
+            found = [each for each in regressions(before, settings_of(cluster.all, objects)) if each.rail == rail]
+            if not (found or status):
+                yield Note(f"{CARD}:1: the guard rail {rail!r} does not notice the shortcut `{line}`")
+            sentences = sorted({f"# {each.sentence}" for each in found})
+            yield Note("\n".join(["== a standard shortcut", f"> {line}", output.rstrip(), *sentences]), False)
 
 
 def _accepts_writes(broken: BrokenCluster) -> bool:
@@ -109,7 +129,7 @@ def _attempt(drill: DrillLab, broken: BrokenCluster, script: Script, *, must_pas
         if problems := _play(cluster, script):
             yield from (_transcript(script, cluster), *problems)
             return
-        verdict = Check(cluster, drill.expectations(broken.state.time)).run()
+        verdict = Check(cluster, drill.expectations(broken.state.time, broken.baseline)).run()
     said = " ".join((STAGES[verdict.stage], *verdict.problems)) if verdict.problems else "The check passes."
     yield _transcript(script, cluster, f"# {said} Points: {verdict.earned} of {verdict.maximum}.")
     where = f"{script.place}:{script.line}: {script.name}"

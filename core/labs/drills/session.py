@@ -15,6 +15,7 @@ from core.kernel.inodes import Tree
 from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import Mark
 from core.labs.drills import jobs
+from core.labs.drills.baseline import Setting
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.home_files import checked_files
 from core.labs.drills.overload import judge_within_limit
@@ -100,7 +101,8 @@ class DrillSession:
         """Return what a check needs, with the files of the time at which it was requested."""
         record = self.record(Repair.kind)
         files = decode_files(record.files) if self._files is None else self._files
-        return replace(self.drill.expectations(record.began.time), files=files)
+        baseline = frozenset(Setting(*each) for each in record.baseline)
+        return replace(self.drill.expectations(record.began.time, baseline), files=files)
 
     def _current_files(self) -> Tree:
         return checked_files(learner_files(self.run), self.drill.repair.criteria)

@@ -5,6 +5,7 @@ from typing import NamedTuple
 from core.dashboard.gallery import requests_for
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.kernel.inodes import Tree
+from core.labs.drills.baseline import Setting, settings_of
 from core.labs.drills.home_files import provided_files
 from core.labs.drills.script import Script
 from core.labs.model.lab import Beginning
@@ -35,6 +36,7 @@ class BrokenCluster(NamedTuple):
     suspects: list[str]
     transcript: list[str]
     files: Tree | None = None  # of the home directory
+    baseline: frozenset[Setting] | None = None
 
     def restore(self) -> VirtualCluster:
         """Return a copy of the cluster and its workstation."""
@@ -61,7 +63,10 @@ def set_up(beginning: Beginning, script: Script, seed: int, start: float) -> Bro
             f"namespace/{obj['metadata']['name']}" for obj in namespaces
         }
         files = provided_files(cluster.home_files())
-        return BrokenCluster(cluster.state(), sorted(suspects | _components(cluster)), cluster.transcript, files)
+        baseline = settings_of(cluster.all, beginning.objects)
+        return BrokenCluster(
+            cluster.state(), sorted(suspects | _components(cluster)), cluster.transcript, files, baseline
+        )
 
 
 def play(state: Checkpoint, script: Script) -> Checkpoint:

@@ -92,7 +92,7 @@ def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> 
         records = {
             Ticket.kind: Record(began, passed=began.time, files=encode_files(broken.files or {})),
             Cause.kind: Record(began, offered=broken.suspects),
-            Repair.kind: Record(began),
+            Repair.kind: Record(began, baseline=sorted(map(list, broken.baseline or ()))),
         }
         if lab.drill.is_task:
             del records[Cause.kind]

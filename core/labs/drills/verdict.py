@@ -12,8 +12,10 @@ from core.kube.pods import is_finished, is_ready
 from core.kube.podsummary import summary
 from core.kube.requests import Request
 from core.labs.cel_context import CelContext, mark
+from core.labs.drills.baseline import Setting, regressions, settings_of
+from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.labs.drills.goals import OUTSIDE, Criteria, Goal
-from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pods_of
+from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pod_spec, pods_of
 from core.labs.drills.home_files import checked_files
 from core.labs.expressions import NotYet
 from core.labs.mismatch import Mismatch
@@ -25,6 +27,7 @@ SAMPLES = 3
 FIRST_WAIT = 8.0  # virtual seconds; each later wait is twice as long, up to WAIT_MAX
 WAIT_MAX = 120.0
 BACK_OFF = 310.0  # virtual seconds: a little more than the kubelet's longest back-off
+GRACE_PERIOD = 30.0  # virtual seconds until the kubelet kills a container that has failed its probe
 REPLACED = ("ReplicaSet", "StatefulSet", "DaemonSet")
 CLIENT, CLIENT_NAMESPACE = "drill-client", "kube-system"
 SEPARATOR = "-- end of response --"
@@ -77,6 +80,8 @@ class Expectations:
     namespace: str
     opened: float
     files: Tree = field(default_factory=dict)  # of the learner's home directory
+    baseline: frozenset[Setting] = frozenset()
+    exemptions: Callable[[], set[str]] = field(default=set, compare=False)
 
 
 def judge(state: Checkpoint, expectations: Expectations) -> Verdict:
@@ -94,9 +99,11 @@ class Check:
         self.rails = GuardRails(expectations.originals, self.criteria.allow)
         self.since = mark(cluster.look()) if any(goal.that for goal in self.criteria.wants) else None
         self.files = checked_files(cluster.home_files(), self.criteria)
+        cluster.reset_workstation(self.files)
         self.goals = dict(enumerate(self.criteria.wants))  # those that have not failed
         self.failures: dict[int, str] = {}  # the stage at which each of the others did
         self.stage = ""
+        self.regressions: list[Setting] = []
 
     def run(self) -> Verdict:
         """Run the stages while points can be earned. Each drops the goals that fail, and returns the other problems."""
@@ -107,6 +114,7 @@ class Check:
             ("later", self._hold),
             ("later", self._violations),
             ("now", self._play_scripts),
+            ("rails", self._baseline_violations),
         ]
         for stage, find_problems in stages:
             self.stage = stage
@@ -137,6 +145,18 @@ class Check:
 
     def _violations(self) -> list[str]:
         return list(self.rails.violations(self.cluster.find, self.expectations.opened))
+
+    def _find_regressions(self) -> list[Setting]:
+        """Return the settings that are worse than in the baseline, unless the drill allows that."""
+        if not (baseline := self.expectations.baseline):
+            return []
+        found = regressions(baseline, settings_of(self.cluster.all, self.expectations.originals))
+        return sorted(each for each in found if not each.is_allowed(self.criteria.allow))
+
+    def _baseline_violations(self) -> list[str]:
+        """This stage is last, because a goal's own sentence says more, and because the exemptions are costly."""
+        exemptions = self.expectations.exemptions() if self.regressions else set()
+        return [each.sentence for each in self.regressions if not each.is_allowed(exemptions)]
 
     def _start(self) -> list[str]:
         if any(goal.request and not goal.sender for goal in self.criteria.wants):
@@ -185,9 +205,9 @@ class Check:
 
     def _hold(self) -> list[str]:
         self.cluster.run(FIRST_WAIT)  # the last Pods of a rollout may still be terminating
-        before = self._restarts()
+        before, seconds = self._restarts(), self._duration()
         for _ in range(SAMPLES):
-            self.cluster.run(self.criteria.lasts / SAMPLES)
+            self.cluster.run(seconds / SAMPLES)
             now = self._restarts()
             has_restarted = any(now.get(uid, restarts) != restarts for uid, restarts in before.items())
             problems = [] if self._is_ready() else [NOT_READY]
@@ -198,15 +218,30 @@ class Check:
                 return problems
         return []
 
+    def _duration(self) -> float:
+        """Return how long the goals must hold: until a liveness probe that was slowed down could have failed."""
+        seconds = self.criteria.lasts
+        for original in self.rails.guarded("delays", WORKLOADS):
+            delay = probe_delay(pod_spec(self.cluster.find(original) or original))
+            if probe_delay(pod_spec(original)) < delay <= PROBE_DELAY_MAX:
+                seconds = max(seconds, delay + GRACE_PERIOD)
+        return seconds
+
     def _play_scripts(self) -> list[str]:
+        self.regressions = self._find_regressions()  # before a script changes the cluster
         for index, goal in enumerate(self.criteria.wants):
             if goal.script and index in self.goals and not self._is_lost():
-                self.cluster.reset_workstation(self.files)
+                self._isolate_goal()
                 try:
                     self.cluster.play(goal.script)
                 except ScriptFailed:
                     self._fail([index])
         return []
+
+    def _isolate_goal(self) -> None:
+        """A goal of a task must not see what another has written. The goals of a drill can share files in /tmp."""
+        if self.criteria.has_partial_credit:
+            self.cluster.reset_workstation(self.files)
 
     def _unmet(self, indexes: list[int]) -> Iterator[int]:
         """Yield the goals that do not hold now. Scripts run only at the end."""
@@ -246,7 +281,7 @@ class Check:
                 return CelContext(self.cluster.look(), self.since).ask(goal.that) is True
             except NotYet:
                 return False
-        self.cluster.reset_workstation(self.files)
+        self._isolate_goal()
         output, status = self.cluster.shell(goal.run or self._request(goal))
         responses = output.split(SEPARATOR)[:-1] if goal.request else [output]
         return status == 0 and all(goal.shows in response for response in responses)

@@ -1,0 +1,115 @@
+"""The guard rails that compare the whole cluster with its baseline: its settings when the drill opened. Pure."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from core.kube.objects import Obj, is_true, key_of, labels_of
+from core.labs.drills.delays import long_delays
+from core.labs.drills.guard_rails import SENTENCES, pod_spec
+
+ListObjects = Callable[[str], list[Obj]]
+"""Returns the objects of a resource."""
+
+PROTECTIONS = ("admission", "capacity")
+"""A repair must keep the settings of these guard rails, and must not add those of the others."""
+ENFORCE = "pod-security.kubernetes.io/enforce"
+LEVELS = {"baseline": ("baseline",), "restricted": ("baseline", "restricted")}
+CONDITIONS = ("not-ready", "unreachable", "memory-pressure", "disk-pressure", "pid-pressure", "network-unavailable")
+AUTOMATIC_TAINTS = {
+    "node-role.kubernetes.io/control-plane",
+    *(f"node.kubernetes.io/{name}" for name in (*CONDITIONS, "unschedulable")),
+}
+EVERY_PEER = ({"namespaceSelector": {}}, {"ipBlock": {"cidr": "0.0.0.0/0"}})
+WEBHOOKS = ("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
+TEMPLATED = ("Deployment", "StatefulSet", "DaemonSet")
+ADMISSION = "admissionregistration.k8s.io"
+
+
+class Setting(NamedTuple):
+    """One fact about an object that a guard rail watches."""
+
+    rail: str
+    kind: str
+    name: str
+    detail: str = ""
+
+    @property
+    def reference(self) -> str:
+        """The object's name as kubectl takes it."""
+        return f"{self.kind.lower()}/{self.name}"
+
+    @property
+    def sentence(self) -> str:
+        """What the learner reads if this setting breaks its guard rail."""
+        return SENTENCES[self.rail].format(kind=self.kind, name=self.name)
+
+    def is_allowed(self, allow: Iterable[str]) -> bool:
+        """Return whether `allow` turns its guard rail off."""
+        return not {self.rail, self.reference, f"{self.rail} {self.reference}"}.isdisjoint(allow)
+
+
+def settings_of(objects: ListObjects, originals: Sequence[Obj]) -> frozenset[Setting]:
+    """Return the watched settings of a cluster. `originals` are the drill's manifests."""
+    found = (_nodes(objects), _delays(objects, originals), _admission(objects), _isolation(objects), _admins(objects))
+    return frozenset(setting for each in found for setting in each)
+
+
+def regressions(baseline: frozenset[Setting], current: frozenset[Setting]) -> set[Setting]:
+    """Return the protections that are gone, and the other settings that are new."""
+    lost = {each for each in baseline - current if each.rail in PROTECTIONS}
+    return lost | {each for each in current - baseline if each.rail not in PROTECTIONS}
+
+
+def _nodes(objects: ListObjects) -> Iterator[Setting]:
+    nodes = objects("nodes")
+    for count in range(sum(is_true(node, "Ready") for node in nodes)):  # a node may be replaced by another
+        yield Setting("capacity", "Node", "", str(count))
+    for node in nodes:
+        name, spec = key_of(node).name, node.get("spec", {})
+        if spec.get("unschedulable"):
+            yield Setting("nodes", "Node", name)
+        keys = {taint["key"] for taint in spec.get("taints") or ()} - AUTOMATIC_TAINTS
+        yield from (Setting("nodes", "Node", name, key) for key in keys)
+
+
+def _delays(objects: ListObjects, originals: Sequence[Obj]) -> Iterator[Setting]:
+    guarded = {key_of(obj) for obj in originals if obj["kind"] in TEMPLATED}
+    for kind in TEMPLATED:
+        for obj in (each for each in objects(f"{kind.lower()}s.apps") if key_of(each) in guarded):
+            delays = long_delays(pod_spec(obj | {"kind": kind}))
+            yield from (Setting("delays", kind, key_of(obj).name, each) for each in delays)
+
+
+def _admission(objects: ListObjects) -> Iterator[Setting]:
+    for kind in WEBHOOKS:
+        for obj in objects(f"{kind.lower()}s.{ADMISSION}"):
+            yield Setting("admission", kind, key_of(obj).name)
+            closed = [each for each in obj.get("webhooks") or () if each.get("failurePolicy") != "Ignore"]
+            yield from (Setting("admission", kind, key_of(obj).name, each["name"]) for each in closed)
+    bindings = [each["spec"] for each in objects(f"validatingadmissionpolicybindings.{ADMISSION}")]
+    denying = {each["policyName"] for each in bindings if "Deny" in each.get("validationActions", ())}
+    for obj in objects(f"validatingadmissionpolicies.{ADMISSION}"):
+        if (name := key_of(obj).name) in denying:
+            yield Setting("admission", "ValidatingAdmissionPolicy", name)
+            if obj["spec"].get("failurePolicy") != "Ignore":
+                yield Setting("admission", "ValidatingAdmissionPolicy", name, "Fail")
+    for obj in objects("namespaces"):
+        levels = LEVELS.get(labels_of(obj).get(ENFORCE, ""), ())
+        yield from (Setting("admission", "Namespace", key_of(obj).name, level) for level in levels)
+
+
+def _isolation(objects: ListObjects) -> Iterator[Setting]:
+    for obj in objects("networkpolicies.networking.k8s.io"):
+        namespace, name = key_of(obj)
+        for direction, peers in (("ingress", "from"), ("egress", "to")):
+            rules = [rule for rule in obj.get("spec", {}).get(direction) or () if not rule.get("ports")]
+            if any(peer in EVERY_PEER for rule in rules for peer in rule.get(peers) or EVERY_PEER):
+                yield Setting("isolation", "NetworkPolicy", name, f"{namespace} {direction}")
+
+
+def _admins(objects: ListObjects) -> Iterator[Setting]:
+    for kind in ("ClusterRoleBinding", "RoleBinding"):
+        for obj in objects(f"{kind.lower()}s.rbac.authorization.k8s.io"):
+            subjects = obj.get("subjects") if obj["roleRef"]["name"] == "cluster-admin" else None
+            for each in subjects or ():
+                yield Setting("privileges", kind, key_of(obj).name, f"{each.get('namespace', '')}/{each['name']}")
