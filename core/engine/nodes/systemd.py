@@ -30,7 +30,7 @@ from core.runtime.systemd.journal import UnitJournal
 from core.runtime.systemd.manager import EXITS, REFUSALS, Manager, Program
 from core.runtime.systemd.records import ACTIVE, CONTAINERD, KUBELET, MANAGED_ENDPOINT, UNITS, Journal, UnitStates
 from core.runtime.systemd.status import UnitStatus, files_of, status_of
-from core.runtime.systemd.unit_files import LOADED, is_enabled, link_of, link_to, load_unit
+from core.runtime.systemd.unit_files import LOADED, is_enabled, link_of, link_to, load_unit, starts_at_boot
 from core.runtime.tasks import Tasks
 
 __all__ = ["UNITS", "Systemd"]
@@ -181,7 +181,7 @@ class Systemd:
         for unit, row in rows.items():
             state, is_wanted = manager[unit], row.state != State.STOPPED
             if by_boot := is_booting and row.since <= machine.since:  # no button was used since the boot
-                is_wanted = is_enabled(manager.files, unit)
+                is_wanted = starts_at_boot(manager.files, unit)
             if is_wanted and (state.active != ACTIVE or state.starts != row.starts):
                 manager.start(unit, now)
             elif not is_wanted and (state.active == ACTIVE or state.starts != row.starts):

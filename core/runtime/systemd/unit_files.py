@@ -9,7 +9,7 @@ from hashlib import sha256
 from core.kernel.inodes import DEVICE, SYMLINK, Inode
 from core.kube.go.duration import parse_duration
 from core.runtime.node_files import FileTree
-from core.runtime.systemd.records import WANTS, Definition
+from core.runtime.systemd.records import UNITS, WANTS, Definition
 
 DIRECTORIES = ("/etc/systemd/system", "/run/systemd/system", "/usr/lib/systemd/system")  # the first one wins
 LOADED, NOT_FOUND, MASKED, BAD_SETTING = "loaded", "not-found", "masked", "bad-setting"
@@ -86,8 +86,20 @@ def link_of(unit: str) -> str:
 
 
 def is_enabled(files: FileTree, unit: str) -> bool:
-    """Return whether a unit starts when the machine boots."""
+    """Return whether `systemctl enable` has linked a unit."""
     return f"{unit}.service" in files.names(WANTS)
+
+
+def wanted_units(files: FileTree, unit: str) -> list[str]:
+    """Return the other units that start with a unit, because its `Wants` names them."""
+    settings = _settings(files, load_unit(files, unit).paths)
+    names = {word for name, value in settings if name == "Wants" for word in value.split()}
+    return [other for other in UNITS if other != unit and f"{other}.service" in names]
+
+
+def starts_at_boot(files: FileTree, unit: str) -> bool:
+    """Return whether a unit is enabled, or an enabled unit wants it."""
+    return any(each == unit or unit in wanted_units(files, each) for each in UNITS if is_enabled(files, each))
 
 
 def link_to(path: str) -> Inode:
