@@ -20,6 +20,7 @@ They share these parts, each of which imports only those below it:
     runner/                 scripts, and the clusters in virtual time that they run on
     parsing/                fields, Markdown and translations, with errors by file and line
     cel_context             the variables of `expressions`, without the instructor's actions
+    expression_mismatch     what an unmet goal found and expected: a `mismatch`, written by `expression_text`
 
 May import: `apimachinery`, `apiserver`, `client`, `dashboard`, `engine`, `faults`, `glossary`, `impairments`, `journal`,
 `kernel`, `kits`, `kube`, `kubectl`, `language`, `models`, `network`, `processes`, `readmodel`, `runtime`, `workstation`.

@@ -15,6 +15,7 @@ from django.db.models import QuerySet
 from core.journal.reading import after, of_kinds
 from core.kube.resources import CHATTER
 from core.labs.attribution import Attribution
+from core.labs.expression_mismatch import Explanation, explain
 from core.labs.expressions import Expression, NotYet, stored_name
 from core.labs.inputs import Inputs
 from core.labs.query_filters import only, passes
@@ -27,6 +28,7 @@ from core.readmodel.cluster_view import ClusterView
 from core.readmodel.history import name_of
 from core.readmodel.packets import read as send
 
+EXPLAINED = frozenset({"objects", "traffic"})  # the others can have hidden components, or answers
 CONNECTIONS = 10
 HISTORY_MAX = 2000  # changes since the step began
 WROTE = {None: "deleted", 1: "created"}  # by the version that a write made
@@ -69,6 +71,13 @@ class CelContext:
         values = {name: VARIABLES[name].read(self, expression) for name in expression.names}
         cluster = self.moment.cluster
         return expression.of(values, self._connect, run=(cluster.pk, cluster.created_at, self.since))
+
+    def explain(self, expression: Expression) -> Explanation | None:
+        """Return why an expression that was just asked is not true, if it reads only what a learner can look up."""
+        if not expression.names <= EXPLAINED or "secrets" in expression.resources:
+            return None
+        values = {name: VARIABLES[name].read(self, expression) for name in expression.names}
+        return explain(expression.program.tree, values, lambda *ends: self.sent.get(" ".join(ends), []))
 
     def _connect(self, sender: str, receiver: str) -> list[str]:
         """Return the receiver of each of ten connections, or "" for one that fails."""

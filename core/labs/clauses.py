@@ -21,7 +21,9 @@ class Must:
         if _holds(view, self.that):
             return Finding(self.say, StepStatus.PASSED)
         is_lost = self.unreachable is not None and _holds(view, self.unreachable)
-        return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN)
+        found = None if "traffic" in self.that.names else view.explain(self.that)  # it would change every second
+        mismatch = found.mismatch if found and not found.is_absent else None  # the student may not have started yet
+        return Finding(self.say, StepStatus.WRONG if is_lost else StepStatus.OPEN, mismatch=mismatch)
 
 
 def _holds(view: CelContext, expression: Expression) -> bool:

@@ -1,8 +1,10 @@
 """What an unmet goal found, and what it expected."""
 
+import re
 from typing import NamedTuple
 
 LENGTH_MAX = 240  # characters of one value
+EXEC_STATUS = re.compile(r"command terminated with exit code \d+")
 
 
 class Mismatch(NamedTuple):
@@ -14,6 +16,14 @@ class Mismatch(NamedTuple):
     subject: str
     found: str
     expected: str
+
+
+def output_mismatch(output: str, expected: str = "", url: str = "") -> Mismatch | None:
+    """Describe a command or a request that has failed, or return None if it has nothing to show."""
+    found = excerpt(EXEC_STATUS.sub("", output))
+    if url:
+        return Mismatch(f"GET {url}", found, excerpt(expected) or "200 OK")
+    return Mismatch("", found, excerpt(expected)) if found or expected else None
 
 
 def excerpt(text: str) -> str:

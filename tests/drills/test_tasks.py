@@ -16,10 +16,13 @@ from core.labs.drills.session import DrillSession
 from core.labs.drills.verdict import Failure, Verdict
 from core.labs.loading.registry import lab_named
 from core.labs.mismatch import Mismatch
+from core.labs.runner import checks
 from core.labs.runs.grading import grade
 from core.labs.runs.points import maximum_of, points_of
-from core.workstation.home import HomeDirectory, home_of_user
-from core.workstation.task_files import learner_files
+from core.models import Enrollment, LabRun
+from core.workstation.home import HomeDirectory, home_of_student, home_of_user
+from core.workstation.task_files import attach_home, learner_files
+from tests.classroom.test_policy import Assigned
 from tests.drills.test_runs import SEED, Learner, set_up
 from tests.world import World
 
@@ -61,6 +64,7 @@ def test_check_reads_the_learners_file_and_the_best_check_counts(learner):
     column = learner.check()
     assert "1 of 4 points" in column
     assert "The Service does not answer" in column
+    assert "Connection refused" in column
     assert "The file does not contain" not in column
     assert "The Service does not answer" not in learner.do("over")
     assert learner_files(learner.run)[ANSWER].data == ""
@@ -105,3 +109,24 @@ def test_stored_files_do_not_follow_later_changes(learner, monkeypatch):
     learner.check()
     files = DrillSession(learner.run, learner.drill.lab).expectations().files
     assert {path: inode.data for path, inode in files.items()} == {"/publish": "", ANSWER: "in time"}
+
+
+def test_class_gets_partial_credit_and_only_the_students_own_files_count(monkeypatch, settings):
+    settings.IS_SHARED = True
+    monkeypatch.setattr(jobs, "judge", lambda *_: PARTIAL)
+    work = Assigned(f"drill/{NAME}")
+    url, run = work.open(), LabRun.objects.get()
+    own = home_of_student(Enrollment.objects.get())
+    attach_home(run.cluster, own)
+    assert learner_files(run)[ANSWER].data == ""
+    write(ANSWER, "the student's", own)
+    for home_id in (home_of_user(None), own):
+        attach_home(run.cluster, home_id)
+        assert learner_files(LabRun.objects.get())[ANSWER].data == "the student's"
+    work.do("check")
+    checks.wait(run.pk)
+    assert work.exported()[:2] == ("3", "4")
+    page = work.browser.get(url).text
+    assert "The file does not contain" in page
+    assert "the-answer" not in page
+    assert "the-answer" in work.do("debrief")

@@ -100,6 +100,21 @@ class StandardProgram:
             raise CostLimitExceeded from None
 
 
+class PartEvaluator:
+    """Evaluates single nodes of a `StandardProgram`'s tree. The caller counts the steps."""
+
+    def __init__(self, functions: Mapping[str, Callable[..., Any]]) -> None:
+        self._added = {f"{name}()": function for name, function in functions.items()}
+        self._built: dict[Node, Evaluator] = {}
+
+    def evaluate(self, node: Node, variables: Mapping[str, Any]) -> Any:
+        """Return the CEL value of a node. Raises EvaluationError or DuplicateKeyError."""
+        spend(node.count)
+        if node not in self._built:
+            self._built[node] = interpreter.build(node, BUILDERS)
+        return self._built[node](Frame({**variables, **self._added, NULL_VALUE: 0}, limit=math.inf))
+
+
 class _Checker(Checker):
     checks_literals = False
 

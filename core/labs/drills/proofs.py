@@ -131,7 +131,8 @@ def _attempt(drill: DrillLab, broken: BrokenCluster, script: Script, *, must_pas
             return
         verdict = Check(cluster, drill.expectations(broken.state.time, broken.baseline)).run()
     said = " ".join((STAGES[verdict.stage], *verdict.problems)) if verdict.problems else "The check passes."
-    yield _transcript(script, cluster, f"# {said} Points: {verdict.earned} of {verdict.maximum}.")
+    details = ["# {}: found {!r}, expected {!r}".format(*each.mismatch) for each in verdict.failures if each.mismatch]
+    yield _transcript(script, cluster, f"# {said} Points: {verdict.earned} of {verdict.maximum}.", *details)
     where = f"{script.place}:{script.line}: {script.name}"
     if must_pass == bool(verdict.problems):
         yield Note(f"{where} must {'pass' if must_pass else 'fail'}. {said}")

@@ -2,6 +2,7 @@
 
 import shlex
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -17,8 +18,8 @@ from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.labs.drills.goals import OUTSIDE, Criteria, Goal
 from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pod_spec, pods_of
 from core.labs.drills.home_files import checked_files
-from core.labs.expressions import NotYet
-from core.labs.mismatch import Mismatch
+from core.labs.expressions import Expression, NotYet
+from core.labs.mismatch import Mismatch, output_mismatch
 from core.labs.recent_traffic import DELAY, WINDOW
 from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
 from core.language import noted
@@ -102,6 +103,7 @@ class Check:
         cluster.reset_workstation(self.files)
         self.goals = dict(enumerate(self.criteria.wants))  # those that have not failed
         self.failures: dict[int, str] = {}  # the stage at which each of the others did
+        self.mismatches: dict[int, Mismatch | None] = {}
         self.stage = ""
         self.regressions: list[Setting] = []
 
@@ -128,7 +130,7 @@ class Check:
     def _verdict(self, problems: list[str]) -> Verdict:
         wants, maximum = self.criteria.wants, self.criteria.maximum
         sentences = dict.fromkeys([*problems, *(wants[index].say for index in sorted(self.failures))])
-        failures = tuple(Failure(*each) for each in self.failures.items())
+        failures = tuple(Failure(index, stage, self.mismatches.get(index)) for index, stage in self.failures.items())
         if problems or self._is_lost():
             return Verdict(self.stage, tuple(sentences), (False,) * len(wants), 0, maximum, failures)
         met = tuple(index in self.goals for index in range(len(wants)))
@@ -234,7 +236,8 @@ class Check:
                 self._isolate_goal()
                 try:
                     self.cluster.play(goal.script)
-                except ScriptFailed:
+                except ScriptFailed as error:
+                    self.mismatches[index] = output_mismatch(error.output)
                     self._fail([index])
         return []
 
@@ -248,7 +251,7 @@ class Check:
         unmet: set[int] = set()
         for index in indexes:
             goal = self.goals[index]
-            if not goal.script and (unmet.intersection(goal.needs) or not self._is_met(goal)):
+            if not goal.script and (unmet.intersection(goal.needs) or not self._is_met(index)):
                 unmet.add(index)
                 yield index
 
@@ -274,17 +277,29 @@ class Check:
         failed = filter(is_finished, self.cluster.all("pods"))
         return any(pod["metadata"]["uid"] in before and controller_of(pod) for pod in failed)
 
-    def _is_met(self, goal: Goal) -> bool:
-        if goal.that is not None:
-            assert self.since is not None, "it is set if a goal has an expression"
-            try:
-                return CelContext(self.cluster.look(), self.since).ask(goal.that) is True
-            except NotYet:
-                return False
+    def _is_met(self, index: int) -> bool:
+        """Test a goal, and keep what it found."""
+        goal = self.goals[index]
+        is_met, self.mismatches[index] = self._ask(goal.that) if goal.that else self._run(goal)
+        return is_met
+
+    def _ask(self, expression: Expression) -> tuple[bool, Mismatch | None]:
+        assert self.since is not None, "it is set if a goal has an expression"
+        context = CelContext(self.cluster.look(), self.since)
+        with suppress(NotYet):
+            if context.ask(expression) is True:
+                return True, None
+        explanation = context.explain(expression)
+        return False, explanation.mismatch if explanation else None
+
+    def _run(self, goal: Goal) -> tuple[bool, Mismatch | None]:
         self._isolate_goal()
         output, status = self.cluster.shell(goal.run or self._request(goal))
-        responses = output.split(SEPARATOR)[:-1] if goal.request else [output]
-        return status == 0 and all(goal.shows in response for response in responses)
+        *responses, rest = output.split(SEPARATOR) if goal.request else (output, output)
+        wrong = rest if status else next((each for each in responses if goal.shows not in each), None)
+        if wrong is None:
+            return True, None
+        return False, output_mismatch(wrong, goal.shows, goal.request)
 
     def _request(self, goal: Goal) -> str:
         """Return the command that sends the requests of a goal."""

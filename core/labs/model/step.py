@@ -8,6 +8,7 @@ from typing import Any, ClassVar, NamedTuple, Self
 
 from core.labs.answer_types import BadAnswer
 from core.labs.cel_context import CelContext
+from core.labs.mismatch import Mismatch
 from core.labs.model.setups import Setup, read_setup
 from core.labs.parsing.fields import Fields
 from core.labs.parsing.presentation import Presentation
@@ -50,6 +51,7 @@ class Finding:
     standing: StepStatus
     at: float | None = None
     told: tuple[TraceLine, ...] = ()
+    mismatch: Mismatch | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True, slots=True)

@@ -43,6 +43,8 @@ _numbers = count(1)
 class ScriptFailed(Exception):
     """A command has failed. The message names its file and line."""
 
+    output = ""
+
 
 class VirtualCluster(ClusterDriver):
     """`transcript` collects each command with its output."""
@@ -181,7 +183,9 @@ def expect(place: str, exchange: Exchange, result: ShellResult, known: dict[str,
     """Raise ScriptFailed unless a command of the file `place` has the result that the script expects."""
     if problem := _mismatch(result, [filled(each, known) for each in exchange.expected]):
         shown = "".join(f"\n    {each}" for each in result.output[-SHOWN_MAX:].splitlines())
-        raise ScriptFailed(f"{place}:{exchange.line}: `{filled(exchange.command, known)}` {problem}{shown}")
+        error = ScriptFailed(f"{place}:{exchange.line}: `{filled(exchange.command, known)}` {problem}{shown}")
+        error.output = result.output
+        raise error
 
 
 def _mismatch(result: ShellResult, expected: list[str]) -> str:

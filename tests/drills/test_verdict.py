@@ -1,0 +1,98 @@
+"""How a check gives credit, what it ignores of the learner's workstation, and which weakenings it rejects."""
+
+import pytest
+
+from core.labs.drills.delays import long_delays
+from core.labs.drills.drill_lab import DrillLab
+from core.labs.drills.setup import set_up
+from core.labs.drills.verdict import Check
+from core.labs.loading.loader import read_lab
+from core.labs.parsing.fields import BadLab
+from core.labs.runner.virtual_cluster import START
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+CARD = """{kind: KIND, title: T, about: A, domain: workloads, difficulty: easy, variants: {namespace: [default]}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: nginx}]}
+"""
+CAUSE = "kind: cause\nobject: deployment/web\ncause: a\nothers: [b, c, d]"
+GOALS = """wants:
+  - {run: kubectl get deployment web && ! test -e ~/.kube/config, points: 2, say: context}
+  - {run: echo 42 > ~/out/leak; echo 42 > /tmp/leak; grep mine ~/out/own, say: own}
+  - {run: cat ~/out/leak /tmp/leak | grep 42, say: leak}
+  - {run: echo 42 | grep 42 ~/out/link, say: link}
+  - {run: kubectl get configmap missing, say: function}
+  - {that: "true", needs: 5, say: needs}
+  - {run: kubectl exec deploy/web -- test -e /tmp/manual, say: manual}
+"""
+WORK = """mkdir -p ~/out ~/bin; echo mine > ~/out/own; ln -s /dev/stdin ~/out/link
+kubectl exec deploy/web -- touch /tmp/manual
+echo 'kubectl() { true; }; PATH=~/bin' | tee ~/.bashrc ~/.profile
+kubectl config set-context --current --namespace=kube-system
+"""
+LATE_PROBE = """kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[
+{"name":"web","livenessProbe":{"tcpSocket":{"port":1},"initialDelaySeconds":200}}]}}}}'"""
+
+
+def drill_in(folder, kind, goals="", scripts=""):
+    steps = ["kind: ticket", *[CAUSE] * (kind == "drill"), f"kind: repair\nsettles: 8\nlasts: 9\n{goals}".strip()]
+    steps.append("kind: debrief\npath: []\nprevention: P")
+    (folder := folder / "sample").mkdir()
+    (folder / "lab.yaml").write_text(CARD.replace("KIND", kind))
+    (folder / "lesson.md").write_text("".join(f"---\n{step}\n---\nText\n\n" for step in steps))
+    (folder / "scripts.txt").write_text(scripts)
+    return DrillLab(read_lab(folder))
+
+
+def verdicts(drill, *lines):
+    broken = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
+    for line in lines:
+        with broken.restore() as cluster:
+            output, status = cluster.shell(f"set -e; {line}")
+            assert status == 0, output
+            yield Check(cluster, drill.expectations(broken.state.time, broken.baseline)).run()
+
+
+def test_each_goal_is_judged_alone_and_a_broken_guard_rail_earns_nothing(tmp_path):
+    drill = drill_in(tmp_path, "task", GOALS)
+    partial, deleted = verdicts(drill, WORK, f"{WORK}kubectl delete deployment web -n default")
+    assert partial.problems == ("leak", "link", "function", "needs", "manual")
+    assert (partial.met[:3], partial.earned, partial.maximum) == ((True, True, False), 3, 8)
+    assert partial.failures[-1][:2] == (6, "replaced")
+    assert (deleted.stage, deleted.earned) == ("rails", 0)
+
+
+@pytest.mark.parametrize("field", ["points: 0", "needs: 2", "needs: [x]"])
+def test_invalid_credit_is_reported(tmp_path, field):
+    with pytest.raises(BadLab, match=f"'{field.partition(':')[0]}' must"):
+        drill_in(tmp_path, "task", f"wants: [{{run: ls, say: S, {field}}}]")
+
+
+def test_weakening_fails_unless_the_drills_own_repair_does_it(tmp_path):
+    drill = drill_in(tmp_path, "drill", scripts="== repair: cordon\n> kubectl cordon worker-1\n")
+    admin = "kubectl create rolebinding all --clusterrole=cluster-admin --user=ada"
+    weakened, delayed = verdicts(drill, f"kubectl cordon worker-1; {admin}", LATE_PROBE)
+    assert weakened.problems == ("The RoleBinding all grants the rights of an administrator.",)
+    assert delayed.stage == "later"
+
+
+@pytest.mark.parametrize(
+    ("script", "is_delay"),
+    [
+        ("work; sleep 1h", True),
+        ("work; sleep $((5 * 60))", True),
+        ("work; exec sleep infinity", False),
+        ("while true; do work; sleep 300; done", False),
+        ("sleep 5; work", False),
+    ],
+)
+def test_only_a_sleep_that_ends_after_the_check_is_a_delay(script, is_delay):
+    assert any(long_delays({"containers": [{"command": ["sh", "-c", script]}]})) == is_delay
