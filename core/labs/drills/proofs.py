@@ -75,7 +75,8 @@ def _trials(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
     yield from _attempt(drill, broken, Script(SCRIPTS, name=UNTOUCHED), must_pass=False)
     for script in drill.scripts.repairs:
         yield from _attempt(drill, broken, replace(script, name=f"the repair “{script.name}”"), must_pass=True)
-    for script in (*drill.scripts.shortcuts, *(standard_shortcuts(drill) if _accepts_writes(broken) else ())):
+    standard = list(standard_shortcuts(drill))
+    for script in (*drill.scripts.shortcuts, *(standard if standard and _accepts_writes(broken) else ())):
         yield from _attempt(drill, broken, replace(script, name=f"the shortcut “{script.name}”"), must_pass=False)
     if not drill.card.is_task:
         yield from _weakenings(drill, broken)

@@ -208,12 +208,13 @@ class Check:
     def _hold(self) -> list[str]:
         self.cluster.run(FIRST_WAIT)  # the last Pods of a rollout may still be terminating
         before, seconds = self._restarts(), self._duration()
-        for _ in range(SAMPLES):
+        for sample in range(1, SAMPLES + 1):
             self.cluster.run(seconds / SAMPLES)
             now = self._restarts()
             has_restarted = any(now.get(uid, restarts) != restarts for uid, restarts in before.items())
             problems = [] if self._is_ready() else [NOT_READY]
-            self._fail(list(self._unmet(list(self.goals))))
+            runs_commands = sample == SAMPLES or not self.criteria.has_partial_credit  # they cost the most
+            self._fail(list(self._unmet([index for index, goal in self.goals.items() if goal.that or runs_commands])))
             if has_restarted or self._has_lost_pods(before):
                 problems.append(RESTARTS)
             if problems or self._is_lost():
