@@ -47,7 +47,7 @@ def in_order(course: Course) -> QuerySet[Classroom]:
 def choice_of(assignment: Classroom) -> Choice:
     """Return the title and the maximum points, also if the activity no longer exists."""
     choice = activities()[assignment.kind].assigned_choice(assignment) or Choice(assignment.lab, assignment.lab, 0)
-    return Choice(choice.name, assignment.title or choice.title, choice.maximum)
+    return Choice(choice.name, assignment.title or choice.title, assignment.pinned_maximum or choice.maximum)
 
 
 def lab_of(assignment: Classroom) -> Lab | None:
@@ -61,13 +61,14 @@ def lab_of(assignment: Classroom) -> Lab | None:
 def add(course: Course, kind: str, name: str, schedule: Schedule) -> Classroom:
     """Add an assignment, unless the class has an identical one. The first becomes current. Raises BadRequest."""
     edition = pinning.current_edition(kind, name)
+    scale = pinning.current_scale(kind, name)
     with courses.locked(course) as row:
         fields = {"kind": kind, "lab": name, **asdict(schedule)}
         if same := row.assignments.filter(**fields).first():
             return same
         if row.assignments.count() >= ASSIGNMENTS_MAX:
             raise BadRequest(tr("a class can have at most {most} assignments", most=ASSIGNMENTS_MAX))
-        assignment = row.assignments.create(**fields, edition=edition)
+        assignment = row.assignments.create(**fields, edition=edition, scale=scale)
         if row.current_id is None:
             row.current = assignment
             row.save(update_fields=["current"])

@@ -104,11 +104,11 @@ def review(student: Student, task_id: int, points: float | None, reason: Reason)
 def regrade(assignment: Classroom, reason: Reason) -> None:
     """Move the assignment to the current edition, and compute every score again from the stored answers."""
     with _locked(assignment):
-        edition, maximum = assignment.edition, assignments.choice_of(assignment).maximum
+        pinned, maximum = (assignment.edition, assignment.scale), assignments.choice_of(assignment).maximum
         pinning.update(assignment)
         if (choice := activities()[assignment.kind].assigned_choice(assignment)) is None:
             raise BadRequest(tr("cannot regrade, because the activity was removed or has an error"))
-        if assignment.edition != edition:
+        if (assignment.edition, assignment.scale) != pinned:
             _log(assignment, Action.REGRADE, reason, f"…/{maximum:g} → …/{choice.maximum:g}")
         for student in assignment.students.exclude(maximum=None).select_for_update():
             before = _fraction(student)

@@ -1,4 +1,4 @@
-"""Pins the edition of an assignment. `core.labs.loading.editions` keeps the files."""
+"""Pins the edition of an added exercise, or the scale of a built-in one. `core.labs.loading.editions` keeps the files."""
 
 import logging
 
@@ -6,7 +6,9 @@ from django.db import transaction
 
 from core.dashboard.errors import BadRequest
 from core.labs.loading import editions
+from core.labs.loading.registry import UnknownLab
 from core.labs.runs.activities import activities
+from core.labs.runs.points import scale_of
 from core.language import tr
 from core.models import Classroom, LabRun
 from core.models.turns import turn
@@ -23,25 +25,41 @@ def current_edition(kind: str, name: str) -> str:
         raise BadRequest(tr("cannot copy the files of the assignment: {why}", why=error.strerror)) from None
 
 
+def current_scale(kind: str, name: str) -> dict[str, float]:
+    """Return the points of a built-in exercise by step id. Any other activity has no scale."""
+    activity = activities()[kind]
+    try:
+        lab = activity.lab(name)
+    except UnknownLab:
+        return {}
+    return scale_of(lab) if lab and activity.sources(name) is None else {}
+
+
 def is_outdated(assignment: Classroom) -> bool:
-    """Return whether the catalog has other files than the assignment."""
+    """Return whether the catalog has other files or other points than the assignment."""
+    if assignment.scale:
+        return assignment.scale != current_scale(assignment.kind, assignment.lab)
     sources = activities()[assignment.kind].sources(assignment.lab)
     return sources is not None and editions.name_of(sources) != assignment.edition
 
 
 def update(assignment: Classroom) -> None:
     """Move the assignment and its runs to the current edition. If the original is gone, they keep theirs."""
-    if edition := current_edition(assignment.kind, assignment.lab):
+    if scale := current_scale(assignment.kind, assignment.lab):
+        assignment.scale = scale
+        with turn():
+            assignment.save(update_fields=["scale"])
+    elif edition := current_edition(assignment.kind, assignment.lab):
         with turn(), transaction.atomic():
-            assignment.edition = edition
-            assignment.save(update_fields=["edition"])
+            assignment.edition, assignment.scale = edition, {}
+            assignment.save(update_fields=["edition", "scale"])
             LabRun.objects.filter(cluster__student__classroom=assignment).update(edition=edition)
             LabRun.objects.filter(cluster__other_students__classroom=assignment).update(edition=edition)
 
 
 def pin_missing() -> None:
     """Pin the assignments from a release that had no editions."""
-    for assignment in Classroom.objects.filter(edition=""):
+    for assignment in Classroom.objects.filter(edition="", scale={}):
         try:
             update(assignment)
         except BadRequest as error:

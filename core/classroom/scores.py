@@ -16,7 +16,7 @@ from core.classroom.grades import Submission, adjusted, rescaled
 from core.engine.clock import WallClock
 from core.labs.loading.registry import UnknownLab
 from core.labs.runs.activities import Score, activities, score_changed
-from core.labs.runs.points import points_of
+from core.labs.runs.points import points_on_scale
 from core.models import Classroom, LabRun, Student
 from core.models.turns import turn
 
@@ -75,7 +75,8 @@ def recompute(student: Student, maximum: float) -> None:
 
 def _archived_points(student: Student) -> list[float]:
     lab = activities()[student.classroom.kind].assigned_lab(student.classroom)
-    return [points_of(each.as_run(), lab) for each in student.archived_runs.all()] if lab else []
+    scale = student.classroom.scale
+    return [points_on_scale(each.as_run(), lab, scale) for each in student.archived_runs.all()] if lab else []
 
 
 def record_missing() -> None:

@@ -4,6 +4,8 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
+    """`up` pins the scale of existing assignments."""
+
     dependencies = [
         ("core", "0041_staff"),
     ]

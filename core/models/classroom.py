@@ -118,6 +118,11 @@ class Classroom(models.Model):
         """When the class ended, or None."""
         return self.course.closed
 
+    @property
+    def pinned_maximum(self) -> float:
+        """The sum of the scale's points, or 0 without a scale."""
+        return round(float(sum(self.scale.values())), 2)
+
     def has_revealed(self, step: str) -> bool:
         """Whether the class sees, or has seen, the answer of the step with this title."""
         return step in self.revealed or self.told.get(step) == "truth"

@@ -10,8 +10,8 @@ from core.labs.drills.starting import NOT_SET_UP, start_drill
 from core.labs.drills.steps import Repair
 from core.labs.loading.registry import drill_catalog
 from core.labs.runner import checks
-from core.labs.runs.activities import Choice, LabActivity, Score, assign_cluster
-from core.labs.runs.points import maximum_of, points_of
+from core.labs.runs.activities import Choice, LabActivity, Score, assign_cluster, assigned_points
+from core.labs.runs.points import maximum_of
 from core.language import marked, tr
 from core.models import LabRun, Student
 
@@ -46,7 +46,8 @@ class DrillActivity(LabActivity):
         if lab.drill is None:
             return Score(result.is_diagnosed + result.is_repaired, 2, is_finished=result.is_finished)
         needs_review = not result.is_repaired and run.steps[Repair.kind].get("verdict") == [NOT_EVALUATED]
-        return Score(points_of(run, lab), maximum_of(lab), is_finished=result.is_finished, needs_review=needs_review)
+        points, maximum = assigned_points(run, lab, student.classroom)
+        return Score(points, maximum, is_finished=result.is_finished, needs_review=needs_review)
 
     def is_busy(self, student: Student) -> bool:
         """Return whether a check is queued or running."""

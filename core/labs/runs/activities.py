@@ -23,7 +23,7 @@ from core.labs.loading.registry import UnknownLab, added_labs, lab_catalog, lab_
 from core.labs.model.lab import Lab
 from core.labs.runs.class_images import with_class_images
 from core.labs.runs.lab_run import LabSession
-from core.labs.runs.points import maximum_of, points_of
+from core.labs.runs.points import maximum_of, points_on_scale
 from core.labs.runs.result import is_finished
 from core.language import marked
 from core.models import Classroom, Cluster, LabRun, Student
@@ -155,7 +155,7 @@ class LabActivity(Activity):
         if run is None:
             return None
         lab = lab_named(run.lab, edition=run.edition)
-        return Score(points_of(run, lab), maximum_of(lab), is_finished=is_finished(run, lab))
+        return Score(*assigned_points(run, lab, student.classroom), is_finished=is_finished(run, lab))
 
     def lab(self, name: str) -> Lab | None:
         """Return the lab. Raises UnknownLab."""
@@ -184,6 +184,11 @@ class LabActivity(Activity):
 def activities() -> dict[str, Activity]:
     """Return every kind, by the name that is stored."""
     return {activity.kind: activity for activity in (import_string(path)() for path in KINDS)}
+
+
+def assigned_points(run: LabRun, lab: Lab, assignment: Classroom) -> tuple[float, float]:
+    """Return the earned and the maximum points on the assignment's scale."""
+    return points_on_scale(run, lab, assignment.scale), assignment.pinned_maximum or maximum_of(lab)
 
 
 def starts_at_once(lab: Lab) -> bool:

@@ -37,3 +37,23 @@ def awaits_grading(step: Step, record: Mapping[str, Any]) -> bool:
 def total(points: list[float]) -> float:
     """Add points without the rounding errors of floats."""
     return round(sum(points), 2)
+
+
+def scale_of(lab: Lab) -> dict[str, float]:
+    """Return the points of each step that has any, by step id."""
+    return {step.id: step.points for step in lab.steps if step.points}
+
+
+def points_on_scale(run: LabRun, lab: Lab, scale: Mapping[str, float]) -> float:
+    """Return the run's points on a pinned scale. Without one, the lab's own points count."""
+    if not scale:
+        return points_of(run, lab)
+    steps = {step.id: step for step in lab.steps if step.points}
+    return total([_rescaled(steps.get(key), run.steps.get(key, {}), points) for key, points in scale.items()])
+
+
+def _rescaled(step: Step | None, record: Mapping[str, Any], points: float) -> float:
+    """A pass counts even if the lab no longer has the step."""
+    if step is None:
+        return points if has_passed(record) else 0
+    return points * step_points(step, record) / step.points
