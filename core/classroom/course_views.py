@@ -137,7 +137,7 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
             assignments.delete(each)
         return redirect("assignments", course.code)
     assignment = get_object_or_404(course.assignments, pk=number)
-    if action in ("regrade", "time"):
+    if action in ("regrade", "time", "maximum"):
         return grade_views.change(request, assignment)
     if action == "collect":
         scores.collect(assignment)

@@ -137,13 +137,13 @@ class ScheduleForm(CommandForm):
 class AssignmentActionForm(CommandForm):
     """What an instructor does with an assignment."""
 
-    action = Button("save", "collect", "delete", "regrade", "time")
+    action = Button("save", "collect", "delete", "regrade", "time", "maximum")
 
 
 class GradeChangeForm(CommandForm):
     """A change to a grade, with its note. Each action reads only its own fields."""
 
-    action = Button("override", "excuse", "include", "attempt", "time", "extend", "review", "regrade")
+    action = Button("override", "excuse", "include", "attempt", "time", "extend", "review", "regrade", "maximum")
     note = ShortText()
     points = Points()
     minutes = Count()

@@ -16,13 +16,17 @@ from core.engine.clock import WallClock
 from core.labs.exams import ending
 from core.labs.exams.results import POINTS_PER_TASK, points_of_task, tasks_to_review
 from core.labs.runs.activities import activities
+from core.labs.runs.empty_cluster import EmptyClusterActivity
 from core.labs.runs.policy import MINUTE, policy_of
-from core.language import tr
+from core.language import marked, tr
 from core.models import Classroom, Exam, GradeChange, Student
 from core.models.turns import turn
 
 Action = GradeChange.Action
 EXTRA_MINUTES_MAX = 1440
+POINTS_MAX = 1000
+
+ABOVE_MAXIMUM = marked("the manual grade of {name} is above the new maximum of {most}; change that grade first")
 
 
 class Reason(NamedTuple):
@@ -35,7 +39,10 @@ class Reason(NamedTuple):
 def override(student: Student, points: float | None, reason: Reason) -> None:
     """Set a manual grade, or with None return to the earned one."""
     if points is not None:
-        _check_range(points, student.maximum or assignments.choice_of(student.classroom).maximum)
+        maximum = student.maximum or assignments.choice_of(student.classroom).maximum
+        if not maximum and student.classroom.kind == EmptyClusterActivity.kind:
+            raise BadRequest(tr("set the maximum points on the assignment’s page first"))
+        _check_range(points, maximum)
     with _locked(student):
         if student.override != points:
             earned = student.submissions[-1]["points"] if student.submissions else None
@@ -101,6 +108,20 @@ def review(student: Student, task_id: int, points: float | None, reason: Reason)
             _log(student, Action.REVIEW, reason, f"{task.number}: {_change(earned, points)}")
 
 
+def set_maximum(assignment: Classroom, maximum: float, reason: Reason) -> None:
+    """Set the maximum points of an empty cluster, for manual grades."""
+    if assignment.kind != EmptyClusterActivity.kind:
+        raise BadRequest(tr("only an empty cluster has a maximum that you can set"))
+    _check_range(maximum, POINTS_MAX)
+    with _locked(assignment):
+        _check_manual_grades(assignment, maximum)
+        if (before := assignment.manual_maximum) != maximum:
+            assignment.manual_maximum = maximum
+            assignment.save(update_fields=["manual_maximum"])
+            assignment.students.exclude(maximum=None).update(maximum=maximum)
+            _log(assignment, Action.MAXIMUM, reason, _change(before, maximum))
+
+
 def regrade(assignment: Classroom, reason: Reason) -> None:
     """Move the assignment to the current edition, and compute every score again from the stored answers."""
     with _locked(assignment):
@@ -108,6 +129,7 @@ def regrade(assignment: Classroom, reason: Reason) -> None:
         pinning.update(assignment)
         if (choice := activities()[assignment.kind].assigned_choice(assignment)) is None:
             raise BadRequest(tr("cannot regrade, because the activity was removed or has an error"))
+        _check_manual_grades(assignment, choice.maximum)
         if (assignment.edition, assignment.scale) != pinned:
             _log(assignment, Action.REGRADE, reason, f"…/{maximum:g} → …/{choice.maximum:g}")
         for student in assignment.students.exclude(maximum=None).select_for_update():
@@ -133,6 +155,11 @@ def _log(target: Student | Classroom, action: str, reason: Reason, detail: str =
     student = target if isinstance(target, Student) else None
     changes = _assignment_of(target).changes
     changes.create(student=student, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
+
+
+def _check_manual_grades(assignment: Classroom, maximum: float) -> None:
+    if student := assignment.students.filter(override__gt=maximum).first():
+        raise BadRequest(tr(ABOVE_MAXIMUM, name=student.name, most=f"{maximum:g}"))
 
 
 def _check_range(value: float, most: float) -> None:

@@ -63,6 +63,8 @@ def _apply(target: Student | Classroom, fields: dict[str, Any], reason: Reason) 
     action = fields["action"]
     if action == "time":
         grade_changes.grant_time(target, fields["minutes"] or 0, reason)
+    elif isinstance(target, Classroom) and action == "maximum":
+        grade_changes.set_maximum(target, fields["points"] or 0, reason)
     elif isinstance(target, Classroom):
         grade_changes.regrade(target, reason)
     elif action == "override":

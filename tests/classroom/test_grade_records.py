@@ -30,3 +30,24 @@ def test_changed_built_in_lab_keeps_its_scale_until_a_regrade(home, folder, sett
     assert "An upgrade has changed" in work.configure("")
     work.configure("regrade")
     assert work.exported()[:2] == regraded
+
+
+def test_empty_cluster_takes_a_manual_grade():
+    work = Assigned("cluster/managed")
+    work.open()
+    assert "set the maximum points" in work.change("override", points=8)
+    assert "from 0 to 1000" in work.configure("maximum", points="nan")
+    assert "Maximum points 0 → 10" in work.configure("maximum", points=10)
+    work.change("override", points=8)
+    assert "above the new maximum" in work.configure("maximum", points=5)
+    for action in ("", "collect", "regrade"):
+        work.configure(action)
+        assert work.exported() == ("8", "10", "graded manually")
+
+
+def test_regrade_leaves_no_manual_grade_above_the_maximum(home):
+    work = Assigned()
+    work.change("override", points=7)
+    write_lab(home, GOAL)
+    assert "above the new maximum of 2" in work.configure("regrade")
+    assert work.exported()[:2] == ("7", "7")

@@ -1,4 +1,4 @@
-"""An assignment without a lesson or points: a cluster in which students follow the instructor's own course."""
+"""An assignment without a lesson: a cluster in which students follow the instructor's own course."""
 
 from typing import ClassVar
 
@@ -8,7 +8,7 @@ from core.engine.creation import clusters
 from core.labs.runs.activities import Activity, Choice, Score, assign_cluster
 from core.labs.runs.class_images import class_configmaps
 from core.language import marked, tr
-from core.models import Cluster, Student
+from core.models import Classroom, Cluster, Student
 
 TITLES = {
     Cluster.Layout.MANAGED.value: marked("Empty cluster"),
@@ -26,6 +26,10 @@ class EmptyClusterActivity(Activity):
         """Return a choice for each layout."""
         return [Choice(layout, tr(title), 0) for layout, title in TITLES.items()]
 
+    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+        """Return the choice with the maximum that an instructor has set."""
+        return Choice(assignment.lab, tr(TITLES[assignment.lab]), assignment.manual_maximum)
+
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Create a cluster with one etcd member and three workers."""
         configmaps = class_configmaps(student.classroom.course)
@@ -36,5 +40,5 @@ class EmptyClusterActivity(Activity):
         return reverse("stage", args=[student.cluster.name]) if student.cluster else None
 
     def score(self, student: Student) -> Score | None:
-        """There are no points to earn."""
-        return Score(0, 0) if student.cluster else None
+        """Only a manual grade gives points."""
+        return Score(0, student.classroom.manual_maximum) if student.cluster else None
