@@ -10,7 +10,17 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_http_methods
 
-from core.classroom import assignments, courses, dates, forms, grade_views, gradebook, pinning, roster, scores
+from core.classroom import (
+    assignments,
+    courses,
+    dates,
+    forms,
+    grade_changes,
+    grade_views,
+    gradebook,
+    pinning,
+    roster,
+)
 from core.classroom.lookup import course_to_edit
 from core.classroom.retention import forget_the_old, kept_until
 from core.dashboard.access import staff
@@ -140,11 +150,11 @@ def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpRes
     if action in ("regrade", "time", "maximum"):
         return grade_views.change(request, assignment)
     if action == "collect":
-        scores.collect(assignment)
+        grade_changes.collect(assignment, grade_changes.Reason(request.user.get_username()))
         return redirect("gradebook", course.code)
     if action == "save":
         try:
-            assignments.reschedule(assignment, _schedule(request, course))
+            grade_changes.reschedule(assignment, _schedule(request, course), grade_views.reason_of(request))
         except BadRequest as error:
             problem = str(error)
         else:

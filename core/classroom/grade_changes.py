@@ -25,6 +25,8 @@ from core.models.turns import turn
 Action = GradeChange.Action
 EXTRA_MINUTES_MAX = 1440
 POINTS_MAX = 1000
+DATES = {"opens": Action.OPENS, "due": Action.DUE, "closes": Action.CLOSES, "debriefs_open": Action.DEBRIEFS}
+COUNTS = {"attempts": Action.ATTEMPT, "answer_attempts": Action.ANSWERS}
 
 ABOVE_MAXIMUM = marked("the manual grade of {name} is above the new maximum of {most}; change that grade first")
 
@@ -91,8 +93,26 @@ def extend(student: Student, due: float | None, reason: Reason) -> None:
         if student.extension != due:
             assignments.extend(student.classroom, student.enrollment, due)
             zone = student.classroom.course.time_zone
-            texts = (dates.as_field(each, zone).replace("T", " ") or "–" for each in (student.extension, due))
-            _log(student, Action.EXTEND, reason, " → ".join(texts))
+            _log(student, Action.EXTEND, reason, _date_change(student.extension, due, zone))
+
+
+def reschedule(assignment: Classroom, schedule: assignments.Schedule, reason: Reason) -> None:
+    """Change the policy, with an entry for each field that differs."""
+    zone = assignment.course.time_zone
+    with _locked(assignment):
+        for name, action in (DATES | COUNTS).items():
+            before, after = getattr(assignment, name), getattr(schedule, name)
+            if before != after:
+                detail = _date_change(before, after, zone) if name in DATES else _change(before, after)
+                _log(assignment, action, reason, detail)
+        assignments.reschedule(assignment, schedule)
+
+
+def collect(assignment: Classroom, reason: Reason) -> None:
+    """Hand in everyone's work. The entry commits first, because ending the exams takes many transactions."""
+    with turn():
+        _log(assignment, Action.COLLECT, reason)
+    scores.collect(assignment)
 
 
 def review(student: Student, task_id: int, points: float | None, reason: Reason) -> None:
@@ -169,6 +189,10 @@ def _check_range(value: float, most: float) -> None:
 
 def _change(before: float | None, after: float | None) -> str:
     return " → ".join("–" if value is None else f"{value:g}" for value in (before, after))
+
+
+def _date_change(before: float | None, after: float | None, zone: str) -> str:
+    return " → ".join(dates.as_field(each, zone).replace("T", " ") or "–" for each in (before, after))
 
 
 def _fraction(student: Student) -> str:

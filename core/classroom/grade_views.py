@@ -46,11 +46,16 @@ def change(request: HttpRequest, target: Student | Classroom) -> HttpResponse:
     """Make the posted change, and return to the page with its result."""
     try:
         fields = GradeChangeForm.read(request.POST)
-        _apply(target, fields, Reason(request.user.get_username(), fields["note"].strip()))
+        _apply(target, fields, reason_of(request))
         messages.info(request, tr("Your changes are saved."))
     except BadRequest as error:
         messages.error(request, str(error))
     return redirect(request.path)
+
+
+def reason_of(request: HttpRequest) -> Reason:
+    """Return the author and the posted note. Raises BadRequest."""
+    return Reason(request.user.get_username(), GradeChangeForm.read(request.POST)["note"].strip())
 
 
 def history(changes: QuerySet[GradeChange], zone: str) -> list[tuple[str, GradeChange]]:

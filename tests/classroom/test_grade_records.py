@@ -4,6 +4,7 @@ import pytest
 
 from core.classroom import pinning
 from core.labs.loading import registry
+from core.models import GradeChange
 from tests.classroom.test_policy import GOAL, QUESTION, Assigned, folder
 from tests.labs.test_authoring import home, write_lab
 
@@ -51,3 +52,17 @@ def test_regrade_leaves_no_manual_grade_above_the_maximum(home):
     write_lab(home, GOAL)
     assert "above the new maximum of 2" in work.configure("regrade")
     assert work.exported()[:2] == ("7", "7")
+
+
+def test_policy_edits_have_a_history():
+    work = Assigned()
+    for _ in range(2):
+        work.configure(closes="2040-01-02T10:00", attempts=2, note="Outage")
+    work.configure(attempts=0)
+    work.configure("collect")
+    assert list(GradeChange.objects.order_by("pk").values_list("author", "action", "detail", "note")) == [
+        ("grace", "closes", "– → 2040-01-02 10:00", "Outage"),
+        ("grace", "attempt", "1 → 2", "Outage"),
+        ("grace", "collect", "", ""),
+    ]
+    assert "Closing date – → 2040" in work.teacher.get(work.page).text
