@@ -18,13 +18,15 @@ from core.labs.exams.results import POINTS_PER_TASK, points_of_task, tasks_to_re
 from core.labs.runs.activities import activities
 from core.labs.runs.empty_cluster import EmptyClusterActivity
 from core.labs.runs.policy import MINUTE, policy_of
+from core.labs.runs.written_answers import WrittenAnswer, award
 from core.language import marked, tr
-from core.models import Classroom, Exam, GradeChange, Student
+from core.models import ArchivedRun, Classroom, Exam, GradeChange, LabRun, Student
 from core.models.turns import turn
 
 Action = GradeChange.Action
 EXTRA_MINUTES_MAX = 1440
 POINTS_MAX = 1000
+TITLE_MAX = 60  # characters of a step's title in the history
 DATES = {"opens": Action.OPENS, "due": Action.DUE, "closes": Action.CLOSES, "debriefs_open": Action.DEBRIEFS}
 COUNTS = {"attempts": Action.ATTEMPT, "answer_attempts": Action.ANSWERS}
 
@@ -126,6 +128,21 @@ def review(student: Student, task_id: int, points: float | None, reason: Reason)
             task.save(update_fields=["awarded"])
             scores.record(student)
             _log(student, Action.REVIEW, reason, f"{task.number}: {_change(earned, points)}")
+
+
+def grade_answer(
+    student: Student,
+    run: LabRun | ArchivedRun,
+    answer: WrittenAnswer,
+    points: float | None,
+    digest: str,
+    reason: Reason,
+) -> None:
+    """Set the points of the written answer with this digest, or with None withdraw them. Raises BadAward."""
+    with scores.regrading(student, answer.answered):
+        award(run, answer.step, points, digest)
+        if points != answer.awarded:
+            _log(student, Action.WRITTEN, reason, f"{answer.step.title[:TITLE_MAX]}: {_change(answer.awarded, points)}")
 
 
 def set_maximum(assignment: Classroom, maximum: float, reason: Reason) -> None:

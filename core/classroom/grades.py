@@ -16,6 +16,14 @@ class Submission:
     seconds: float
 
 
+class Attempt(NamedTuple):
+    """The points of one run, and the wall-clock times of its last written answer and of its cluster's deletion."""
+
+    points: float
+    answered: float
+    ended: float
+
+
 class Work(NamedTuple):
     """The columns of a `Student` row that a grade needs. The defaults describe a person who has no row."""
 
@@ -94,6 +102,25 @@ def adjusted(submissions: list[dict[str, float]], answered: float, change: float
     ]
 
 
+def best_of(attempts: list[Attempt]) -> float:
+    """Return the points of the best attempt."""
+    return max((attempt.points for attempt in attempts), default=0)
+
+
+def adjusted_by_attempt(
+    submissions: list[dict[str, float]], answered: float, before: list[Attempt], after: list[Attempt]
+) -> list[dict[str, float]]:
+    """Like `adjusted`, for several attempts. Each submission follows the best attempt that had started by its time."""
+    applied, start = 0.0, answered
+    for count, attempt in enumerate(after, 1):
+        change = best_of(after[:count]) - best_of(before[:count])
+        if applied and all(each["time"] < start for each in submissions):  # a later attempt may become the best
+            start = max(start, attempt.answered)
+        submissions = adjusted(submissions, start, change - applied)
+        applied, start = change, max(answered, attempt.ended)
+    return submissions
+
+
 def rescaled(submissions: list[dict[str, float]], before: float, after: float) -> list[dict[str, float]]:
     """Return the submissions after a regrade of the best score. Each keeps its time and its share of that score."""
     return [each | {"points": round(after * each["points"] / before, 2) if before else after} for each in submissions]
@@ -130,7 +157,7 @@ def _earned_grade(work: Work, due: float | None, now: float) -> Grade:
         is_started = work.joined is not None
         status = Status.OVERDUE if minutes_late(now, due) else Status.STARTED if is_started else Status.NOT_STARTED
         return Grade(work, status, due, work.seconds if is_started else None)
-    best = work.submissions[-1]
+    best = next(each for each in work.submissions if each["points"] == work.submissions[-1]["points"])
     late = minutes_late(best["time"], due)
     on_time = max((each["points"] for each in work.submissions if not minutes_late(each["time"], due)), default=0)
     status = Status.LATE if late else Status.ON_TIME

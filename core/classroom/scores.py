@@ -6,13 +6,14 @@ Only a better score replaces a stored one, so trying something else, starting ov
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import asdict
+from math import inf
 from typing import Any
 
 from django.db import transaction
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 
-from core.classroom.grades import Submission, adjusted, rescaled
+from core.classroom.grades import Attempt, Submission, adjusted_by_attempt, best_of, rescaled
 from core.engine.clock import WallClock
 from core.labs.loading.registry import UnknownLab
 from core.labs.runs.activities import Score, activities, score_changed
@@ -50,20 +51,19 @@ def regrading(student: Student, answered: float) -> Iterator[None]:
     Unlike the student's own changes, it can lower the grade, and it applies to work that is already handed in.
     """
     with turn(), transaction.atomic():
-        row, before = Student.objects.select_for_update().get(pk=student.pk), _score_of(student)
+        row, before = Student.objects.select_for_update().get(pk=student.pk), _attempts(student)
         yield
-        after = _score_of(student)
-        if before and after:
-            earlier = _archived_points(student)
-            change = max([after.points, *earlier]) - max([before.points, *earlier])
-            row.points, row.submissions = round(row.points + change, 2), adjusted(row.submissions, answered, change)
-            row.scored = max(row.scored, answered) if change > 0 else row.scored
+        after = _attempts(student)
+        change = best_of(after) - best_of(before)
+        row.points = round(row.points + change, 2)
+        row.submissions = adjusted_by_attempt(row.submissions, answered, before, after)
+        row.scored = max(row.scored, answered) if change > 0 else row.scored
         row.save(update_fields=FIELDS)  # replaces what `_on_saved_run` has stored in the meantime
 
 
 def recompute(student: Student, maximum: float) -> None:
     """Replace the score of a locked row with that of its best attempt in the assignment's edition, even if it is lower."""
-    found = _archived_points(student)
+    found = [attempt.points for attempt in _attempts(student) if attempt.ended < inf]
     if score := _score_of(student):
         found.append(score.points)
         maximum = score.maximum
@@ -73,10 +73,18 @@ def recompute(student: Student, maximum: float) -> None:
     student.save(update_fields=FIELDS)
 
 
-def _archived_points(student: Student) -> list[float]:
-    lab = activities()[student.classroom.kind].assigned_lab(student.classroom)
-    scale = student.classroom.scale
-    return [points_on_scale(each.as_run(), lab, scale) for each in student.archived_runs.all()] if lab else []
+def _attempts(student: Student) -> list[Attempt]:
+    """Return the student's runs of a lab, oldest first."""
+    assignment = student.classroom
+    if (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
+        return []
+    runs = [(each.as_run(), each.ended) for each in student.archived_runs.order_by("pk")]
+    runs += [(run, inf) for run in LabRun.objects.filter(cluster__student=student)]
+    return [Attempt(points_on_scale(run, lab, assignment.scale), _last_answered(run), ended) for run, ended in runs]
+
+
+def _last_answered(run: LabRun) -> float:
+    return max((record.get("answered") or 0.0 for record in run.steps.values()), default=0.0)
 
 
 def record_missing() -> None:

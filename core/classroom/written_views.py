@@ -9,22 +9,32 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from core.classroom import assignments, scores
+from core.classroom import assignments, grade_changes
 from core.classroom.lookup import course_to_edit
 from core.labs.model.lab import Lab
 from core.labs.parsing.numbers import read_number
-from core.labs.runs.written_answers import BadAward, WrittenAnswer, award, written_answers
+from core.labs.runs.written_answers import BadAward, WrittenAnswer, written_answers
 from core.labs.steps import Write
 from core.language import decimal, tr, trn
-from core.models import Course, LabRun, Student
+from core.models import ArchivedRun, Classroom, Course, LabRun, Student
 
 
 class Row(NamedTuple):
     """One student's answer."""
 
     student: Student
-    run: LabRun
+    run: LabRun | ArchivedRun
     answer: WrittenAnswer
+
+    @property
+    def is_archived(self) -> bool:
+        """Whether the answer is from an earlier attempt, or from a deleted cluster."""
+        return isinstance(self.run, ArchivedRun)
+
+    @property
+    def key(self) -> str:
+        """The suffix of the row's field names."""
+        return f"{self.student.pk}-{self.run.pk}" if self.is_archived else str(self.student.pk)
 
     @property
     def awarded(self) -> str:
@@ -59,27 +69,31 @@ def _sheets(course: Course) -> Iterator[Sheet]:
         lab = assignments.lab_of(assignment)
         if lab is None or not (steps := [step for step in lab.steps if isinstance(step, Write)]):
             continue
-        rows = [
-            Row(each, each.cluster.run, answer)
-            for each in assignment.seated
-            for answer in written_answers(each.cluster.run, lab)
-        ]
+        rows = [Row(student, run, answer) for student, run in _runs(assignment) for answer in written_answers(run, lab)]
         for step in steps:
             key = f"{assignment.pk}-{lab.steps.index(step)}"
             yield Sheet(key, lab, step, [row for row in rows if row.answer.step is step])
 
 
+def _runs(assignment: Classroom) -> Iterator[tuple[Student, LabRun | ArchivedRun]]:
+    students = assignment.students.select_related("cluster__run", "enrollment").prefetch_related("archived_runs")
+    for student in students.order_by("enrollment__name", "pk"):
+        yield from ((student, run) for run in student.archived_runs.all())
+        if student.cluster is not None:
+            yield student, student.cluster.run
+
+
 def _save(request: HttpRequest, row: Row) -> bool:
     """The form says what it showed, so that an old page does not undo another instructor's grades."""
-    typed = request.POST.get(f"points-{row.student.pk}", "").strip()
-    digest, _, shown = request.POST.get(f"shown-{row.student.pk}", "").partition(" ")
+    typed = request.POST.get(f"points-{row.key}", "").strip()
+    digest, _, shown = request.POST.get(f"shown-{row.key}", "").partition(" ")
     if typed == shown:
         return False
     try:
         if (points := read_number(typed, ("",), decimal("."))) is None and typed:
             raise BadAward(tr("Enter a number from 0 to {most:g}.", most=float(row.answer.step.points)))
-        with scores.regrading(row.student, row.answer.answered):
-            award(row.run, row.answer.step, points, digest)
+        reason = grade_changes.Reason(request.user.get_username())
+        grade_changes.grade_answer(row.student, row.run, row.answer, points, digest, reason)
     except BadAward as error:
         messages.error(request, f"{row.student.name}: {error}")
         return False

@@ -56,7 +56,7 @@ class ArchivedRun(models.Model):
         return f"archived run of {self.lab}"
 
     @classmethod
-    def archive(cls, cluster_id: int) -> None:
+    def archive(cls, cluster_id: int, wall: float) -> None:
         """Keep the run of a cluster that is about to be deleted. An exam keeps the results of its own tasks."""
         for run in LabRun.objects.filter(cluster=cluster_id, exam_task=None).select_related("cluster"):
             student = Student.owning(cluster_id)
@@ -68,6 +68,7 @@ class ArchivedRun(models.Model):
                     lab=run.lab,
                     steps=run.steps,
                     experiments=experiments,
+                    ended=wall,
                 )
 
     def as_run(self) -> LabRun:

@@ -1,10 +1,13 @@
 """A grade's scale, its history, and the written answers of earlier attempts."""
 
+import time
+
 import pytest
 
-from core.classroom import pinning
+from core.classroom import gradebook, pinning
+from core.engine.creation import clusters
 from core.labs.loading import registry
-from core.models import GradeChange
+from core.models import Cluster, Course, GradeChange
 from tests.classroom.test_policy import GOAL, QUESTION, Assigned, folder
 from tests.labs.test_authoring import home, write_lab
 
@@ -66,3 +69,31 @@ def test_policy_edits_have_a_history():
         ("grace", "collect", "", ""),
     ]
     assert "Closing date – → 2040" in work.teacher.get(work.page).text
+
+
+def test_written_answers_of_an_earlier_attempt_are_graded_as_of_that_attempt(home):
+    write_lab(home, QUESTION.replace("accept: [etcd]\n", ""))
+    work = Assigned(attempts=2)
+    work.open()
+    work.do("answer", "First")
+    work.open(after=1)
+    second_started = time.time()
+    work.do("answer", "Second")
+    url = f"{work.base}written-answers/"
+
+    def grade(attempt, points):
+        (sheet,) = work.teacher.get(url).context["sheets"]
+        assert [row.answer.text for row in sheet.rows] == ["First", "Second"]
+        row = sheet.rows[attempt - 1]
+        shown = f"{row.answer.digest} {row.awarded}"
+        work.teacher.post(url, {"sheet": sheet.key, f"points-{row.key}": points, f"shown-{row.key}": shown})
+        (result,) = gradebook.read(Course.objects.get(), time.time()).rows[0].grades
+        return result.points, "first" if result.handed_in < second_started else "second"
+
+    assert grade(1, 4) == (4, "first")
+    assert grade(2, 2) == (4, "first")
+    assert grade(1, 1) == (2, "second")
+    assert grade(1, 3) == (3, "first")
+    clusters.delete(Cluster.objects.get())
+    assert grade(2, 5) == (5, "second")
+    assert "Written answer Name it: 4 → 1" in work.teacher.get(work.page).text

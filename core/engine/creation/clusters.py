@@ -158,7 +158,7 @@ def delete(cluster: Cluster) -> None:
     """Delete a cluster and everything in it, at one stroke: nobody writes into it meanwhile, or sees half of it."""
     pk = cluster.pk
     with suppress(Cluster.DoesNotExist), locked(pk):
-        ArchivedRun.archive(pk)
+        ArchivedRun.archive(pk, time.time())
         empty(cluster)
         cluster.delete()
     kubeconfigs.drop(cluster.name)

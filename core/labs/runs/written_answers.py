@@ -10,7 +10,7 @@ from core.labs.model.lab import Lab
 from core.labs.runs.points import awaits_grading, step_points
 from core.labs.steps import Write
 from core.language import tr
-from core.models import LabRun
+from core.models import ArchivedRun, LabRun
 
 
 class BadAward(ValueError):
@@ -34,7 +34,7 @@ class WrittenAnswer:
         return _digest(self.text)
 
 
-def written_answers(run: LabRun, lab: Lab) -> list[WrittenAnswer]:
+def written_answers(run: LabRun | ArchivedRun, lab: Lab) -> list[WrittenAnswer]:
     """Return the free-text answers of a run, in the order of the steps."""
     records = ((step, run.steps.get(step.id, {})) for step in lab.steps if isinstance(step, Write))
     return [_answer(step, record) for step, record in records if record.get("given") is not None]
@@ -45,12 +45,12 @@ def _answer(step: Write, record: dict[str, Any]) -> WrittenAnswer:
     return WrittenAnswer(step, record["given"], record["answered"], points, record["awarded"], is_waiting)
 
 
-def award(run: LabRun, step: Write, points: float | None, digest: str) -> None:
+def award(run: LabRun | ArchivedRun, step: Write, points: float | None, digest: str) -> None:
     """Store the points for the answer with this digest, and lock it. None withdraws them. Raises BadAward."""
     if points is not None and not 0 <= points <= step.points:
         raise BadAward(tr("Enter a number from 0 to {most:g}.", most=float(step.points)))
     with transaction.atomic():
-        run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps
+        run.steps = type(run).objects.select_for_update().get(pk=run.pk).steps
         record = run.steps.get(step.id, {})
         if _digest(record.get("given") or "") != digest:
             raise BadAward(tr("The student has changed this answer. Read it again."))
