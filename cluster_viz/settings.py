@@ -105,6 +105,7 @@ DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.dashboard.hooks)
     "before_reset": "core.labs.pages.views.lock_predictions",
     "checkpoint_title": "core.labs.checkpoint_titles.with_titles_of",
     "demo_scripts": "core.labs.demos.script_registry.offered",
+    "holds_download": "core.labs.runs.downloads.holds_download",
     "lab_progress": "core.labs.runs.progress.home_progress",
 }
 

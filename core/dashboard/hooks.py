@@ -31,6 +31,11 @@ def demo_scripts() -> Sequence[object]:
     return scripts
 
 
+def holds_download(cluster: Cluster) -> bool:
+    """Return whether it is too early for the cluster's student to download it."""
+    return bool(_hook("holds_download", lambda cluster: False)(cluster))
+
+
 def lab_progress(request: HttpRequest) -> object | None:
     """Return the visitor's progress through the labs, for the home page."""
     progress: object | None = _hook("lab_progress", lambda request: None)(request)

@@ -212,3 +212,21 @@ def test_finished_lab_outlives_its_cluster_in_private_practice(client, home):
     assert client.get("/labs/").context["progress"].finished == 1
     client.force_login(User.objects.create_user("bob"))
     assert client.get("/labs/").context["progress"].finished == 0
+
+
+@pytest.mark.parametrize("has_deadline", [True, False])
+def test_student_downloads_no_seed_while_it_is_worth_points(home, has_deadline):
+    diagnosis = "---\nkind: diagnose\ntitle: Find it\nverb: kill\ntargets: [scheduler]\n---\n"
+    write_lab(home, QUESTION if has_deadline else diagnosis)
+    work = Assigned(due=in_hours(1) if has_deadline else "")
+    page, name = work.open(), Cluster.objects.get().name
+    urls = [f"{page}hand-in", f"/clusters/{name}/file", f"/api/clusters/{name}/file"]
+    assert [work.browser.get(url).status_code for url in urls] == [409] * 3
+    assert urls[0] not in work.browser.get(page).text
+    assert urls[1] not in work.browser.get(reverse("inspect", args=[name, "moments"])).text
+    assert work.teacher.get(urls[1]).status_code == 200
+    if has_deadline:
+        assert urls[0] in work.do("answer", "etcd")
+    else:
+        courses.close(Classroom.objects.get().course)
+    assert [work.browser.get(url).status_code for url in urls] == [200] * 3

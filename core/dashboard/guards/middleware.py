@@ -17,7 +17,7 @@ from django.urls import ResolverMatch, reverse
 from core.dashboard.access.rights import LOOKS_ON, Permission
 from core.dashboard.access.student_sessions import identify, record_seen
 from core.dashboard.access.visitor import Visitor
-from core.dashboard.guards import class_pause, drill_routes, rate_limits, staff_routes
+from core.dashboard.guards import class_pause, downloads, drill_routes, rate_limits, staff_routes
 from core.dashboard.guards.permissions import CLUSTERS, COSTLY, required
 from core.dashboard.notifications import said
 from core.dashboard.routes import route_of
@@ -116,4 +116,6 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
         and (frozen := class_pause.refusal(request, found, visitor.student))
     ):
         return frozen
+    if visitor.student and (held := downloads.refusal(request, found, visitor.student)):
+        return held
     return rate_limits.costly_refusal(request, visitor) if found.url_name in COSTLY and not visitor.is_host else None

@@ -5,6 +5,7 @@
     setup_runner                    runs the set-up of a step
     points, written_answers         what a run has earned, and the answers that an instructor grades
     progress, activities            progress through the catalog, and what a class can assign
+    policy, downloads               what an assignment allows
     submissions, grading, report    exporting a run as a file, and grading that file
 
 Start with: `lab_run.py`.

@@ -42,6 +42,7 @@ class Policy:
     attempts: int = 1
     answer_attempts: int | None = None
     extra_minutes: int = 0
+    is_graded: bool = False
 
     def is_closed(self, now: float) -> bool:
         """Return whether it is too late to start, and to earn points outside a running exam."""
@@ -87,6 +88,7 @@ def policy_in(assignment: Classroom, grants: Grants) -> Policy:
         max(assignment.attempts, grants.granted_attempts),
         assignment.answer_attempts,
         assignment.extra_minutes + grants.extra_minutes,
+        is_graded,
     )
 
 
