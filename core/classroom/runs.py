@@ -15,6 +15,7 @@ from django.http import Http404
 from django.utils.crypto import salted_hmac
 
 from core.classroom import dates, scores, waiting
+from core.dashboard.guards.class_pause import FROZEN
 from core.engine.clock import WallClock
 from core.engine.creation import clusters
 from core.engine.loop.control import pause
@@ -101,6 +102,8 @@ def _start(student: Student) -> None:
         opens = dates.as_text(assignment.opens, assignment.course.time_zone)
         raise NotStarted(tr("this assignment opens on {date}", date=opens))
     _refuse_if_closed(student)
+    if assignment.kind == "exam" and assignment.frozen and assignment.closed is None:
+        raise NotStarted(tr(FROZEN))
     if place := waiting.place_of(student):
         raise MustWait(place)
     _delete_clusters(student)

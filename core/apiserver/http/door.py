@@ -26,14 +26,16 @@ from core.apiserver.http.resources import Write
 from core.apiserver.http.responses import Answer, Response, of_error, of_text, page_not_found
 from core.apiserver.section.batcher import Batcher
 from core.apiserver.section.trace import Stage
-from core.kube.errors import ApiError, NotFound, TooManyRequests, Unauthorized, Unavailable
+from core.kube.errors import ApiError, Forbidden, NotFound, TooManyRequests, Unauthorized, Unavailable
 from core.kube.requests import Request
 from core.models import Cluster
+from core.models.exam_pause import is_in_paused_exam
 from core.models.refusals import NotWritable
 
 __all__ = ["Door", "Lookup"]
 
 NO_DATABASE = "the cluster database is not responding; try again"
+EXAM_PAUSED = "cluster-viz: your instructor has paused the exam; wait until it resumes"
 WHERE = "this port serves the Kubernetes API; the API of each cluster is at /clusters/NAME"
 
 Result = TypeVar("Result")
@@ -127,6 +129,13 @@ class Door:
             raise
         if not self.rates.allow(entry.cluster):  # who cannot come in takes nothing from who can
             return too_many_requests()
+        if (
+            entry.cluster.guest
+            and entry.cluster.paused
+            and not user.is_instructor
+            and is_in_paused_exam(entry.cluster.name)
+        ):
+            raise Forbidden(EXAM_PAUSED)
         if path is None:
             wanted = Attributes(incoming.method.lower(), path="/" + "/".join(parts))
             user = self.identities.acting_as(entry, incoming, user, wanted)

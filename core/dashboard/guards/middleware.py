@@ -110,11 +110,7 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
         return None if Permission.MAKE in visitor.rights() else refusal(request, visitor)
     if not is_allowed(visitor, found, request.method or ""):
         return refusal(request, visitor)
-    if (
-        visitor.student
-        and request.method == "POST"
-        and (frozen := class_pause.refusal(request, found, visitor.student))
-    ):
+    if visitor.student and (frozen := class_pause.refusal(request, found, visitor.student)):
         return frozen
     if visitor.student and (held := downloads.refusal(request, found, visitor.student)):
         return held

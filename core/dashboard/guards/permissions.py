@@ -69,6 +69,9 @@ CLUSTERS = ("name", "one", "other")
 COSTLY = frozenset({"check", "kinds", "schema", "api-docs", "api-openapi"})
 """Routes that need no login and no cluster, and take noticeable processor time."""
 
+TERMINALS = frozenset({"terminal", "shell", "workstation"})
+"""The sockets that run commands."""
+
 RESETS = frozenset({"do-reset", api.RESET})
 """Routes that restore a checkpoint, including its clock."""
 

@@ -7,6 +7,7 @@ import time
 from collections.abc import Awaitable, Callable, MutableMapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from functools import partial
 from importlib import import_module
 from types import SimpleNamespace
 from typing import Any, cast
@@ -22,7 +23,10 @@ from core.dashboard.access.links import COOKIE, embedded_link_at, link_at
 from core.dashboard.access.visitor import Visitor
 from core.dashboard.feed.broadcast import in_thread
 from core.dashboard.guards.middleware import cluster_in, is_allowed, visitor_with
+from core.dashboard.guards.paused_input import PausedInput
+from core.dashboard.guards.permissions import TERMINALS
 from core.dashboard.routing import SOCKETS
+from core.models.exam_pause import is_in_paused_exam
 
 RECHECK_SECONDS = 5.0  # the next message after this time triggers a new permission check
 FORBIDDEN = 4403  # close code
@@ -48,11 +52,26 @@ def guarded(application: Application) -> Any:
             await receive()  # "websocket.connect": ASGI allows no reply before it
             await send(CLOSE)
             return
-        socket = GuardedSocket(scope, receive, send)
+        socket = GuardedSocket(scope, await _pausable(scope, visitor, receive), send)
         guarded_scope = {**scope, "visitor": visitor, "is_still_allowed": socket.is_still_allowed}
         await application(guarded_scope, socket.receive, socket.send)
 
     return CookieMiddleware(guard)
+
+
+async def _pausable(scope: Scope, visitor: Visitor, receive: Receive) -> Receive:
+    """Only the terminals of an exam pay for the checks."""
+    found, student = _route_of(scope), visitor.student
+    if student is None or found is None or found.url_name not in TERMINALS:
+        return receive
+    if not await in_thread(student.exams.exists, _threads):
+        return receive
+    is_paused = partial(is_in_paused_exam, cluster_in(found))
+    return PausedInput(receive, lambda: in_thread(is_paused, _threads)).receive
+
+
+def _route_of(scope: Scope) -> ResolverMatch | None:
+    return next((found for route in SOCKETS if (found := route.resolve(scope["path"].removeprefix("/")))), None)
 
 
 class GuardedSocket:
@@ -91,7 +110,7 @@ class GuardedSocket:
 
 def admitted(scope: Scope) -> Visitor | None:
     """Return the socket's visitor as of now, or None if that visitor may not use the socket."""
-    found = next((found for route in SOCKETS if (found := route.resolve(scope["path"].removeprefix("/")))), None)
+    found = _route_of(scope)
     visitor = visitor_at(found, scope["cookies"]) if found is not None else None
     return visitor if found is not None and visitor is not None and is_allowed(visitor, found) else None
 
