@@ -162,3 +162,9 @@ def test_a_private_drill_is_in_no_list_and_no_exam():
     owner.post("/own-labs/mine/staff/", {"role-grace": "owner"})
     assert member.get("/drills/unseen/").status_code == 200
     assert "unseen" in drill_domains()
+
+
+def test_the_error_for_an_unknown_lab_names_no_private_lab():
+    upload(login("grace"), SOUND)
+    listed = login("member", teaches=False).post("/labs/typo/").text.partition("available labs: ")[2].split(", ")
+    assert ("why-three" in listed, "mine" in listed) == (True, False)

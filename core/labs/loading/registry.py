@@ -43,7 +43,7 @@ TWICE = phrase("a lab named {name!r} already exists; rename the folder")
 
 
 class UnknownLab(Http404):
-    """The lab does not exist or can no longer be read. The message lists the available labs."""
+    """The lab does not exist or can no longer be read. The message lists no uploads, which can be private."""
 
 
 class LabCatalog(NamedTuple):
@@ -140,8 +140,10 @@ def lab_named(name: str, seed: int = 0, edition: str = "") -> Lab:
             _lookups[name] = lab, monotonic()
             return lab
     _lookups.pop(name, None)
-    labs, problems = lab_catalog()
-    why = next((f": {why}" for folder, why in problems.items() if folder_slug(folder).endswith(name)), "")
+    problems = _catalog(each for each in folders(name) if name in (lab_name(each), each.name)).problems
+    why = next((f": {why}" for why in problems.values()), "")
+    uploaded = set(map(lab_name, uploads_folder().glob("*/*")))
+    labs = [each for each in lab_names() if each not in uploaded]
     raise UnknownLab(
         tr("cannot find the lab {name!r}{why}; available labs: {names}", name=name, why=why, names=", ".join(labs))
     )
