@@ -10,6 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from core.classroom import courses
+from core.dashboard.api import paths as api
 from core.dashboard.guards.sockets import admitted
 from core.dashboard.routing import SOCKETS
 from core.labs.authoring import uploads
@@ -168,3 +169,15 @@ def test_the_error_for_an_unknown_lab_names_no_private_lab():
     upload(login("grace"), SOUND)
     listed = login("member", teaches=False).post("/labs/typo/").text.partition("available labs: ")[2].split(", ")
     assert ("why-three" in listed, "mine" in listed) == (True, False)
+
+
+def test_forks_of_a_students_cluster_stay_within_the_staff():
+    work, colleague, _, outsider = staffed()
+    original = Cluster.objects.get().name
+    for source, name in ((original, "first-copy"), ("first-copy", "second-copy")):
+        assert (
+            work.teacher.post(reverse(api.FORK, args=[source]), {"name": name}, "application/json").status_code == 201
+        )
+        assert work.teacher.delete(f"/api/clusters/{source}").status_code == 200
+        assert [each.get(f"/clusters/{name}/").status_code for each in (colleague, outsider)] == [200, 403]
+        assert name not in outsider.get("/api/clusters").text

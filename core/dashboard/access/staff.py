@@ -42,15 +42,28 @@ def closed_courses(user: User | None, needed: StaffRole = StaffRole.ASSISTANT) -
 
 
 def clusters_in(courses: list[int]) -> QuerySet[Cluster]:
-    """Return the clusters of the students in these classes."""
+    """Return the clusters of the students in these classes, and their forks."""
     return Cluster.objects.filter(
-        Q(student__classroom__course__in=courses) | Q(other_students__classroom__course__in=courses)
+        Q(student__classroom__course__in=courses)
+        | Q(other_students__classroom__course__in=courses)
+        | Q(forked_in__in=courses)
     )
 
 
 def student_with(cluster: str) -> Student | None:
     """Return the student who works in the cluster with this name."""
     return next(iter(_with_current(cluster) or _with_earlier(cluster)), None)
+
+
+def course_of(cluster: str) -> Course | None:
+    """Return the class of a student's cluster, or of a fork of one."""
+    student = student_with(cluster)
+    return student.classroom.course if student else next(iter(_with_fork(cluster)), None)
+
+
+@prepared
+def _with_fork(cluster: str) -> QuerySet[Course]:
+    return Course.objects.filter(forks__name=cluster)
 
 
 @prepared

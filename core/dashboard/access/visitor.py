@@ -52,8 +52,8 @@ class Visitor:
     def role(self, name: str = "") -> Role:
         """Return the role in the cluster `name`, or the site-wide role if `name` is empty."""
         role = self._role_outside_classes(name)
-        if role == Role.HOST and self.user and name and (student := staff.student_with(name)):
-            return IN_STUDENT_CLUSTER.get(staff.role_in(student.classroom.course, self.user), role)
+        if role == Role.HOST and self.user and name and (course := staff.course_of(name)):
+            return IN_STUDENT_CLUSTER.get(staff.role_in(course, self.user), role)
         return role
 
     def _role_outside_classes(self, name: str) -> Role:

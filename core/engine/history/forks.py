@@ -24,7 +24,7 @@ from core.etcd import Group, Section
 from core.journal import announce
 from core.journal.events import Continued
 from core.language import noted
-from core.models import Cluster, SavedCheckpoint
+from core.models import Cluster, SavedCheckpoint, Student
 from core.models.turns import turn
 
 NO_DISKS = -1.0
@@ -93,6 +93,9 @@ def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) ->
     cluster.forked_from, cluster.forked_at = origin, cluster.clock_base if origin else None
     with turn():
         cluster.save(update_fields=["forked_from", "forked_at"])
+        if origin is not None:  # a fork stays within the staff of its class, even if the original is deleted
+            student = Student.owning(origin.pk)
+            cluster.forked_in.add(*([student.classroom.course] if student else origin.forked_in.all()))
     kubeconfigs.keep_quietly(cluster)
     section = _record_continuation(cluster, how)
     try:
