@@ -11,7 +11,7 @@ from core.classroom.grade_labels import Cells
 from core.classroom.gradebook import Gradebook
 from core.classroom.lookup import course_with
 from core.dashboard.access import staff
-from core.dashboard.access.visitor import visitor_of
+from core.dashboard.access.visitor import EDITING, visitor_of
 from core.dashboard.security import HtmxHttpRequest
 from core.engine.clock import WallClock
 from core.language import ENGLISH, language, speaking, tr
@@ -59,6 +59,7 @@ def run(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
     """Redirect to a student's run. The gradebook links here, so that it need not look up thousands of runs."""
     course = course_with(code)
     student = get_object_or_404(Student, classroom__course=course, pk=number)
+    request.session.pop(EDITING, None)  # each visit starts read-only
     if url := runs.url_of(student):
         is_assistant = staff.role_in(course, visitor_of(request).user) == staff.StaffRole.ASSISTANT
         return redirect("review-run", course.code, number) if is_assistant else redirect(url)

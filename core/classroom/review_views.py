@@ -3,11 +3,12 @@
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_GET
+from django.views.decorators.http import require_GET, require_POST
 
 from core.classroom.lookup import course_with
+from core.dashboard.access.visitor import EDITING
 from core.labs.drills.page import review_context
 from core.labs.drills.session import DrillSession
 from core.labs.model.lab import Lab
@@ -27,6 +28,17 @@ def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
     clusters = sorted(student.clusters(), key=lambda cluster: cluster.pk)
     runs = [{"cluster": each} | (_review(each.run) if hasattr(each, "run") else {}) for each in clusters]
     return render(request, "classroom/review.html", {"course": course, "student": student, "runs": runs})
+
+
+@require_POST
+def allow_changes(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Turn the terminal and the buttons in one student's clusters on or off, for this browser."""
+    student = get_object_or_404(Student, classroom__course=course_with(code), pk=number)
+    request.session[EDITING] = student.pk if "allow" in request.POST else None
+    for cluster in student.clusters():
+        if cluster.name == request.POST.get("cluster"):
+            return redirect("lab" if hasattr(cluster, "run") else "stage", cluster.name)
+    return redirect("review-run", code, number)
 
 
 def _review(run: LabRun) -> dict[str, Any]:

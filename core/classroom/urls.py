@@ -53,6 +53,7 @@ urlpatterns = [
     path("class/<slug:code>/students/<int:number>/grades/<int:assignment_id>/", grade_views.page, name="grade"),
     path("class/<slug:code>/students/add", roster_views.add_student, name="add-student"),
     path("class/<slug:code>/runs/<int:number>/review/", review_views.page, name="review-run"),
+    path("class/<slug:code>/runs/<int:number>/changes", review_views.allow_changes, name="allow-changes"),
     path("class/<slug:code>/staff/", staff_views.class_staff, name="class-staff"),
     path("own-labs/<slug:pack>/staff/", staff_views.upload_staff, name="upload-staff"),
     path("join/", student_views.join, name="join"),

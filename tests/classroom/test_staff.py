@@ -17,7 +17,7 @@ from core.labs.authoring import uploads
 from core.labs.exams.activity import ExamActivity
 from core.labs.exams.running import drill_domains
 from core.labs.loading.registry import DRILLS, lab_names
-from core.models import Cluster, Course, DrillEvent, Enrollment, Exam, LabRun, Student
+from core.models import Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun, Student
 from tests.classroom.test_doors import ROUTES, SAMPLES
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_exams import four_tasks
@@ -82,7 +82,9 @@ def test_every_class_route_checks_the_role():
 
 
 def test_clusters_sockets_and_admin_follow_the_class():
-    _, colleague, assistant, outsider = staffed()
+    work, colleague, assistant, outsider = staffed()
+    for browser in (colleague, assistant, outsider):
+        browser.post(f"{work.base}runs/{Student.objects.get().pk}/changes", {"allow": ""})
     name = Cluster.objects.get().name
     samples = SAMPLES | dict.fromkeys(("name", "one", "other"), name)
     assert open_routes(outsider, "<cluster:", samples, ["GET"]) == set()
@@ -181,3 +183,31 @@ def test_forks_of_a_students_cluster_stay_within_the_staff():
         assert work.teacher.delete(f"/api/clusters/{source}").status_code == 200
         assert [each.get(f"/clusters/{name}/").status_code for each in (colleague, outsider)] == [200, 403]
         assert name not in outsider.get("/api/clusters").text
+
+
+@pytest.mark.parametrize("is_shared", [True, False])
+def test_an_instructor_chooses_to_change_a_students_cluster(settings, is_shared):
+    settings.IS_SHARED = is_shared
+    work = Assigned("lab/why-three")
+    page, name = work.open(), Cluster.objects.get().name
+    teacher, run = work.teacher if is_shared else Client(), f"{work.base}runs/{Student.objects.get().pk}/"
+
+    def abilities(target):
+        cookies = {key: each.value for key, each in teacher.cookies.items()}
+        teacher.post(
+            reverse("do-fault", args=[name]), {"verb": "kill", "target": target}, headers={"HX-Request": "true"}
+        )
+        return {
+            EtcdMember.objects.get(name=target).state != "running",
+            admitted({"path": f"/ws/clusters/{name}/workstation/", "cookies": cookies}) is not None,
+            "work" in teacher.get(page).context["may"],
+        }
+
+    assert abilities("etcd-0") == {False}
+    assert teacher.post(f"{run}changes", {"allow": "", "cluster": name}).url == page
+    assert abilities("etcd-0") == {True}
+    teacher.get(run)
+    assert abilities("etcd-1") == {False}
+    teacher.post(f"{work.base}do/fault", {"verb": "kill", "target": "etcd-1"})
+    teacher.post(reverse(api.FAULTS, args=[name]), {"verb": "kill", "target": "etcd-2"}, "application/json")
+    assert not EtcdMember.objects.filter(state="running")

@@ -4,7 +4,7 @@ On a server that other machines cannot reach, an anonymous visitor has every per
 there to users who log in.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.conf import settings
 from django.contrib.auth.models import User
@@ -19,6 +19,7 @@ from core.models import Cluster, Enrollment, Student, ViewLink
 
 __all__ = ["STUDENT", "TEACHER", "Visitor", "visitor_of"]
 
+EDITING = "editing_student"  # the session key of `Visitor.editing`
 IN_STUDENT_CLUSTER = {staff.StaffRole.NONE: Role.MEMBER, staff.StaffRole.ASSISTANT: Role.ASSISTANT}
 
 
@@ -27,12 +28,14 @@ class Visitor:
     """At most one of `user`, `enrollment` and `link` is set.
 
     `student` is the enrolled person's row in the assignment that the request is about, or else in the one used last.
+    `editing` is the ID of the student in whose clusters an instructor has selected *Allow changes*.
     """
 
     user: User | None = None
     student: Student | None = None
     link: ViewLink | None = None
     enrollment: Enrollment | None = None
+    editing: int | None = field(default=None, compare=False)
 
     @property
     def name(self) -> str:
@@ -78,9 +81,19 @@ class Visitor:
         """Return the permissions in the cluster `name`, or the site-wide ones if `name` is empty."""
         return MAY[self.role(name)]
 
+    def reviewed(self, name: str) -> Student | None:
+        """Return the student who works in the cluster `name`, if the visitor is somebody else."""
+        return None if self.enrollment or self.student or self.link else staff.student_with(name)
+
+    def is_read_only(self, name: str) -> bool:
+        """Return whether the cluster is a student's, and the visitor has not chosen to change it."""
+        student = self.reviewed(name)
+        return student is not None and student.pk != self.editing
+
     def offered(self, name: str) -> str:
         """Return the permissions for a page's `data-may`, which hides unavailable controls (static/css/side.css)."""
-        return " ".join(sorted(self.rights(name)))
+        withheld = {Permission.WORK} if self.is_read_only(name) else set()
+        return " ".join(sorted(self.rights(name) - withheld))
 
     def clusters(self) -> QuerySet[Cluster]:
         """Return the clusters that the visitor may open, ordered by name."""

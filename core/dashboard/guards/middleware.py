@@ -16,9 +16,10 @@ from django.urls import ResolverMatch, reverse
 
 from core.dashboard.access.rights import LOOKS_ON, Permission
 from core.dashboard.access.student_sessions import identify, record_seen
-from core.dashboard.access.visitor import Visitor
+from core.dashboard.access.visitor import EDITING, Visitor
 from core.dashboard.guards import class_pause, downloads, drill_routes, rate_limits, staff_routes
 from core.dashboard.guards.permissions import CLUSTERS, COSTLY, required
+from core.dashboard.guards.responses import conflict
 from core.dashboard.notifications import said
 from core.dashboard.routes import route_of
 from core.dashboard.security import HtmxHttpRequest
@@ -49,7 +50,7 @@ def visitor_with(session: SessionBase, user: AbstractBaseUser | AnonymousUser, c
     enrollment, student = identify(session, cluster)
     if enrollment is not None:
         return Visitor(student=student, enrollment=enrollment)
-    return Visitor(user if isinstance(user, User) else None)
+    return Visitor(user if isinstance(user, User) else None, editing=session.get(EDITING))
 
 
 def cluster_in(found: ResolverMatch | None) -> str:
@@ -114,4 +115,6 @@ def _refused(request: HtmxHttpRequest, visitor: Visitor, found: ResolverMatch | 
         return frozen
     if visitor.student and (held := downloads.refusal(request, found, visitor.student)):
         return held
+    if staff_routes.needs_changes_allowed(visitor, found, request.method or ""):
+        return conflict(request, tr(staff_routes.READ_ONLY))
     return rate_limits.costly_refusal(request, visitor) if found.url_name in COSTLY and not visitor.is_host else None

@@ -36,6 +36,7 @@ BY_ROUTE: Mapping[str, Permission] = {
     **dict.fromkeys(("oidc-login", "oidc-callback", "campus-enter"), Permission.ENTER),
     **dict.fromkeys(("lti-login", "lti-launch", "lti-keys"), Permission.ENTER),
     **dict.fromkeys(("class-campus", "class-staff", "upload-staff", "review-run", "add-student"), Permission.TEACH),
+    "allow-changes": Permission.TEACH,
     "ballot": Permission.ENTER,
     # in a cluster
     **dict.fromkeys(("stage", "snapshot", "replay", "timeline", "text", "feed", "shared-feed"), Permission.LOOK),

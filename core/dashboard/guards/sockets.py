@@ -25,6 +25,7 @@ from core.dashboard.feed.broadcast import in_thread
 from core.dashboard.guards.middleware import cluster_in, is_allowed, visitor_with
 from core.dashboard.guards.paused_input import PausedInput
 from core.dashboard.guards.permissions import TERMINALS
+from core.dashboard.guards.staff_routes import needs_changes_allowed
 from core.dashboard.routing import SOCKETS
 from core.models.exam_pause import is_in_paused_exam
 
@@ -112,7 +113,9 @@ def admitted(scope: Scope) -> Visitor | None:
     """Return the socket's visitor as of now, or None if that visitor may not use the socket."""
     found = _route_of(scope)
     visitor = visitor_at(found, scope["cookies"]) if found is not None else None
-    return visitor if found is not None and visitor is not None and is_allowed(visitor, found) else None
+    if found is None or visitor is None or needs_changes_allowed(visitor, found, "GET"):
+        return None
+    return visitor if is_allowed(visitor, found) else None
 
 
 def visitor_at(found: ResolverMatch, cookies: MutableMapping[str, str]) -> Visitor | None:

@@ -5,8 +5,11 @@ A route of a class that is not listed here needs a co-teacher, so a new route is
 
 from django.urls import ResolverMatch
 
+from core.dashboard.access.rights import Permission
 from core.dashboard.access.staff import StaffRole, role_in, student_with
 from core.dashboard.access.visitor import Visitor
+from core.dashboard.guards.permissions import TERMINALS, required
+from core.language import marked
 from core.models import Course, Exam, Upload
 from core.models.staff import Staffed
 
@@ -19,6 +22,7 @@ ASSISTANTS_READ = frozenset(
 )
 ASSISTANTS_WRITE = frozenset({"grade", "written-answers"})
 OWNERS_WRITE = frozenset({"class-staff", "upload-staff"})
+READ_ONLY = marked("this cluster belongs to a student; select Allow changes on its dashboard first")
 
 
 def allows(visitor: Visitor, found: ResolverMatch, method: str) -> bool:
@@ -27,6 +31,18 @@ def allows(visitor: Visitor, found: ResolverMatch, method: str) -> bool:
         return False
     resource = _resource_of(found) if visitor.user else None
     return resource is None or role_in(resource, visitor.user) >= _needed(found.url_name or "", method)
+
+
+def needs_changes_allowed(visitor: Visitor, found: ResolverMatch, method: str) -> bool:
+    """Return whether a button or a terminal would change a cluster that the instructor is only viewing.
+
+    A call to the control API is deliberate, so it needs no such choice.
+    """
+    is_button = method == "POST" and not found.route.startswith("api/")
+    if not is_button and found.url_name not in TERMINALS:
+        return False
+    permission, clusters = required(found, method)
+    return permission == Permission.WORK and any(map(visitor.is_read_only, clusters))
 
 
 def _needed(route: str, method: str) -> StaffRole:

@@ -42,11 +42,13 @@ def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
     """What the template of the stage wants. Somebody looks from now on."""
     mark_watched(cluster)
     visitor = visitor_of(request)
+    may_work = Permission.WORK in visitor.rights(cluster.name)
     return {
         "cluster": cluster,
         "whose": visitor.whose(cluster),
         "may": visitor.offered(cluster.name),
-        "kubectl": Permission.WORK in visitor.rights(cluster.name),
+        "kubectl": may_work,
+        "editable_student": visitor.reviewed(cluster.name) if may_work else None,
         "teaches": Permission.TEACH in visitor.rights(),
         "beside": "beside" in request.GET,
         "tries": suggestions(request.GET.get("start", ""), cluster.name),
