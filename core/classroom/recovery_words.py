@@ -102,7 +102,7 @@ WORDS = [
 
 
 def generate(count: int = 2) -> str:
-    """Return `count` random words. Two give about nine thousand combinations, and four about eighty million."""
+    """Return `count` random words. Two give about nine thousand combinations, and six over 600 billion."""
     return " ".join(secrets.choice(WORDS) for _ in range(count))
 
 

@@ -18,7 +18,8 @@ from core.models.turns import turn
 NAME_MAX = 40  # characters of a name that a student chooses
 TYPED_MAX = 10 * NAME_MAX  # characters before normalization
 STUDENTS_MAX = 200
-ACCESS_WORDS = 4  # they guard a term's grades, and classmates know the name that goes with them
+ACCESS_WORDS = 6  # too many combinations to try, so wrong guesses need not lock out the student
+SHORT_ACCESS_WORDS = 4  # from earlier releases
 
 ID_TAKEN = marked("{name} already has the student ID {id}")
 CLOSED = marked("the class {code} has ended, so new students cannot join")
@@ -41,7 +42,7 @@ TOO_MANY_MISMATCHES = marked("too many wrong access words; wait a minute and try
 
 
 _guesses = Tries(10, name="word")  # of one student's recovery word, from any address
-_access_guesses = Tries(100, name="access-word")  # the same for an access word, which is far harder to guess
+_access_guesses = Tries(100, name="access-word")  # the same for a short access word, which is far harder to guess
 _browser_guesses = Tries(5, name="browser-word")  # lower than both, so that one browser locks out only itself
 
 
@@ -133,14 +134,16 @@ def needs_access_word(course: Course, name: str) -> bool:
 
 
 def _has_access_word(enrollment: Enrollment) -> bool:
-    return len(enrollment.word.split()) >= ACCESS_WORDS
+    return len(enrollment.word.split()) >= SHORT_ACCESS_WORDS
 
 
 def _limits(enrollment: Enrollment, browser: str) -> list[tuple[Tries, object]]:
     """Return the counters of wrong words. Their keys include the word, so that a reset ends the wait."""
     key = enrollment.pk, enrollment.word
-    overall = _access_guesses if _has_access_word(enrollment) else _guesses
-    return [(overall, key), (_browser_guesses, (key, browser))] if browser else [(overall, key)]
+    limits: list[tuple[Tries, object]] = [(_browser_guesses, (key, browser))] if browser else []
+    if len(enrollment.word.split()) < ACCESS_WORDS:
+        limits.append((_access_guesses if _has_access_word(enrollment) else _guesses, key))
+    return limits
 
 
 def _never_arrived(enrollment: Enrollment) -> bool:
@@ -151,15 +154,16 @@ def _never_arrived(enrollment: Enrollment) -> bool:
 def _with_word(matches: list[Enrollment], word: str, browser: str) -> Enrollment:
     """Return the person whose word this is. Raises NotJoined."""
     name, is_on_roster = matches[0].name, any(each.is_on_roster for each in matches)
-    limits = [limit for each in matches for limit in _limits(each, browser)]
-    if any(tries.are_spent(key) for tries, key in limits):
-        message = tr(TOO_MANY_MISMATCHES) if is_on_roster else tr(TOO_OFTEN, name=name)
-        raise _LockedOut(message, [each.pk for each in matches])
-    for each in matches:
+    locked = [each.pk for each in matches if any(tries.are_spent(key) for tries, key in _limits(each, browser))]
+    candidates = [each for each in matches if each.pk not in locked]
+    for each in candidates:
         if recovery_words.matches(each.word, word[:TYPED_MAX]):
             return each
-    for tries, key in limits:
-        tries.note(key)
+    for each in candidates:
+        for tries, key in _limits(each, browser):
+            tries.note(key)
+    if locked:
+        raise _LockedOut(tr(TOO_MANY_MISMATCHES) if is_on_roster else tr(TOO_OFTEN, name=name), locked)
     raise NotJoined(tr(NO_MATCH) if is_on_roster else tr(WRONG_WORD, name=name))
 
 
@@ -182,10 +186,13 @@ def _enroll(course: Course, name: str) -> Enrollment:
 
 
 def reset_word(enrollment: Enrollment) -> None:
-    """Give the person a new word. Browsers that joined with an access word are signed out; others stay signed in."""
-    old = enrollment.word
+    """Give the person a new word. Browsers that joined with an access word are signed out; others stay signed in.
+
+    A person who has been locked out gets a word that is long enough to prevent another lockout.
+    """
+    old, is_long = enrollment.word, enrollment.is_on_roster or enrollment.locked_out is not None
     while enrollment.word == old:
-        enrollment.word = recovery_words.generate(ACCESS_WORDS if enrollment.is_on_roster else 2)
+        enrollment.word = recovery_words.generate(ACCESS_WORDS if is_long else 2)
     enrollment.browser = "" if enrollment.is_on_roster else enrollment.browser
     enrollment.save(update_fields=["word", "browser"])
 

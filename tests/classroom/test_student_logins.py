@@ -3,7 +3,7 @@
 import pytest
 from django.test import Client
 
-from core.classroom import courses, roster_import
+from core.classroom import courses, roster, roster_import
 from core.models import Enrollment
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -55,3 +55,25 @@ def test_a_late_student_is_added_once_and_replaces_nobody(client, ada):
         )
     assert "Ada already has the student ID" in page.text
     assert sorted(Enrollment.objects.values_list("name", "student_id")) == [("Ada", "007"), ("Bob", "008")]
+
+
+def guess(person, browsers):
+    for number in range(browsers):
+        with pytest.raises(roster.NotJoined):
+            roster.admit(person.course, person.name, "wrong", browser=str(number))
+
+
+def test_many_browsers_cannot_block_an_access_word(ada):
+    guess(ada, 101)
+    assert joins(Client(), ada.course, "007", ada.word)
+
+
+@pytest.mark.parametrize("word", ["amber oak", "amber oak tiger tulip"])
+def test_a_short_word_keeps_its_limit_until_a_reset(word):
+    bob = courses.create("Cloud").enrollments.create(name="Bob", word=word, joined=0)
+    guess(bob, 101)
+    assert not joins(Client(), bob.course, "Bob", word)
+    Client().post(f"/class/{bob.course.code}/students/{bob.pk}/", {"action": "reset"})
+    bob.refresh_from_db()
+    guess(bob, 101)
+    assert joins(Client(), bob.course, "Bob", bob.word)
