@@ -74,10 +74,11 @@ def store_link(provider: IdentityProvider, launch: Launch) -> None:
     """Record where the assignment's scores go. A link with a new assignment or column gets all its scores again."""
     with turn(), transaction.atomic():
         target = {"assignment": launch.assignment, "line_item": launch.line_item}
-        link, _ = provider.links.get_or_create(context=launch.context, key=launch.key, defaults=target)
-        if link.assignment != launch.assignment or launch.line_item not in ("", link.line_item):
+        link, is_new = provider.links.get_or_create(context=launch.context, key=launch.key, defaults=target)
+        if is_new or link.assignment != launch.assignment or launch.line_item not in ("", link.line_item):
             ResourceLink.objects.filter(pk=link.pk).update(**target)
             link.scores.update(retry_at=0)
+            IdentityProvider.objects.filter(pk=provider.pk).update(last_resync=0)
         IdentityProvider.objects.filter(pk=provider.pk, next_delivery=None).update(next_delivery=0)
 
 

@@ -1,6 +1,7 @@
 """Keeps a platform's scores equal to the gradebook.
 
-Each round compares the two, so no way of changing a grade has to remember the platform.
+Each round compares the two for the classes that were active lately. A periodic resync compares all classes, so no way of
+changing a grade has to remember the platform.
 """
 
 import logging
@@ -10,6 +11,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from core.campus import grade_service
+from core.campus.active_classes import active_between
 from core.campus.endpoints import EndpointError
 from core.classroom import gradebook
 from core.engine.clock import WallClock
@@ -22,6 +24,8 @@ ROUND_EVERY = 15  # wall seconds
 ROUND_SECONDS = 30  # of sending, after which a round starts no further request
 LEASE_SECONDS = 60  # after which the round of a killed worker is repeated
 BACKOFF_MAX = 900
+ACTIVE_SECONDS = 600  # for which a class counts as active, because results follow the work with a delay
+RESYNC_EVERY = 3600
 
 
 def scores_of(course: Course) -> QuerySet[OutgoingScore]:
@@ -55,18 +59,27 @@ def deliver_due() -> None:
         with turn():
             if not row.filter(next_delivery__lte=now).update(next_delivery=now + LEASE_SECONDS):
                 continue
-        graded = platform.links.exclude(line_item="")
-        for course in Course.objects.filter(pk__in=graded.values("assignment__course")):
-            try:
-                enqueue(course)
-            except Exception:  # one class must not hold back the scores of the others
-                logger.exception("cannot read the grades of class %s", course.pk)
+        _enqueue_changes(platform, now)
         now = WallClock().wall()
         with turn():
             row.update(next_delivery=now + LEASE_SECONDS)
         _deliver(platform, now)
         with turn():
             row.update(next_delivery=WallClock().wall() + ROUND_EVERY)
+
+
+def _enqueue_changes(platform: IdentityProvider, now: float) -> None:
+    """Activity counts from the time at which the round was due, so downtime hides none."""
+    linked = Course.objects.filter(pk__in=platform.links.exclude(line_item="").values("assignment__course"))
+    is_resync = now >= platform.last_resync + RESYNC_EVERY
+    for course in linked if is_resync else active_between(linked, (platform.next_delivery or 0) - ACTIVE_SECONDS, now):
+        try:
+            enqueue(course)
+        except Exception:  # one class must not hold back the scores of the others
+            logger.exception("cannot read the grades of class %s", course.pk)
+    if is_resync:
+        with turn():
+            IdentityProvider.objects.filter(pk=platform.pk).update(last_resync=now)
 
 
 def _current_scores(course: Course) -> Iterator[OutgoingScore]:
