@@ -16,15 +16,18 @@ TIME = mark_safe("<time>")  # marks where the time goes; names are escaped, so n
 INDENT = re.compile(r"\n\s+")
 
 
-def render_rows(students: Iterable[Progress]) -> SafeString:
+def render_rows(students: Iterable[Progress], *, can_act: bool = True) -> SafeString:
     """Return the `<tr>` elements in the current language."""
     code = language()
-    return mark_safe("".join(_render(each.row, code).replace(TIME, durations.span(each.since)) for each in students))
+    rows = (_render(each.row, code, can_act).replace(TIME, durations.span(each.since)) for each in students)
+    return mark_safe("".join(rows))
 
 
 @lru_cache(ROWS_MAX)
-def _render(row: Row, language_code: str) -> str:
+def _render(row: Row, language_code: str, can_act: bool) -> str:
     """The key is all that the template reads, so an entry is never outdated."""
     parts = [(name, state, SIGNS.get(state, "")) for name, state in row.parts]
-    html = render_to_string("classroom/student_row.html", {"row": row, "parts": parts, "time": TIME})
+    html = render_to_string(
+        "classroom/student_row.html", {"row": row, "parts": parts, "time": TIME, "can_act": can_act}
+    )
     return INDENT.sub("\n", html)

@@ -13,6 +13,7 @@ from core.classroom.lookup import course_with
 from core.dashboard.access import staff
 from core.dashboard.access.visitor import EDITING, visitor_of
 from core.dashboard.security import HtmxHttpRequest
+from core.dashboard.templatetags.navigation import configures
 from core.engine.clock import WallClock
 from core.language import ENGLISH, language, speaking, tr
 from core.language.speech import decimal
@@ -32,6 +33,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
             for column in book.columns
         ],
         "rows": [(row, cells.of_row(row)) for row in book.rows],
+        "can_act": configures(visitor_of(request), book.course),
         "usual_format": _usual_format(),
     }
     return render(request, "classroom/gradebook.html", context)

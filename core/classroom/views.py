@@ -19,11 +19,13 @@ from core.classroom.console_rows import render_rows
 from core.classroom.lookup import course_with, current_assignment, current_of
 from core.classroom.room import own_polls
 from core.classroom.room.views import console_context
+from core.dashboard.access.visitor import visitor_of
 from core.dashboard.actions import person
 from core.dashboard.errors import BadRequest
 from core.dashboard.forms import UNKNOWN_ACTION
 from core.dashboard.origins import absolute_url
 from core.dashboard.security import BOTH, HtmxHttpRequest, framed
+from core.dashboard.templatetags.navigation import configures
 from core.engine.clock import WallClock
 from core.labs.game_days.activity import GameDayActivity, ranking
 from core.labs.model.lab import Lab
@@ -43,8 +45,9 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     context: dict[str, Any] = {"course": course, "said": last_action(course), "since": now - course.acted}
     lab = assignments.lab_of(course.current) if course.current else None
     context |= console_context(request, course, lab)
+    context["can_act"] = configures(visitor_of(request), course)
     if course.current is not None:
-        context |= _progress(current_of(course), lab, now)
+        context |= _progress(current_of(course), lab, now, can_act=context["can_act"])
     if request.htmx:
         return render(request, "classroom/grid.html", context)
     address = absolute_url(request, reverse("join-class", args=[course.code]))
@@ -55,12 +58,12 @@ def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
     return render(request, "classroom/console.html", context)
 
 
-def _progress(classroom: Classroom, lab: Lab | None, now: float) -> dict[str, Any]:
+def _progress(classroom: Classroom, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
     seats = progress.seats_of(classroom)
     return {
         "classroom": classroom,
         "lab": lab,
-        "rows": render_rows(progress.progress_of(classroom, lab, seats, now)),
+        "rows": render_rows(progress.progress_of(classroom, lab, seats, now), can_act=can_act),
         "seated": len(seats),
         "ranking": ranking(classroom) if classroom.kind == GameDayActivity.kind else None,
         "without_cluster": _without_cluster(classroom.course_id, classroom.pk),

@@ -1,5 +1,6 @@
 """Owners, co-teachers and assistants, at every route of a class and in its students' clusters."""
 
+import re
 from itertools import product
 
 import pytest
@@ -7,10 +8,12 @@ from django.contrib import admin
 from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
-from django.urls import reverse
+from django.urls import resolve, reverse
 
 from core.classroom import courses
+from core.dashboard.access.visitor import Visitor
 from core.dashboard.api import paths as api
+from core.dashboard.guards.middleware import is_allowed
 from core.dashboard.guards.sockets import admitted
 from core.dashboard.routing import SOCKETS
 from core.labs.authoring import uploads
@@ -211,3 +214,18 @@ def test_an_instructor_chooses_to_change_a_students_cluster(settings, is_shared)
     teacher.post(f"{work.base}do/fault", {"verb": "kill", "target": "etcd-1"})
     teacher.post(reverse(api.FAULTS, args=[name]), {"verb": "kill", "target": "etcd-2"}, "application/json")
     assert not EtcdMember.objects.filter(state="running")
+
+
+def test_an_assistant_is_offered_nothing_that_is_refused():
+    work, _, assistant, _ = staffed()
+    work.do("on")
+    work.do("answer", "1")
+    Course.objects.get().own_polls.create(question="Why?", choices=["a", "b"])
+    visitor, student = Visitor(User.objects.get(username="assistant")), Student.objects.get()
+    tabs = ("", "load", "assignments/", "students/", "gradebook/", "staff/", f"runs/{student.pk}/review/")
+    refused = set()
+    for page in ("/", work.page, f"/clusters/{student.cluster.name}/", *(work.base + tab for tab in tabs)):
+        for attribute, path in re.findall(r'(href|action)="(/(?:class|clusters)/[^"?#]*)', assistant.get(page).text):
+            if not is_allowed(visitor, resolve(path), "GET" if attribute == "href" else "POST"):
+                refused.add((page, path))
+    assert refused == set()

@@ -11,7 +11,7 @@ from core.dashboard.access.visitor import Visitor, visitor_of
 from core.dashboard.manual.topics import TOPICS
 from core.dashboard.routes import route_of
 from core.language import tr, trc
-from core.models import Course
+from core.models import Cluster, Course
 
 register = template.Library()
 
@@ -63,3 +63,9 @@ def _sections_of(visitor: Visitor) -> dict[str, str]:
 def configures(visitor: Visitor | str, course: Course) -> bool:
     """Return whether the page of a class offers the controls that an assistant may not use."""
     return not isinstance(visitor, Visitor) or staff.role_in(course, visitor.user) >= staff.StaffRole.CO_TEACHER
+
+
+@register.filter
+def may_keep(visitor: Visitor | str, cluster: Cluster) -> bool:
+    """Return whether the card of a cluster offers its actions. An assistant can only view a student's cluster."""
+    return not isinstance(visitor, Visitor) or Permission.KEEP in visitor.rights(cluster.name)
