@@ -1,0 +1,146 @@
+"""Runs a cluster as an instance does, but in one thread and on a simulated wall clock.
+
+Unlike in `tests.world`, each role has its own `Host` with a `WallClock`, and runs only when a timer, a commit or the sweep
+wakes it. The roles share nothing but the database.
+"""
+
+import itertools
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from math import inf
+from random import Random
+from typing import Any
+from unittest.mock import patch
+
+from django.db import connection, transaction
+from django.test import override_settings
+
+from cluster_viz.broker import SWEEP_EVERY
+from core.engine.clock import WallClock
+from core.engine.creation import clusters
+from core.engine.loop.drive import Driver
+from core.engine.loop.fence import Fenced
+from core.engine.loop.host import Host
+from core.engine.roles import ROLES, is_woken
+from core.journal import Announcement, on_announcement
+from core.models import Cluster
+from tests.world import START
+
+LATENCY = 0.002  # wall seconds from a wake-up to the worker's slice
+
+
+class Killed(BaseException):
+    """Ends a worker. Like SIGKILL, it bypasses the product's error handling."""
+
+
+@dataclass
+class Kill:
+    """A database wrapper that kills a worker at a later write: before it, or right after its transaction commits."""
+
+    writes_left: int
+    after_commit: bool
+
+    def __call__(self, execute: Callable[..., Any], sql: str, *arguments: Any) -> Any:
+        if sql.startswith(("INSERT", "UPDATE", "DELETE")):
+            self.writes_left -= 1
+            if self.writes_left == 0 and self.after_commit:
+                transaction.on_commit(self._kill)
+            elif self.writes_left == 0:
+                self._kill()
+        return execute(sql, *arguments)
+
+    def _kill(self) -> None:
+        raise Killed
+
+
+class Instance:
+    """One cluster and its workers. `random` decides which role runs first."""
+
+    cluster: Cluster
+    started: float  # the virtual time at which the history began
+
+    def __init__(self, random: Random) -> None:
+        self.random = random
+        self.wall = START
+        self.drivers: dict[str, Driver] = {}
+        self.kills: dict[str, Kill] = {}
+        self.killed = 0
+        self._due = dict.fromkeys(ROLES, inf)  # wall times
+        self._owners = itertools.count()
+
+    @property
+    def now(self) -> float:
+        """The cluster's virtual time."""
+        self.cluster.reread()
+        return self.cluster.virtual_time(self.wall)
+
+    def switch_to(self, cluster: Cluster) -> None:
+        """Run this cluster from now on, with new workers."""
+        self.cluster = cluster
+        for role in ROLES:
+            self.restart(role)
+
+    def restart(self, role: str) -> None:
+        """Drop all memory of a role."""
+        self.drivers.pop(role, None)
+        self._due[role] = self.wall
+
+    def run(self, seconds: float) -> None:
+        """Let wall time pass."""
+        end = self.wall + seconds
+        while (due := min(self._due.values())) < end and self.wall < end:
+            self.wall = max(self.wall, due) + LATENCY
+            self._run_slice(self.random.choice([role for role in ROLES if self._due[role] <= self.wall]))
+        self.wall = max(self.wall, end)
+
+    def wake(self, announcement: Announcement) -> None:
+        """Wake the roles that a commit concerns."""
+        for role in ROLES:
+            if announcement.topology or is_woken(role, announcement.resources):
+                self._due[role] = min(self._due[role], self.wall)
+
+    def _run_slice(self, role: str) -> None:
+        if self.cluster.asleep is not None:
+            self.drivers.pop(role, None)
+            self._due[role] = inf
+            return
+        try:
+            with ExitStack() as stack:
+                if role in self.kills:
+                    stack.enter_context(connection.execute_wrapper(self.kills[role]))
+                self._drive(role)
+        except Fenced:
+            self.restart(role)
+        except Killed:
+            self.killed += 1
+            del self.kills[role], self._due[role]
+            self.drivers.pop(role, None)
+            sweep = self.wall + SWEEP_EVERY  # it also makes up for the lost announcement
+            self._due = {each: min(self._due.get(each, inf), sweep) for each in ROLES}
+
+    def _drive(self, role: str) -> None:
+        if role not in self.drivers:
+            self.drivers[role] = Driver(Host(self.cluster.pk, (role,), WallClock(), f"worker-{next(self._owners)}"))
+        driver = self.drivers[role]
+        delay = driver.host.cluster.wall_delay(due, self.wall) if (due := driver.drive().next_due) else inf
+        self._due[role] = self.wall + min(delay, driver.detail_delay())
+
+
+@contextmanager
+def running(random: Random) -> Iterator[Instance]:
+    """Yield an instance whose clock replaces `time.time`, and delete all clusters afterward."""
+    instance = Instance(random)
+    with ExitStack() as stack:
+        stack.enter_context(override_settings(HELM="", KUBECTL=""))
+        stack.enter_context(patch("time.time", lambda: instance.wall))
+        # A cluster's ID depends on the histories that ran before.
+        stack.enter_context(patch("core.engine.history.checkpoints.stagger", lambda cluster_id: 0.0))
+        stack.callback(on_announcement(instance.wake))
+        stack.callback(_delete_clusters)
+        yield instance
+
+
+def _delete_clusters() -> None:
+    for cluster in Cluster.objects.all():
+        clusters.delete(cluster)
