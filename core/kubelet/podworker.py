@@ -145,8 +145,9 @@ class PodWorkers(Reconciler):
             self.mirrors.log_refusal(key, f'pods "{pod["metadata"]["name"]}" already exists')
         self._sweep(key, pod["metadata"]["uid"] if pod is not None else "")
         if pod is None or (is_finished(pod) and not is_deleting(pod)):
+            waits = [] if pod is None else self._stop_finished(pod)
             await self._say_volumes()
-            return None
+            return self._sleep(waits)
         if (waiting := self._wait_for_network(pod)) is not None:
             return waiting
         try:
@@ -182,6 +183,15 @@ class PodWorkers(Reconciler):
         if end is not None:
             await self._say_volumes()
         return self._sleep(waits)
+
+    def _stop_finished(self, pod: Obj) -> list[Action]:
+        """Stop what still runs of a Pod whose phase is terminal, as after a rewind. Return what is waited for."""
+        if all(sandbox.stopped_at is not None for sandbox in self.disk.sandboxes.of_pod(str(key_of(pod)))):
+            return []
+        _, waits = self._bring_forward(pod, {})
+        if not waits:
+            self.occupancy.release(pod["metadata"]["uid"])
+        return waits
 
     def _sync_static(self, key: str, mirror: Obj | None) -> Result | None:
         """Like `_sync`, with the status in memory. A static Pod is always admitted."""

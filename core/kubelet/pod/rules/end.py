@@ -6,6 +6,7 @@ Reference: kubelet `pod_workers.go` (SyncTerminatingPod), `active_deadline.go`.
 from dataclasses import dataclass
 
 from core.kube.objects import is_deleting
+from core.kube.pods import is_finished
 from core.kube.times import parse_timestamp
 from core.kubelet.pod.look import Kind, Look
 from core.kubelet.pod.rules.restart import restarts
@@ -37,7 +38,7 @@ def end_of(look: Look) -> End | None:
         return End(grace, noted("the kubelet is evicting the Pod"), ("Evicted", look.sandbox.evicted.message))
     if (expires := expires_at(look)) is not None and expires <= look.now:
         return End(look.grace, noted("the Pod exceeded activeDeadlineSeconds"), (EXPIRED, EXPIRED_MESSAGE))
-    if _is_through(look):
+    if _is_through(look) or is_finished(look.pod):
         return End(look.grace, noted("its containers have exited and will not restart"))
     return None
 
