@@ -84,10 +84,10 @@ def export_and_import(instance: Instance, client: Client) -> str:
     return ""
 
 
-def rewind(instance: Instance, client: Client) -> str:
+def rewind(instance: Instance, client: Client, time: float | None = None) -> str:
     now = instance.now
     earliest = max(past.earliest(instance.cluster), instance.started)
-    time = instance.random.uniform(earliest, now)
+    time = instance.random.uniform(earliest, now) if time is None else time
     _continue_in(forks.fork(instance.cluster, _next_name(instance), at=time), instance, client, time)
     return f"by {now - time:.3f} s"
 

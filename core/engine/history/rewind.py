@@ -25,11 +25,13 @@ from core.models import (
     Fault,
     ImageRecord,
     JournalEntry,
+    KernelTable,
     Revision,
     SavedCheckpoint,
     VolumeContent,
 )
-from core.runtime.volume_mounts import NODE
+from core.runtime.records import Servers
+from core.runtime.volume_mounts import IN_MEMORY, NODE, OWN
 
 ON_DISKS: tuple[type[Model], ...] = (*NODE_DISK, VolumeContent)
 NOTHING = Table((), ())
@@ -48,7 +50,7 @@ def rewound(cluster: Cluster, time: float) -> Rewound:
     """The cluster as it was at the virtual `time`. Raises core.engine.history.past.Forgotten."""
     present = take(cluster)
     then, kept = moment_at(cluster, time), kept_before(cluster, time)
-    disks = opened(kept).parts if kept is not None else node_files_of(present) if cluster.is_kubeadm else {}
+    disks = opened(kept).parts if kept is not None else lasting_files_of(present, is_kubeadm=cluster.is_kubeadm)
     members, _ = members_then(cluster.pk, then.seq, last_entry(cluster, then), faults_then(cluster, then))
     happened = (row for row in present.parts[JournalEntry] if row["seq"] <= then.seq)
     changes = list(changes_then(present.parts[Revision], then.revision, members))
@@ -72,9 +74,16 @@ def images_of(present: Table, earlier: Table) -> Table:
     return Table(("kind", "name", "content"), tuple((*key, content) for key, content in contents.items()))
 
 
-def node_files_of(present: Checkpoint) -> dict[type[Model], Table]:
-    """Return the nodes' current files, without which no static Pod could start."""
-    return {VolumeContent: table_of(row for row in present.parts[VolumeContent] if row["key"].startswith(NODE))}
+def lasting_files_of(present: Checkpoint, *, is_kubeadm: bool) -> dict[type[Model], Table]:
+    """Return the current files that no kubelet can create again, for a time before the first checkpoint.
+
+    These are the persistent volumes and, for static Pods, the nodes' files with the record of moved manifests.
+    """
+    dropped = (OWN, IN_MEMORY) if is_kubeadm else (OWN, IN_MEMORY, NODE)
+    return {
+        VolumeContent: table_of(row for row in present.parts[VolumeContent] if not row["key"].startswith(dropped)),
+        KernelTable: table_of(row for row in present.parts[KernelTable] if row["name"] == Servers.key),
+    }
 
 
 def kept_before(cluster: Cluster, time: float) -> SavedCheckpoint | None:
