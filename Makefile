@@ -15,7 +15,7 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak compare compare-faults lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak histories compare compare-faults lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -56,9 +56,12 @@ test-fast: setup ## run only the fast tests: no processes, browsers, long scenar
 scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expected output
 	@$(PY) -m pytest -q tests/scenarios tests/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
 
-soak: test-tools ## run the randomized tests with more seeds (SEEDS=20000), and play every lab in a browser
+soak: test-tools histories ## run the histories, run the randomized tests with more seeds (SEEDS=20000), and play every lab in a browser
 	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py \
 	  $$(grep -rl '^from tests.soak import' tests --include='test_*.py')
+
+histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step
+	@$(PY) -m tests.histories $(HISTORIES) $(OPTIONS)
 
 compare: setup ## compare API responses with those of a real, disposable cluster (PEER=its kubeconfig)
 	@$(PY) -m tests.compare "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)

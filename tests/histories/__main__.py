@@ -35,7 +35,7 @@ def run_seed(seed: int, counts: Counter[str], *, is_verbose: bool) -> bool:
         with history_of(seed, print if is_verbose else lambda line: None) as history:
             history.play()
     except Exception as error:
-        reason = error if isinstance(error, Violation) else traceback.format_exc(limit=-6)
+        reason = error if isinstance(error, Violation) else traceback.format_exc(limit=-8, chain=False)
         print(f"seed {seed} FAILED: {reason}\n  replay it with: make histories HISTORIES={seed}", flush=True)
         return False
     counts.update(history.counts)

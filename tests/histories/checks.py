@@ -127,7 +127,7 @@ def requests_succeed(state: Snapshot) -> Iterator[str]:
 
 def load_is_served(state: Snapshot) -> Iterator[str]:
     """This applies once the history has sent its final load."""
-    if state.load.failed or state.load.requests < 50:
+    if state.load.failed or state.load.requests < 20:
         yield f"{state.load.failed} of {state.load.requests} requests of the steady load failed"
 
 

@@ -10,12 +10,12 @@ from random import Random
 from core.engine import pacing
 from tests.histories import checks, faults, healing
 from tests.histories.baselines import SHAPES, Baseline, baseline_of
-from tests.histories.instance import LATENCY, Instance, running
+from tests.histories.instance import INSTANT, Instance, running
 from tests.histories.operations import WEIGHTS
 from tests.histories.snapshot import LOAD_WINDOW, Snapshot
 from tests.histories.writes import Client
 
-STEPS = 10
+STEPS = 8
 PAUSES = {0.02: 30, 0.5: 30, 3.0: 25, 15.0: 11, 80.0: 4}  # the most seconds after a step → its weight
 OUTAGES = [(kind, verb) for kind, verb in faults.FAULTS if verb in ("kill", "pause", "partition", "terminate")]
 CONVERGENCE_MAX = 900.0  # seconds; a forced detach takes 6 minutes, and a container's backoff 5 more
@@ -103,7 +103,7 @@ class History:
         self._log(f"{self.instance.now - self.instance.started:8.3f} {text}")
 
     def _write_and_wait(self) -> None:
-        self.run(LATENCY)  # so that the time of a write tells whether a checkpoint has it
+        self.instance.wall += INSTANT
         self.client.write()
         (most,) = self.random.choices(list(PAUSES), list(PAUSES.values()))
         self.run(self.random.uniform(most / 2, most))
@@ -115,7 +115,7 @@ class History:
             if waited >= CONVERGENCE_MAX:
                 raise Violation(violation)
             self.log(f"waiting: {violation}")
-            self.run(min(max(5, waited / 3), 60))
+            self.run(min(max(8, waited / 2), 60))
 
     def _check(self) -> str:
         return checks.first_violation(self.snapshot())

@@ -8,7 +8,7 @@ import itertools
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
-from math import inf
+from math import ceil, inf
 from random import Random
 from typing import Any
 from unittest.mock import patch
@@ -27,7 +27,9 @@ from core.journal import Announcement, on_announcement
 from core.models import Cluster
 from tests.world import START
 
-LATENCY = 0.002  # wall seconds from a wake-up to the worker's slice
+ROUNDS = 4  # the fewest turns that each worker gets during a wait
+LATENCY_MAX = 2.0  # wall seconds between two turns
+INSTANT = 0.002  # wall seconds that separate a step from what came before, so that times tell their order
 
 
 class Killed(BaseException):
@@ -87,12 +89,14 @@ class Instance:
         self._due[role] = self.wall
 
     def run(self, seconds: float) -> None:
-        """Let wall time pass."""
-        end = self.wall + seconds
-        while (due := min(self._due.values())) < end and self.wall < end:
-            self.wall = max(self.wall, due) + LATENCY
-            self._run_slice(self.random.choice([role for role in ROLES if self._due[role] <= self.wall]))
-        self.wall = max(self.wall, end)
+        """Let wall time pass. In a longer wait, the workers respond later, as on a busy server, which saves CPU time."""
+        rounds = max(ROUNDS, ceil(seconds / LATENCY_MAX))
+        for _ in range(rounds):
+            self.wall += seconds / rounds
+            for role in self.random.sample(ROLES, len(ROLES)):
+                if self._due[role] <= self.wall:
+                    self._run_slice(role)
+        self.wall += INSTANT
 
     def wake(self, announcement: Announcement) -> None:
         """Wake the roles that a commit concerns."""

@@ -67,7 +67,8 @@ def restart_web(instance: Instance, client: Client) -> str:
 def suspend(instance: Instance, client: Client) -> str:
     before = instance.now
     suspension.suspend(instance.cluster)
-    instance.run(3600)
+    instance.run(1)
+    instance.wall += 3600
     suspension.touch(instance.cluster)
     assert instance.now == before, "the clock ran while the cluster was suspended"
     return ""

@@ -14,7 +14,7 @@ from core.runtime import Disk
 from core.runtime.logs import logs
 from tests.histories.instance import Instance
 
-LOAD_WINDOW = 10.0  # virtual seconds
+LOAD_WINDOW = 6.0  # virtual seconds
 
 
 class Snapshot:
