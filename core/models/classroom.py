@@ -73,6 +73,8 @@ class Classroom(models.Model):
     attempts = models.PositiveSmallIntegerField(default=1, help_text="the number of runs that a student can start")
     answer_attempts = models.PositiveSmallIntegerField(null=True, help_text="for each question; null for no limit")
     extra_minutes = models.PositiveSmallIntegerField(default=0, help_text="added to every student's exam")
+    exam_tasks = JSONField(default=list, blank=True, help_text="the names of an exam's chosen tasks; empty for a draw")
+    exam_minutes = models.PositiveSmallIntegerField(null=True, help_text="an exam's time limit; null for the default")
     edition = models.CharField(
         max_length=32, blank=True, default="", help_text="the pinned copy of its added exercises"
     )

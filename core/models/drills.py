@@ -4,6 +4,7 @@ from django.conf import settings
 from django.db import models
 
 from core.models.classroom import Student
+from core.models.fields import JSONField
 from core.models.labs import LabRun
 
 DOWNTIME_MIN = 15.0  # wall seconds without a heartbeat after which the server counts as down
@@ -43,6 +44,9 @@ class Exam(models.Model):
     heartbeat = models.FloatField(null=True, help_text="wall-clock time at which the server last kept its timer")
     is_paused = models.BooleanField(default=False, help_text="an instructor has paused the class")
     stopped_seconds = models.FloatField(default=0, help_text="downtime and pauses, which the deadline includes")
+    has_diagnosis = models.BooleanField(
+        default=False, help_text="the rules of 0.1.0 apply: one point for each diagnosis, and one for each repair"
+    )
 
     def __str__(self) -> str:
         return f"{self.name} exam {self.pk}"
@@ -76,6 +80,7 @@ class ExamTask(models.Model):
         OPEN = "open", "the exam is running"
         WAITING = "waiting", "the repair is waiting for its check"
         PASSED = "passed", "the repair has passed"
+        PARTIAL = "partial", "some goals of the task are met"
         FAILED = "failed", "the repair has failed"
         UNKNOWN = "unknown", "the check could not be evaluated"
         SKIPPED = "skipped", "the task has no cluster"
@@ -92,8 +97,12 @@ class ExamTask(models.Model):
     has_failed_set_up = models.BooleanField(default=False)
     outcome = models.CharField(max_length=8, choices=Outcome, default=Outcome.OPEN, db_index=True)
     is_diagnosed = models.BooleanField(default=False, help_text="set when the exam ends")
-    awarded = models.PositiveSmallIntegerField(null=True, help_text="the points from an instructor's review")
+    awarded = models.FloatField(null=True, help_text="the points from an instructor's review")
     state = models.BinaryField(null=True, help_text="the cluster when the exam ended, until it is checked")
+    credit = models.FloatField(default=0, help_text="the share of its points that a partial result earns")
+    met = JSONField(default=list, blank=True, help_text="whether each goal is met")
+    early_check = JSONField(default=dict, blank=True, help_text="a verdict from before the end, and its input's digest")
+    suspended = models.FloatField(default=0, help_text="wall-clock time of the suspension that was last checked early")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["exam", "number"], name="one_task_per_number")]
