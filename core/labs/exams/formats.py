@@ -55,7 +55,7 @@ class DrawnTask(NamedTuple):
 
 
 def draw(exam: Format, domains: Mapping[str, str], seed: int) -> list[DrawnTask]:
-    """Return the tasks in their order. The same seed and the same drills give the same tasks."""
+    """Return the drills of an exam with diagnoses, in their order. `drawing.py` draws a hands-on exam."""
     chance, names = random.Random(f"{exam.name} {seed}"), []
     for domain, count in exam.counts(domains).items():
         names += chance.sample(sorted(name for name in domains if domains[name] == domain), count)
