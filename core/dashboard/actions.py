@@ -28,7 +28,7 @@ from core.journal.sentences import RUNS_AT, SKIPPING
 from core.language import retold, tr
 from core.models import Cluster
 from core.readmodel.hidden_components import hidden_in
-from core.readmodel.secrecy import INTERNALS
+from core.readmodel.secrecy import BUTTONS, INTERNALS
 
 CLUSTER_DEFAULTS = {
     "name": "",
@@ -76,6 +76,8 @@ def fault_in(cluster: Cluster, body: Mapping[str, Any]) -> tuple[str, str, str]:
     verb, target, *argument = FaultForm.read(body).values()
     peer = " ".join(" ".join(argument).split())
     hidden = hidden_in(cluster.pk)
+    if BUTTONS in hidden:
+        raise NothingToDo(retold(hidden[BUTTONS]))
     if INTERNALS in hidden:
         raise NothingToDo(tr("the fault buttons are unavailable until you diagnose the fault"))
     for end in (target, *peer.split()):

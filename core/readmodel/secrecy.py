@@ -19,6 +19,10 @@ from core.models.labs import INTERNALS as INTERNALS
 EXPLANATIONS = "explanations"
 """Everything that interprets the cluster or copies it: *Why?*, packets, predictions, forks and exports."""
 
+BUTTONS = "buttons"
+"""The buttons and forms that change the cluster. An exam adds this key, and keeps `INTERNALS` until the debrief."""
+
+TERMINAL_ONLY = noted("in an exam, you change the cluster only from the terminal or with your own kubectl")
 UNTIL_DEBRIEF = noted("hidden until the debrief of this drill")
 CLOSED = noted("this could give the cause away, so it is unavailable until the debrief of this drill")
 

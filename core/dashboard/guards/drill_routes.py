@@ -10,7 +10,7 @@ from core.dashboard.notifications import said
 from core.dashboard.security import HtmxHttpRequest
 from core.language import retold
 from core.models import LabRun
-from core.readmodel.secrecy import CLOSED, EXPLANATIONS
+from core.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, TERMINAL_ONLY
 
 CLOSED_ROUTES = frozenset(
     {
@@ -21,17 +21,20 @@ CLOSED_ROUTES = frozenset(
     }
 )
 """`tests/drills/test_secrecy.py` tries every other route."""
+BUTTON_ROUTES = frozenset({"do-deed", "do-apply", "do-save"})
+"""An exam also closes these."""
 CONFLICT = 409
 
 
 def refusal(request: HtmxHttpRequest, found: ResolverMatch | None) -> HttpResponse | None:
     """Return a 409 in the route's own format, or None if the request may go on."""
-    if found is None or found.url_name not in CLOSED_ROUTES:
+    if found is None or found.url_name not in CLOSED_ROUTES | BUTTON_ROUTES:
         return None
+    key, reason = (BUTTONS, TERMINAL_ONLY) if found.url_name in BUTTON_ROUTES else (EXPLANATIONS, CLOSED)
     hidden = LabRun.objects.filter(cluster__name=found.kwargs["name"]).values_list("fog", flat=True).first()
-    if EXPLANATIONS not in (hidden or ()):
+    if key not in (hidden or ()):
         return None
-    why = retold(CLOSED)
+    why = retold(reason)
     if request.path_info.startswith("/api/"):
         return JsonResponse({"error": why, "changed": False}, status=CONFLICT)
     if request.htmx:

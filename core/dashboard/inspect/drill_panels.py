@@ -10,7 +10,7 @@ from core.dashboard.inspect.registry import PANELS
 from core.kube.storage import CLAIMS
 from core.language import marked, tr
 from core.readmodel.cluster_view import ClusterView
-from core.readmodel.secrecy import INTERNALS
+from core.readmodel.secrecy import BUTTONS, INTERNALS
 
 ONLY_API = marked(
     "During a drill, this panel shows only what kubectl would show. The explanations return with the debrief."
@@ -19,6 +19,8 @@ ONLY_STATE = marked("During a drill, this panel shows only the state. The explan
 
 TOOLS = frozenset({"apply", "edit", "delete", "terminal", "everything", "moments", "sharing"})
 """Panels that are the same as outside a drill."""
+EDITORS = frozenset({"apply", "edit", "delete"})
+"""The tools that an exam closes."""
 
 OBJECTS: Mapping[str, str] = {
     "object": "",
@@ -55,6 +57,8 @@ def drill_panel(moment: ClusterView, kind: str, subject: str) -> tuple[str, Pane
 
 def _object(moment: ClusterView, kind: str, subject: str) -> Panel:
     panel = replace(thing(moment, OBJECTS[kind] + subject), why=well(tr(ONLY_API)), notes=())
+    if BUTTONS in moment.hidden:
+        panel = replace(panel, hands=None)
     if kind == "pod":
         pod = brief(panel.facts.obj)
         figures = (tr("status"), pod.word), (tr("node"), pod.node or "–"), (tr("restarts"), pod.restarts)

@@ -1,18 +1,20 @@
 """Selects the panel about a subject: the usual one, that of a drill, or none while an exercise hides it."""
 
-from core.dashboard.inspect.drill_panels import COMPONENTS, drill_panel
+from core.dashboard.inspect.drill_panels import COMPONENTS, EDITORS, drill_panel
 from core.dashboard.inspect.explaining import explained
 from core.dashboard.inspect.fog import fog_over
 from core.dashboard.inspect.panel import Panel
 from core.dashboard.inspect.registry import PANELS
 from core.language import retold, tr
 from core.readmodel.cluster_view import ClusterView
-from core.readmodel.secrecy import CLOSED, EXPLANATIONS, INTERNALS
+from core.readmodel.secrecy import BUTTONS, CLOSED, EXPLANATIONS, INTERNALS
 
 
 def select_panel(moment: ClusterView, kind: str, subject: str) -> tuple[str, Panel] | str:
     """Return the name of the template and the panel, or why an exercise hides it. Raises NothingThere."""
     if EXPLANATIONS in moment.hidden:
+        if kind in EDITORS and BUTTONS in moment.hidden:
+            return retold(moment.hidden[BUTTONS])
         if found := drill_panel(moment, kind, subject):
             return found
         if kind not in COMPONENTS:

@@ -23,8 +23,8 @@ from core.labs.runner.jobs import Note
 from core.labs.runs.lab_run import LabSession
 from core.labs.runs.result import Result
 from core.labs.steps import Broken
-from core.models import LabRun
-from core.readmodel.secrecy import EXPLANATIONS, INTERNALS, UNTIL_DEBRIEF
+from core.models import ExamTask, LabRun
+from core.readmodel.secrecy import BUTTONS, EXPLANATIONS, INTERNALS, TERMINAL_ONLY, UNTIL_DEBRIEF
 
 
 class DrillPage(Page):
@@ -60,6 +60,8 @@ class DrillRules(Result):
     def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
         """Hide the internals until the diagnosis, and the explanations until the debrief."""
         result = result_of(run)
+        if run.pk and not result.has_debrief and ExamTask.objects.filter(run=run, exam__has_diagnosis=False).exists():
+            return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF, BUTTONS: TERMINAL_ONLY}
         internals = {} if result.is_answered else {INTERNALS: UNTIL_DEBRIEF if result.is_task else WHY_HIDDEN}
         return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
 

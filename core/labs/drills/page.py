@@ -39,6 +39,7 @@ def column_context(session: DrillSession) -> dict[str, Any]:
     return {
         "cluster": session.run.cluster,
         "lab": drill.lab,
+        "heading": _heading(session),
         "domain": say(DOMAINS[drill.card.domain]),
         "difficulty": say(DIFFICULTIES[drill.card.difficulty]),
         "presentation": drill.ticket.presentation,
@@ -46,12 +47,19 @@ def column_context(session: DrillSession) -> dict[str, Any]:
         "ticket": html(say(drill.ticket.text), _pictures(session)),
         "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
         "has_more_hints": result.hints < len(drill.ticket.hints),
-        "diagnosis": None if drill.card.is_task else _diagnosis(session),
+        "diagnosis": _diagnosis(session) if session.has_diagnosis else None,
         "repair": _repair(session) | {"is_checking": position is not None, "position": position},
         "debrief": _debrief(session) if result.has_debrief else None,
         "held": say(DEBRIEF_HELD) if session.is_debrief_held else "",
         "exam": _exam(session),
     }
+
+
+def _heading(session: DrillSession) -> str:
+    """A title would tell the candidate of an exam where to look."""
+    if session.exam_task and not session.result.has_debrief:
+        return tr("Task {number}", number=session.exam_task.number)
+    return session.drill.lab.translations.say(session.drill.lab.title)
 
 
 def _exam(session: DrillSession) -> dict[str, Any] | None:

@@ -71,6 +71,11 @@ class DrillSession:
         """Whether the run is a task of an exam whose work has not been stored for checking yet."""
         return self.exam_task is not None and self.exam_task.outcome == ExamTask.Outcome.OPEN
 
+    @property
+    def has_diagnosis(self) -> bool:
+        """Whether the learner names a cause. A task has none, and neither has a repair in a hands-on exam."""
+        return not self.drill.card.is_task and (self.exam_task is None or self.exam_task.exam.has_diagnosis)
+
     @cached_property
     def policy(self) -> Policy:
         """The rules of the run's assignment."""
@@ -93,7 +98,7 @@ class DrillSession:
 
     def store_files(self) -> None:
         """Keep the learner's files for a check that runs later, such as after an exam."""
-        if files := self._current_files():
+        if files := self.current_files():
             with self._locked():
                 self.run.steps[Repair.kind]["files"] = encode_files(files)
 
@@ -104,7 +109,8 @@ class DrillSession:
         baseline = frozenset(Setting(*each) for each in record.baseline)
         return replace(self.drill.expectations(record.began.time, baseline), files=files)
 
-    def _current_files(self) -> Tree:
+    def current_files(self) -> Tree:
+        """Return the learner's files that the goals read, as they are now."""
         return checked_files(learner_files(self.run), self.drill.repair.criteria)
 
     def record(self, kind: str) -> Record:
@@ -119,7 +125,7 @@ class DrillSession:
 
     def diagnose(self, text: str) -> None:
         """Store the one diagnosis of the run. Sending the same one again does nothing. Raises BadAnswer."""
-        if self.drill.card.is_task:
+        if not self.has_diagnosis:
             raise BadAnswer(NO_DIAGNOSIS)
         cause, seed, now = self.drill.cause, self.drill.card.seed, self._mark().time
         given = cause.take(text)
@@ -143,7 +149,7 @@ class DrillSession:
         self._refuse_if_closed()
         if checks.position(self.run.pk) is None:
             state = state_of(self.run.cluster)
-            files = self._current_files()
+            files = self.current_files()
             own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab, files)
             checks.submit(self.run.pk, partial(own.judge, state, counts=not own.result.has_debrief))
 

@@ -80,7 +80,7 @@ def start_drill(name: str, seed: int | None = None, cluster_name: str = "", stud
         provide_files(run)
     elif home_id := existing_home(student):  # the student does not own the cluster yet
         provide_files(run, home_id)
-    forks.activate(run.cluster, Continued("drill", lab.name))
+    forks.activate(run.cluster, Continued("drill", run.cluster.name))
     return run
 
 
