@@ -14,7 +14,7 @@ from core.classroom import assignments, dates, pinning, scores
 from core.dashboard.errors import BadRequest
 from core.engine.clock import WallClock
 from core.labs.exams import ending
-from core.labs.exams.results import POINTS_PER_TASK, points_of_task, tasks_to_review
+from core.labs.exams.results import points_of_task, review_choices, tasks_to_review
 from core.labs.runs.activities import activities
 from core.labs.runs.empty_cluster import EmptyClusterActivity
 from core.labs.runs.policy import MINUTE, policy_of
@@ -122,9 +122,9 @@ def review(student: Student, task_id: int, points: float | None, reason: Reason)
     with _locked(student):
         for task in tasks_to_review(student.pk).filter(pk=task_id):
             earned = points_of_task(task)
-            if points is None or points not in range(earned, POINTS_PER_TASK + 1):
+            if points is None or points not in review_choices(task):
                 raise BadRequest(tr("choose the points from the list"))
-            task.awarded = int(points)
+            task.awarded = points
             task.save(update_fields=["awarded"])
             scores.record(student)
             _log(student, Action.REVIEW, reason, f"{task.number}: {_change(earned, points)}")

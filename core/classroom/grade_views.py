@@ -15,7 +15,7 @@ from core.classroom.grade_changes import Reason
 from core.classroom.grade_labels import work_of
 from core.classroom.lookup import course_to_edit
 from core.dashboard.errors import BadRequest
-from core.labs.exams.results import POINTS_PER_TASK, points_of_task, tasks_to_review
+from core.labs.exams.results import review_choices, tasks_to_review
 from core.language import tr
 from core.models import Classroom, GradeChange, Student
 
@@ -36,7 +36,7 @@ def page(request: HttpRequest, code: str, number: int, assignment_id: int) -> Ht
         "course": course,
         "student": enrollment,
         "work": work,
-        "reviews": [(task, range(points_of_task(task), POINTS_PER_TASK + 1)) for task in tasks],
+        "reviews": [(task, review_choices(task)) for task in tasks],
         "history": history(changes, course.time_zone),
     }
     return render(request, "classroom/grade.html", context)

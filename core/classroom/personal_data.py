@@ -59,5 +59,5 @@ def _assignment(student: Student) -> dict[str, Any]:
         "earlier_answers": [
             {step: record.get("given") for step, record in run.steps.items()} for run in student.archived_runs.all()
         ],
-        "exam_tasks": [] if is_held else list(ended.values("number", "drill", "is_diagnosed", "outcome")),
+        "exam_tasks": [] if is_held else list(ended.values("number", "drill", "is_diagnosed", "outcome", "met")),
     }

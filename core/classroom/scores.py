@@ -15,10 +15,11 @@ from django.dispatch import receiver
 
 from core.classroom.grades import Attempt, Submission, adjusted_by_attempt, best_of, rescaled
 from core.engine.clock import WallClock
+from core.labs.exams import ending
 from core.labs.loading.registry import UnknownLab
 from core.labs.runs.activities import Score, activities, score_changed
 from core.labs.runs.points import points_on_scale
-from core.models import Classroom, LabRun, Student
+from core.models import Classroom, Exam, LabRun, Student
 from core.models.turns import turn
 
 FIELDS = ("points", "maximum", "scored", "reported_seconds", "submissions", "needs_review")
@@ -40,6 +41,7 @@ def hand_in(student: Student, *, now: float) -> None:
 
 def collect(assignment: Classroom) -> None:
     """Hand in the work of every student who has started, as of their last point, so that collecting makes nobody late."""
+    ending.end_all(Exam.objects.filter(student__classroom=assignment))
     for student in assignment.students.exclude(joined=None).select_related("cluster"):
         hand_in(student, now=student.scored or student.joined or 0)
 

@@ -85,8 +85,12 @@ def test_exam_holds_its_debriefs_and_keeps_the_best_attempt(monkeypatch):
     work.browser.post(f"{page}end")
     outcomes()
     shown = work.browser.get(page).text + work.do("debrief") + work.do("hint")
-    assert "1 of 8 points" in shown
-    assert [text for text in (CAUSE, "seed", "✓ 1", "Send a request", "Your repair works") if text in shown] == []
+    assert "2 of 8 points" in shown
+    assert [
+        text
+        for text in (CAUSE, "seed", "Solved", "A Service is unreachable", "Send a request", "Your repair works")
+        if text in shown
+    ] == []
     work.configure(attempts=2)
     assert CAUSE in work.do("hint")
 
@@ -95,7 +99,7 @@ def test_exam_holds_its_debriefs_and_keeps_the_best_attempt(monkeypatch):
     work.browser.post(f"{second}end")
     assert outcomes()[4] == (False, "failed")
     work.configure("regrade")
-    assert work.exported()[0] == "1"
+    assert work.exported()[0] == "2"
 
 
 def test_drill_holds_its_debrief_flags_an_undecided_check_and_closes(monkeypatch):

@@ -167,7 +167,7 @@ def test_a_private_drill_is_in_no_list_and_no_exam():
     assert ("unseen" in drill_domains(), ExamActivity().sources("cka")) == (False, [])
     owner.post("/own-labs/mine/staff/", {"role-grace": "owner"})
     assert member.get("/drills/unseen/").status_code == 200
-    assert "unseen" in drill_domains()
+    assert "unseen" not in drill_domains()
 
 
 def test_the_error_for_an_unknown_lab_names_no_private_lab():

@@ -151,13 +151,13 @@ def test_course_from_roster_to_gradebook(tmp_path: Path) -> None:
         solve_drill(kim, machine)
         kim.close()
 
-        namesake = join(browser, "Kim Lee", slips["008"])  # skips the lab, and diagnoses one task of the exam
+        namesake = join(browser, "Kim Lee", slips["008"])  # skips the lab, and only looks at one task of the exam
         open_work(namesake, LAB)
         next_step(namesake)
         press(namesake, "Hand in")
         open_work(namesake, EXAM)
         namesake.locator(".drill-list button").first.click()
-        diagnose(namesake, machine)
+        expect(namesake.locator("#ticket")).to_contain_text("Task 1")
         namesake.goto(f"http://127.0.0.1:{machine.port}/me/labs/")
 
         late = join(browser, "0123", slips["0123"])  # has no extension
@@ -171,7 +171,7 @@ def test_course_from_roster_to_gradebook(tmp_path: Path) -> None:
         open_work(namesake, EXAM)
         namesake.get_by_text("End the exam").click()
         press(namesake, "End and check my work")
-        expect(namesake.locator("#results")).to_contain_text("1 of 12 points")
+        expect(namesake.locator("#results")).to_contain_text("0 of 12 points")
 
         press(teacher, "Gradebook")
         expect(teacher.locator("#gradebook tbody tr").last).to_contain_text(re.compile(r"1\.5.*(2 d|47 h) late"))
@@ -186,7 +186,7 @@ def test_course_from_roster_to_gradebook(tmp_path: Path) -> None:
     columns = [f"{title}: {part}" for title in (LAB, DRILL, EXAM) for part in ("points", "status")]
     assert [[row[name] for name in ("Student ID", "Name", "Total points", *columns)] for row in rows] == [
         ['="007"', "Kim Lee", "5.5", "3.5", "handed in", "2", "handed in", "", "not started"],
-        ['="008"', "Kim Lee", "1", "0", "handed in", "", "not started", "1", "handed in"],
+        ['="008"', "Kim Lee", "0", "0", "handed in", "", "not started", "0", "handed in"],
         ['="0123"', "Zoë Öz", "1.5", "1.5", "handed in late", "", "not started", "", "not started"],
     ]
     assert {(row["Total maximum"], row["Time zone"]) for row in rows} == {("17.5", ZONE)}

@@ -14,7 +14,7 @@ from core.labs.drills import jobs
 from core.labs.drills.drill import DOMAINS
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.verdict import Verdict
-from core.labs.exams import ending, running
+from core.labs.exams import ending, plans
 from core.labs.exams.formats import FORMATS, DrawnTask, draw
 from core.labs.loading.registry import lab_named
 from core.labs.runner import checks
@@ -25,7 +25,7 @@ from tests.drills.test_runs import NAME, SEED, Learner, broken_cluster
 DRILLS = {f"{domain}-{number}": domain for domain in DOMAINS for number in range(8)}
 
 
-def test_tasks_follow_the_weights_and_the_seed():
+def test_drills_of_an_exam_with_diagnoses_follow_the_weights_and_the_seed():
     def counts(name, drills):
         return Counter(task.domain for task in draw(FORMATS[name], drills, 1))
 
@@ -75,13 +75,17 @@ def fail(*_):
 @pytest.fixture
 def four_tasks(transactional_db, monkeypatch):
     monkeypatch.setattr(jobs, "set_up", lambda drill: broken_cluster())
-    monkeypatch.setattr(running, "draw", lambda *_: [DrawnTask(NAME, "networking", SEED)] * 4)
+    monkeypatch.setattr(plans, "plan_of", lambda *_: plans.Plan([DrawnTask(NAME, "networking", SEED)] * 4, 40))
 
 
-def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(four_tasks, client, monkeypatch):
+@pytest.mark.parametrize("has_diagnosis", [False, True])
+def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(
+    four_tasks, client, monkeypatch, has_diagnosis
+):
     assert "Start the exam" in client.get("/exams/cka-short/").text
     assert not Exam.objects.exists()
     candidate = Candidate(client)
+    Exam.objects.update(has_diagnosis=has_diagnosis)
     assert (client.post("/exams/ckad/").url, Cluster.objects.count()) == (candidate.page, 0)
     assert 2300 < client.get(f"{candidate.page}timer").json()["seconds"] <= 2400
 
@@ -89,10 +93,10 @@ def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(fou
     for action in ("hint", "check", "debrief"):
         assert "unavailable until the exam ends" in candidate.do(action)
     column = candidate.diagnose()
-    assert "Your diagnosis is saved" in column
+    assert ("Your diagnosis is saved" in column) == has_diagnosis
     assert [text for text in ("correct", "passed", "seed", "Check my repair", "hint") if text in column] == []
     assert "Solved" not in client.get("/drills/?status=solved").text.partition('id="drill-list"')[2]
-    assert "points" not in client.get(candidate.page).text
+    assert "of 8 points" not in client.get(candidate.page).text
     candidate.repair()
     candidate.open(1)
     first = candidate.url
@@ -100,13 +104,13 @@ def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(fou
     assert (candidate.url, Cluster.objects.count(), Cluster.objects.filter(asleep=None).count()) == (first, 2, 1)
 
     Exam.objects.update(deadline=F("started"))
-    assert "The exam has ended" in candidate.diagnose()
+    assert ("The exam has ended" if has_diagnosis else "has no diagnosis") in candidate.diagnose()
     with monkeypatch.context() as stopped_server:
         stopped_server.setattr(checks, "submit", lambda *_: None)
         ending.end_due_exams()
     candidate.repair()
     ending.end_due_exams()
-    assert outcomes() == [(False, "failed"), (True, "passed"), (False, "skipped"), (False, "skipped")]
+    assert outcomes() == [(False, "failed"), (has_diagnosis, "passed"), (False, "skipped"), (False, "skipped")]
     assert "2 of 8 points" in client.get(candidate.page).text
     assert "kube-proxy rejected" in candidate.column()
     assert "The exam has ended" in client.post(f"{candidate.page}tasks/3", follow=True).text
@@ -124,7 +128,7 @@ def test_what_cannot_be_set_up_or_checked_earns_its_points(four_tasks, client, m
     assert "could not be set up" in client.post(f"{candidate.page}tasks/2", follow=True).text
     client.post(f"{candidate.page}end")
     assert outcomes()[:2] == [(False, "unknown"), (False, "broken")]
-    assert "3 of 8 points" in client.get(candidate.page).text
+    assert "4 of 8 points" in client.get(candidate.page).text
 
 
 def test_student_takes_an_exam_that_nobody_else_can_open(four_tasks, client, settings, monkeypatch):
@@ -144,7 +148,7 @@ def test_student_takes_an_exam_that_nobody_else_can_open(four_tasks, client, set
     client.post(f"{page}end")
     outcomes()
     ada.refresh_from_db()
-    assert (ada.points, ada.maximum) == (2, 8)
+    assert (ada.points, ada.maximum) == (4, 8)
     assert Submission(**ada.submissions[-1]).time == ada.exams.get().ended
     roster.forget(ada.enrollment)
     assert (Exam.objects.count(), Cluster.objects.count()) == (1, 1)

@@ -7,6 +7,7 @@ from math import inf
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
+from core.labs.drills.home_files import provided_files
 from core.labs.drills.script import Script
 from core.labs.drills.setup import BrokenCluster
 from core.labs.drills.verdict import OVERLOAD, Expectations, Verdict, judge
@@ -28,18 +29,23 @@ def judge_within_limit(state: Checkpoint, expectations: Expectations, drill: Dri
         return verdict
     broken = jobs.set_up(drill)
     original = drill.expectations(broken.state.time)
-    limit = FACTOR * jobs.call(work_of_solution, broken, drill.scripts.repairs[:1], original)
+    solution = next(iter(drill.scripts.repairs), Script(""))
+    limit = FACTOR * jobs.call(work_of_solution, broken, solution, original)
     if limit > WORK_MAX and (verdict := jobs.judge(state, expectations, limit)):
         return verdict
     criteria = expectations.criteria
     return Verdict(OVERLOAD, (TOO_MANY_PODS,), (False,) * len(criteria.wants), maximum=criteria.maximum)
 
 
-def work_of_solution(broken: BrokenCluster, solution: tuple[Script, ...], expectations: Expectations) -> int:
+def work_of_solution(broken: BrokenCluster, solution: Script, expectations: Expectations) -> int:
     """Return the work of checking the drill's own solution. It runs on the runner."""
+    solved = after_solution(broken, solution)
+    return metered(inf, judge, solved.state, replace(expectations, files=solved.files or {}))[1]
+
+
+def after_solution(broken: BrokenCluster, solution: Script) -> BrokenCluster:
+    """Return the cluster and its files after as much of a script as works on the runner, which has no Helm."""
     with broken.restore() as cluster:
-        with suppress(ScriptFailed):  # the runner has no Helm
-            for script in solution:
-                cluster.play(script)
-        state, files = cluster.state(), cluster.home_files()
-    return metered(inf, judge, state, replace(expectations, files=files))[1]
+        with suppress(ScriptFailed):
+            cluster.play(solution)
+        return broken._replace(state=cluster.state(), files=provided_files(cluster.home_files()))

@@ -1,11 +1,13 @@
-"""Exams: timed sets of drills, drawn by the weights of the CKA or CKAD curriculum. docs/drills.md has the rules.
+"""Exams: timed sets of tasks and repairs, drawn by the weights of the CKA or CKAD curriculum. docs/exams.md has the rules.
 
-    formats     the kinds of exam, and drawing their tasks
-    running     starting an exam, and opening a task
-    ending      ending an exam on time, and checking its repairs
-    results     the points, by task and by domain
-    views       the exam's page and actions
-    activity    exams as assignments of a class
+    formats, drawing        the kinds of exam, and drawing their tasks
+    plans                   the tasks, the minutes and the rules of one student's exam
+    running                 starting an exam, and opening a task
+    timing, ending          stopping the timer, and ending an exam on time
+    early_checks, grading   checking the tasks, before and after the end
+    results                 the points, by task and by domain
+    views                   the exam's page and actions
+    activity                exams as assignments of a class
 
 Start with: `running.py`.
 """

@@ -9,33 +9,52 @@ from django.urls import reverse
 
 from core.engine.clock import WallClock
 from core.engine.creation.clusters import BadCluster
+from core.labs.exams import plans
+from core.labs.exams.drawing import blueprint, pool_of
 from core.labs.exams.ending import UNDECIDED, end
 from core.labs.exams.formats import FORMATS
 from core.labs.exams.results import POINTS_PER_TASK, result_of_exam, tasks_to_review
-from core.labs.exams.running import drill_domains, open_task, start_exam
-from core.labs.loading.private_uploads import private_names
-from core.labs.loading.registry import added_labs
+from core.labs.exams.running import open_task, start_exam
+from core.labs.loading.loader import lab_name
+from core.labs.loading.registry import added_labs, editions_folder
 from core.labs.runs.activities import Activity, Choice, Score
 from core.language import marked
-from core.models import Student
+from core.models import Classroom, ExamTask, Student
 
 
 class ExamActivity(Activity):
-    """The timer starts when a student opens the assignment. Each student gets the tasks of their own seed."""
+    """The timer starts when a student opens the assignment. Each student gets the variants of their own seed."""
 
     kind: ClassVar[str] = "exam"
     label: ClassVar[str] = marked("Exam")
 
     def choices(self) -> list[Choice]:
         """Return the exams that have tasks."""
-        domains = drill_domains()
-        sizes = ((kind, kind.counts(domains).total()) for kind in FORMATS.values())
-        return [Choice(kind.name, kind.title, POINTS_PER_TASK * size) for kind, size in sizes if size]
+        available = plans.candidates()
+        sizes = {
+            kind: len(blueprint(kind, pool_of(kind.curriculum, available), plans.minutes_of(kind)))
+            for kind in FORMATS.values()
+        }
+        return [Choice(kind.name, kind.title, POINTS_PER_TASK * size) for kind, size in sizes.items() if size]
+
+    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+        """Return the maximum that every student of the assignment has."""
+        if (kind := FORMATS.get(assignment.lab)) is None:
+            return None
+        return Choice(kind.name, kind.title, POINTS_PER_TASK * plans.size_of(kind, assignment))
 
     def sources(self, name: str) -> list[Path]:
-        """Return the added drills that are not private. An empty edition keeps later uploads out of the exam."""
-        private = private_names()
-        return [folder for folder, lab in added_labs().items() if lab.drill and lab.name not in private]
+        """A draw uses no added drill."""
+        return []
+
+    def assigned_sources(self, assignment: Classroom) -> list[Path]:
+        """Return the added drills that the assignment uses. One whose original is gone keeps its pinned copy."""
+        started = ExamTask.objects.filter(exam__student__classroom=assignment).values_list("drill", flat=True)
+        used = {*assignment.exam_tasks, *started}
+        pinned = (editions_folder() / assignment.edition).glob("*") if assignment.edition else ()
+        folders = {lab_name(folder): folder for folder in pinned}
+        folders |= {lab.name: folder for folder, lab in added_labs().items() if lab.drill}
+        return [folder for name, folder in folders.items() if name in used]
 
     def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
         """Start the timer, and set up the first task. If that fails, the student can try again on the exam's page."""
@@ -68,6 +87,6 @@ class ExamActivity(Activity):
         return student.exams.filter(tasks__outcome__in=UNDECIDED).exists()
 
     def finish(self, student: Student) -> None:
-        """End the exam. The points for the repairs follow when they are checked."""
+        """End the exam. The points follow when its tasks are checked."""
         for exam in student.exams.all():
             end(exam)

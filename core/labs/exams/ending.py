@@ -1,28 +1,25 @@
-"""Ends exams, on request or when their time is up, and checks their repairs.
+"""Ends exams, on request or when their time is up, and queues their checks.
 
 Ending stores a copy of each task's cluster, so later changes do not count, from any client. Every step can be repeated, so
 a restart loses nothing. A thread of the web process ends an exam on time even if its learner has closed the page.
 """
 
-import io
 import logging
 import threading
+from contextlib import suppress
 from functools import partial
 
-from django.db import connections
-from django.db.models import Min
+from django.db import connections, transaction
+from django.db.models import F, Min, QuerySet
 from django.db.models.functions import Least
 
 from core.engine.clock import WallClock
-from core.engine.history.clusterfile import Header, read, write
-from core.engine.lifecycle.checkpoint import take
+from core.engine.lifecycle import suspension
 from core.labs.drills.results import result_of
-from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession, lab_of
-from core.labs.drills.verdict import OVERLOAD
-from core.labs.exams import timing
+from core.labs.drills.session import DrillSession, lab_of
+from core.labs.exams import early_checks, grading, timing
 from core.labs.runner import checks
-from core.labs.runs.activities import score_changed
-from core.models import Exam, ExamTask, Student
+from core.models import Cluster, Exam, ExamTask
 from core.models.turns import turn
 
 logger = logging.getLogger(__name__)
@@ -36,38 +33,41 @@ _changed = threading.Event()
 
 def end(exam: Exam) -> None:
     """End the exam, unless it has ended, and queue the checks that are missing."""
-    running = Exam.objects.filter(pk=exam.pk, ended=None)
-    timing.beat(running)
-    with turn():
-        running.update(ended=Least("deadline", WallClock().wall()))
+    end_all(Exam.objects.filter(pk=exam.pk))
     exam.refresh_from_db(fields=["ended", "deadline", "stopped_seconds"])
-    if tasks := list(exam.tasks.filter(outcome=Outcome.OPEN).select_related("run__cluster")):
-        for task in tasks:
-            _freeze(task)
-        _announce(exam.pk)
-    for task_id, run_id in exam.tasks.filter(outcome=Outcome.WAITING).values_list("pk", "run"):
-        checks.submit(run_id or -task_id, partial(_check, task_id))
+
+
+def end_all(exams: QuerySet[Exam]) -> None:
+    """End these exams at the same time."""
+    timing.beat(exams)
+    with turn():
+        exams.filter(ended=None).update(ended=Least("deadline", WallClock().wall()))
+    _collect(exams)
 
 
 def end_if_due(exam: Exam) -> None:
-    """Call `end` if no time is left."""
-    if not exam.seconds_left(WallClock().wall()):
+    """End the exam if no time is left. The timer's thread finishes an ending that was interrupted."""
+    if exam.ended is None and not exam.seconds_left(WallClock().wall()):
         end(exam)
 
 
 def end_due_exams() -> float:
     """End the exams whose time is up, resume their checks, and return the seconds until the next deadline."""
-    for exam in Exam.objects.filter(tasks__outcome__in=UNDECIDED).distinct():
-        exam.refresh_from_db()  # ending the others takes time, in which this one may have got more
-        end_if_due(exam)
+    due = Exam.objects.filter(ended=None, deadline__lte=WallClock().wall())
+    timing.beat(due)  # downtime and pauses move the deadlines first
+    if due.exists():
+        with turn():
+            due.update(ended=F("deadline"))
+    _collect(Exam.objects.all())
     deadline = Exam.objects.filter(ended=None, is_paused=False).aggregate(first=Min("deadline"))["first"]
     return LONGEST_WAIT if deadline is None else min(LONGEST_WAIT, deadline - WallClock().wall())
 
 
 def start_timer() -> None:
-    """Start the thread that ends exams on time."""
+    """Start the threads that end exams on time, and that check their tasks early."""
     timing.start_heartbeat()
     threading.Thread(target=_run_timer, name="exam-timer", daemon=True).start()
+    threading.Thread(target=early_checks.run_early_checks, name="exam-early-checks", daemon=True).start()
 
 
 def wake() -> None:
@@ -89,35 +89,30 @@ def _run_timer() -> None:
         _changed.wait(wait)
 
 
-def _freeze(task: ExamTask) -> None:
-    run, row = task.run, ExamTask.objects.filter(pk=task.pk, outcome=Outcome.OPEN)
-    if run is None or (lab := lab_of(run)).drill is None:
+def _collect(exams: QuerySet[Exam]) -> None:
+    """Copy the clusters of the exams that have ended, and queue their checks. The clusters that are in use go first."""
+    tasks = ExamTask.objects.filter(exam__in=exams.exclude(ended=None))
+    in_order = tasks.filter(outcome=Outcome.OPEN).order_by(F("run__cluster__asleep").desc(nulls_first=True))
+    for task_id in list(in_order.values_list("pk", flat=True)):
+        with suppress(Cluster.DoesNotExist):  # the next round finds the task without its run
+            _freeze(task_id)
+    for task_id, run_id in list(tasks.filter(outcome=Outcome.WAITING).values_list("pk", "run")):
+        checks.submit(run_id or -task_id, partial(grading.grade, task_id))
+
+
+def _freeze(task_id: int) -> None:
+    row = ExamTask.objects.filter(pk=task_id, outcome=Outcome.OPEN)
+    if (task := row.select_related("run__cluster", "exam").first()) is None:
+        return
+    if (run := task.run) is None or (lab := lab_of(run)).drill is None:
         broken = Outcome.REVIEW if task.exam.student_id else Outcome.BROKEN
-        with turn():
+        with turn(), transaction.atomic():
             row.update(outcome=broken if run or task.has_failed_set_up else Outcome.SKIPPED)
+            grading.announce(task.exam_id)
         return
-    state = write(take(run.cluster, past=0), Header(run.cluster.name))
-    with turn():
-        row.update(outcome=Outcome.WAITING, state=state, is_diagnosed=result_of(run).is_diagnosed)
-    DrillSession(run, lab).open_exam_debrief()
-
-
-def _check(task_id: int) -> None:
-    row = ExamTask.objects.filter(pk=task_id, outcome=Outcome.WAITING)
-    if (task := row.select_related("run__cluster").first()) is None:
-        return
-    stage = NOT_EVALUATED
-    if task.run and task.state and (lab := lab_of(task.run)).drill:
-        judge = partial(DrillSession(task.run, lab).judge, read(io.BytesIO(task.state))[1], counts=True)
-        if (stage := judge()) == NOT_EVALUATED:
-            stage = judge()
-    undecided = Outcome.REVIEW if task.exam.student_id else Outcome.UNKNOWN
-    outcomes = {PASSED: Outcome.PASSED, OVERLOAD: Outcome.OVERLOAD, NOT_EVALUATED: undecided}
-    with turn():
-        row.update(outcome=outcomes.get(stage, Outcome.FAILED), state=None)
-    _announce(task.exam_id)
-
-
-def _announce(exam_id: int) -> None:
-    for student in Student.objects.filter(exams=exam_id):
-        score_changed.send(Exam, student=student)
+    state = early_checks.snapshot_of(run.cluster)
+    with turn(), transaction.atomic():
+        if row.update(outcome=Outcome.WAITING, state=state, is_diagnosed=result_of(run).is_diagnosed):
+            DrillSession(run, lab).store_files()
+    if run.cluster.asleep is None:
+        suspension.suspend(run.cluster)  # leaves the processor to the checks

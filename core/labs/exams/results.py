@@ -1,4 +1,4 @@
-"""The points of an exam. A task has one for the diagnosis and one for the repair."""
+"""The points of an exam. Every task is worth the same, so the maximum does not depend on the draw."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -20,32 +20,45 @@ Outcome = ExamTask.Outcome
 class Points:
     """The points of some tasks."""
 
-    earned: int
+    earned: float
     maximum: int
 
     @property
     def percent(self) -> int:
         """The share that was earned, rounded down."""
-        return 100 * self.earned // (self.maximum or 1)
+        return round(100 * self.earned) // (self.maximum or 1)
 
 
 @dataclass(frozen=True, slots=True)
 class ExamResult:
-    """`domains` has the title, the weight and the points of every domain of the curriculum."""
+    """`domains` has the title, the weight and the points of each domain. One outside the curriculum weighs 0."""
 
     title: str
     total: Points
     domains: list[tuple[str, int, Points]]
     is_final: bool
+    graded: int = 0
+    size: int = 0
 
 
-def points_of_task(task: ExamTask) -> int:
+def points_of_task(task: ExamTask) -> float:
     """Return 0 while the exam runs. In private practice, what could not be set up or checked earns its points."""
     if task.awarded is not None:
         return task.awarded
     if task.outcome == Outcome.BROKEN:
         return POINTS_PER_TASK
-    return task.is_diagnosed + (task.outcome in (Outcome.PASSED, Outcome.UNKNOWN))
+    has_passed = task.outcome in (Outcome.PASSED, Outcome.UNKNOWN)
+    if task.exam.has_diagnosis:
+        return task.is_diagnosed + has_passed
+    if task.outcome == Outcome.PARTIAL:
+        return round(POINTS_PER_TASK * task.credit, 2)
+    return POINTS_PER_TASK if has_passed else 0
+
+
+def review_choices(task: ExamTask) -> list[float]:
+    """Return the points that an instructor can give an undecided task. A correct diagnosis keeps its point."""
+    halves = (half / 2 for half in range(2 * POINTS_PER_TASK + 1))
+    return [points for points in halves if points >= points_of_task(task)]
 
 
 def tasks_to_review(student_id: int) -> QuerySet[ExamTask]:
@@ -56,13 +69,15 @@ def tasks_to_review(student_id: int) -> QuerySet[ExamTask]:
 def result_of_exam(exam: Exam) -> ExamResult:
     """Return the result so far."""
     kind, tasks = FORMATS[exam.name], list(exam.tasks.defer("state"))
+    weights = WEIGHTS[kind.curriculum]
     domains = [
-        (tr(DOMAINS[domain]), weight, _points(task for task in tasks if task.domain == domain))
-        for domain, weight in WEIGHTS[kind.curriculum].items()
+        (tr(DOMAINS[domain]), weights.get(domain, 0), _points(task for task in tasks if task.domain == domain))
+        for domain in dict.fromkeys([*weights, *(task.domain for task in tasks)])
     ]
-    return ExamResult(kind.title, _points(tasks), domains, not any(task.outcome in UNDECIDED for task in tasks))
+    graded = sum(task.outcome not in UNDECIDED for task in tasks)
+    return ExamResult(kind.title, _points(tasks), domains, graded == len(tasks), graded, len(tasks))
 
 
 def _points(tasks: Iterable[ExamTask]) -> Points:
     earned = list(map(points_of_task, tasks))
-    return Points(sum(earned), POINTS_PER_TASK * len(earned))
+    return Points(round(sum(earned), 2), POINTS_PER_TASK * len(earned))

@@ -12,17 +12,18 @@ from core.engine.creation.clusters import BadCluster
 from core.engine.lifecycle import suspension
 from core.labs.drills.jobs import JobFailed
 from core.labs.drills.starting import BAD_SEED, DRAWN_MAX, SEED_MAX, start_drill
-from core.labs.exams import ending
-from core.labs.exams.formats import MINUTES_PER_TASK, Format, draw
-from core.labs.loading.private_uploads import private_names
-from core.labs.loading.registry import UnknownLab, drill_catalog
+from core.labs.exams import ending, plans
+from core.labs.exams.formats import Format
+from core.labs.loading.registry import UnknownLab
 from core.labs.runs.activities import assign_cluster
 from core.labs.runs.policy import policy_of
+from core.labs.runs.result import hidden_parts, lab_of
 from core.language import noted
-from core.models import Cluster, Exam, ExamTask, LabRun, Student
+from core.models import Classroom, Cluster, Exam, ExamTask, LabRun, Student
 from core.models.turns import turn
 
 NO_DRILLS = noted("there are no drills for this exam")
+CHANGED = noted("the exam has just been changed; open it again")
 OVER = noted("the exam has ended")
 NOT_SET_UP = noted("this task could not be set up; try again, and if it keeps failing, you get its points")
 NOT_SET_UP_IN_CLASS = noted(
@@ -31,11 +32,8 @@ NOT_SET_UP_IN_CLASS = noted(
 
 
 def drill_domains(edition: str = "") -> dict[str, str]:
-    """Return the domain of each drill that an exam can draw."""
-    private = set() if edition else private_names()
-    return {
-        name: lab.drill.domain for name, lab in drill_catalog(edition).labs.items() if lab.drill and name not in private
-    }
+    """Return the domain of each drill that an exam can draw. They are the same in every edition."""
+    return {each.name: each.domain for each in plans.candidates()}
 
 
 def start_exam(
@@ -48,13 +46,16 @@ def start_exam(
     seed = 1 + secrets.randbelow(DRAWN_MAX) if seed is None else seed
     if not 0 <= seed <= SEED_MAX:
         raise BadCluster(BAD_SEED)
-    if not (tasks := draw(kind, drill_domains(student.classroom.edition if student else ""), seed)):
+    plan = plans.plan_of(kind, seed, student.classroom if student else None)
+    if not plan.tasks:
         raise BadCluster(NO_DRILLS)
     own, now = Exam.objects.filter(owner=owner, student=student), WallClock().wall()
     with turn(), transaction.atomic():
         if running := own.filter(ended=None, deadline__gt=now).first():
             return running
-        deadline = policy_of(student).exam_deadline(now, MINUTES_PER_TASK * len(tasks))
+        if student and _has_changed(student.classroom):
+            raise BadCluster(CHANGED)
+        deadline = policy_of(student).exam_deadline(now, plan.minutes)
         exam = Exam.objects.create(
             name=kind.name,
             seed=seed,
@@ -64,15 +65,22 @@ def start_exam(
             started=now,
             deadline=deadline,
             attempt=student.attempt if student else 1,
+            has_diagnosis=plan.has_diagnosis,
         )
         ExamTask.objects.bulk_create(
-            ExamTask(exam=exam, number=number, **task._asdict()) for number, task in enumerate(tasks, 1)
+            ExamTask(exam=exam, number=number, **task._asdict()) for number, task in enumerate(plan.tasks, 1)
         )
     judged = ExamTask.objects.filter(exam__in=own).exclude(outcome__in=ending.UNDECIDED)
     for cluster in Cluster.objects.filter(run__exam_task__in=judged):
         delete_cluster(cluster)
     ending.wake()
     return exam
+
+
+def _has_changed(assignment: Classroom) -> bool:
+    """Lock the assignment, and return whether its tasks or minutes have changed since it was read."""
+    row = Classroom.objects.select_for_update().get(pk=assignment.pk)
+    return (row.exam_tasks, row.exam_minutes) != (assignment.exam_tasks, assignment.exam_minutes)
 
 
 def open_task(task: ExamTask) -> LabRun:
@@ -94,12 +102,15 @@ def _set_up(task: ExamTask) -> LabRun:
     name = f"{exam.prefix or f'exam-{exam.pk}'}-task-{task.number}"
     try:
         run = start_drill(task.drill, task.seed, name, exam.student)
-    except (JobFailed, UnknownLab):
+    except (JobFailed, UnknownLab, BadCluster):
         with turn():
             row.update(has_failed_set_up=True)
         raise BadCluster(NOT_SET_UP_IN_CLASS if exam.student else NOT_SET_UP) from None
-    with turn():
+    lab = lab_of(run)
+    with turn(), transaction.atomic():
         is_first = row.update(run=run, has_failed_set_up=False)
+        run.fog = hidden_parts(run, lab, [])
+        run.save(update_fields=["fog"])
         Cluster.objects.filter(pk=run.cluster_id).update(owner=exam.owner)
     if is_first:
         return run

@@ -1,5 +1,6 @@
 """The page of an exam, and its actions."""
 
+from collections import Counter
 from typing import Any
 
 from django.contrib import messages
@@ -18,14 +19,14 @@ from core.labs.drills.curricula import VERSION, WEIGHTS
 from core.labs.drills.drill import DOMAINS
 from core.labs.drills.results import result_of
 from core.labs.drills.starting import SEED_MAX, parse_seed
-from core.labs.exams import ending
-from core.labs.exams.formats import FORMATS, MINUTES_PER_TASK
-from core.labs.exams.results import result_of_exam
-from core.labs.exams.running import drill_domains, open_task, start_exam
-from core.labs.loading.registry import drill_catalog
+from core.labs.exams import ending, plans
+from core.labs.exams.formats import FORMATS
+from core.labs.exams.results import POINTS_PER_TASK, points_of_task, result_of_exam
+from core.labs.exams.running import open_task, start_exam
+from core.labs.loading.registry import UnknownLab, lab_named
 from core.labs.runs.policy import policy_of
 from core.language import retold, tr
-from core.models import Exam
+from core.models import Exam, ExamTask
 
 EXAMS_SHOWN = 5
 
@@ -44,12 +45,13 @@ def begin(request: HttpRequest, kind: str) -> HttpResponse:
     except BadCluster as error:
         problem = retold(str(error))
     jobs.forks.start()
-    counts, weights = FORMATS[kind].counts(drill_domains()), WEIGHTS[FORMATS[kind].curriculum]
+    counts = Counter(task.domain for task in plans.blueprint_of(FORMATS[kind]))
+    weights = WEIGHTS[FORMATS[kind].curriculum]
     context = {
         "title": FORMATS[kind].title,
         "domains": [(tr(DOMAINS[name]), weight, counts[name]) for name, weight in weights.items()],
         "size": counts.total(),
-        "minutes": MINUTES_PER_TASK * counts.total(),
+        "minutes": plans.minutes_of(FORMATS[kind]),
         "version": VERSION,
         "running": Exam.objects.filter(owner=visitor_of(request).user, student=None, ended=None).first(),
     }
@@ -64,21 +66,41 @@ def exam_page(request: HttpRequest, exam_id: int) -> HttpResponse:
     """Show the tasks and the timer, or the results."""
     exam = _own_exam(request, exam_id)
     jobs.forks.start()
-    labs, rows = drill_catalog(exam.edition).labs, list[dict[str, Any]]()
-    for task in exam.tasks.defer("state").select_related("run__cluster"):
-        lab = labs.get(task.drill)
-        row: dict[str, Any] = {"task": task, "title": lab.translations.say(lab.title) if lab else task.drill}
-        row["domain"] = tr(DOMAINS[task.domain])
-        rows.append(row | {"is_answered": task.run and result_of(task.run).is_answered})
-    context = {"exam": exam, "rows": rows, "result": result_of_exam(exam), "version": VERSION}
-    context |= {
-        "seconds_left": exam.seconds_left(WallClock().wall()),
-        "seconds": exam.seconds_spent(WallClock().wall()),
+    result, now, is_host = result_of_exam(exam), WallClock().wall(), visitor_of(request).is_host
+    if "progress" in request.GET and not result.is_final:  # a whole class polls this
+        return render(request, "drills/exam_results.html", {"exam": exam, "result": result})
+    is_held = policy_of(exam.student).holds_debrief(now) and not is_host
+    tasks = exam.tasks.defer("state").select_related("run__cluster")
+    context = {
+        "exam": exam,
+        "title": (exam.student and exam.student.classroom.title) or result.title,
+        "rows": [_row(task, is_revealed=result.is_final and not is_held) for task in tasks],
+        "result": result,
+        "points_per_task": POINTS_PER_TASK,
+        "version": VERSION,
+        "seconds_left": exam.seconds_left(now),
+        "seconds": exam.seconds_spent(now),
+        "reviewed": exam.student if is_host else None,
+        "is_held": is_held,
     }
-    is_held = policy_of(exam.student).holds_debrief(WallClock().wall())
-    context["reviewed"] = exam.student if visitor_of(request).is_host else None
-    context["is_held"] = is_held and not visitor_of(request).is_host
     return render(request, "drills/exam.html", context)
+
+
+def _row(task: ExamTask, *, is_revealed: bool) -> dict[str, Any]:
+    if not is_revealed:
+        return {"task": task, "is_answered": task.run and result_of(task.run).is_answered}
+    try:
+        lab = lab_named(task.drill, edition=task.exam.edition)
+        title = lab.translations.say(lab.title)
+    except UnknownLab:
+        title = task.drill
+    return {
+        "task": task,
+        "title": title,
+        "domain": tr(DOMAINS[task.domain]),
+        "points": points_of_task(task),
+        "goals_met": sum(task.met),
+    }
 
 
 @never_cache

@@ -107,6 +107,10 @@ class Activity(ABC):
         """Return the folders that an assignment pins as its edition, or None if it needs no edition."""
         return None
 
+    def assigned_sources(self, assignment: Classroom) -> list[Path] | None:
+        """Like `sources`, for an assignment that exists."""
+        return self.sources(assignment.lab)
+
     def assigned_choice(self, assignment: Classroom) -> Choice | None:
         """Like `choice`, in the assignment's edition."""
         return self.choice(assignment.lab)
