@@ -140,6 +140,18 @@ class AssignmentActionForm(CommandForm):
     action = Button("save", "collect", "delete", "regrade", "time", "maximum")
 
 
+class ExamForm(CommandForm):
+    """The time limit of an exam. `exam_settings.py` checks its tasks."""
+
+    minutes = Count()
+
+
+class ResultsForm(CommandForm):
+    """The assignment to export, by default the current one."""
+
+    assignment = Count()
+
+
 class GradeChangeForm(CommandForm):
     """A change to a grade, with its note. Each action reads only its own fields."""
 

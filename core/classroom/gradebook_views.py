@@ -6,7 +6,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
-from core.classroom import dates, gradebook, gradebook_csv, runs, scores
+from core.classroom import dates, exam_results, gradebook, gradebook_csv, runs, scores
 from core.classroom.grade_labels import Cells
 from core.classroom.gradebook import Gradebook
 from core.classroom.lookup import course_with
@@ -34,6 +34,7 @@ def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
         ],
         "rows": [(row, cells.of_row(row)) for row in book.rows],
         "can_act": configures(visitor_of(request), book.course),
+        "grading": list(exam_results.grading(book.course)),
         "usual_format": _usual_format(),
     }
     return render(request, "classroom/gradebook.html", context)

@@ -1,6 +1,7 @@
 """Pins the edition of an added exercise, or the scale of a built-in one. `core.labs.loading.editions` keeps the files."""
 
 import logging
+from pathlib import Path
 
 from django.db import transaction
 
@@ -18,7 +19,10 @@ logger = logging.getLogger(__name__)
 
 def current_edition(kind: str, name: str) -> str:
     """Copy the activity as it is now, and return its edition, or "" if there is nothing to copy. Raises BadRequest."""
-    sources = activities()[kind].sources(name)
+    return _pin(activities()[kind].sources(name))
+
+
+def _pin(sources: list[Path] | None) -> str:
     try:
         return "" if sources is None else editions.pin(sources)
     except OSError as error:
@@ -39,7 +43,7 @@ def is_outdated(assignment: Classroom) -> bool:
     """Return whether the catalog has other files or other points than the assignment."""
     if assignment.scale:
         return assignment.scale != current_scale(assignment.kind, assignment.lab)
-    sources = activities()[assignment.kind].sources(assignment.lab)
+    sources = activities()[assignment.kind].assigned_sources(assignment)
     return sources is not None and editions.name_of(sources) != assignment.edition
 
 
@@ -49,7 +53,7 @@ def update(assignment: Classroom) -> None:
         assignment.scale = scale
         with turn():
             assignment.save(update_fields=["scale"])
-    elif edition := current_edition(assignment.kind, assignment.lab):
+    elif edition := _pin(activities()[assignment.kind].assigned_sources(assignment)):
         with turn(), transaction.atomic():
             assignment.edition, assignment.scale = edition, {}
             assignment.save(update_fields=["edition", "scale"])

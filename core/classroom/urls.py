@@ -5,6 +5,7 @@ from django.urls import path
 
 from core.classroom import (
     course_views,
+    exam_views,
     grade_views,
     gradebook_views,
     image_views,
@@ -42,6 +43,8 @@ urlpatterns = [
     path("class/<slug:code>/kit/", kit_views.class_kit, name="class-kit"),
     path("class/<slug:code>/assignments/", course_views.assignment_list, name="assignments"),
     path("class/<slug:code>/assignments/<int:number>/", course_views.assignment_page, name="assignment"),
+    path("class/<slug:code>/assignments/<int:number>/tasks/", exam_views.tasks, name="exam-tasks"),
+    path("class/<slug:code>/grading", exam_views.grading, name="exam-grading"),
     path("class/<slug:code>/gradebook/", gradebook_views.page, name="gradebook"),
     path("class/<slug:code>/gradebook.csv", gradebook_views.export, name="gradebook-csv"),
     path("class/<slug:code>/runs/<int:number>/", gradebook_views.run, name="student-run"),

@@ -7,13 +7,13 @@ import segno
 from django.contrib import messages
 from django.db.models import QuerySet
 from django.http import Http404, HttpResponse, JsonResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_POST
 from django_htmx.http import HttpResponseClientRefresh
 
-from core.classroom import answers, assignments, forms, gradebook, progress
+from core.classroom import answers, assignments, exam_results, forms, gradebook, progress
 from core.classroom.actions import ACTIONS, Arguments, StalePage, last_action, perform
 from core.classroom.console_rows import render_rows
 from core.classroom.lookup import course_with, current_assignment, current_of
@@ -106,9 +106,10 @@ def projector(request: HtmxHttpRequest, code: str) -> HttpResponse:
 @require_GET
 @speaking(ENGLISH)
 def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
-    """Export the answers of the current assignment as CSV or JSON, in English. JSON adds polls and misconceptions."""
-    classroom = current_assignment(code)
-    rows = list(answers.table(classroom))
+    """Export the answers or exam tasks of an assignment as CSV or JSON, in English. JSON adds polls and misconceptions."""
+    classroom = _exported(request, code)
+    source = exam_results if classroom.kind == "exam" else answers
+    rows = list(source.table(classroom))
     if form == "json":
         lab, seats = assignments.lab_of(classroom), progress.seats_of(classroom)
         return JsonResponse(
@@ -122,4 +123,13 @@ def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
             }
         )
     headers = {"Content-Disposition": f'attachment; filename="{classroom.code}.csv"'}
-    return HttpResponse(as_csv(answers.FIELDS, rows), "text/csv; charset=utf-8", headers=headers)
+    return HttpResponse(as_csv(source.FIELDS, rows), "text/csv; charset=utf-8", headers=headers)
+
+
+def _exported(request: HtmxHttpRequest, code: str) -> Classroom:
+    """Return the assignment that `?assignment=` names, or the current one. Raises Http404."""
+    try:
+        number = forms.ResultsForm.read(request.GET)["assignment"]
+    except BadRequest as error:
+        raise Http404(str(error)) from None
+    return current_assignment(code) if number is None else get_object_or_404(course_with(code).assignments, pk=number)

@@ -22,6 +22,7 @@ BY_ROUTE: Mapping[str, Permission] = {
     "demos": Permission.MAKE,
     **dict.fromkeys(("home", "open-file", "labs", "begin-lab", "begin-script", api.CLUSTERS), Permission.MAKE),
     **dict.fromkeys(("drills", "begin-drill", "begin-exam"), Permission.MAKE),
+    **dict.fromkeys(("exam-tasks", "exam-grading"), Permission.TEACH),
     **dict.fromkeys(("exam", "exam-timer", "exam-task", "end-exam"), Permission.ENTER),  # the views check the owner
     **dict.fromkeys(
         ("classes", "class", "do-class", "projector", "results", "student", "own-labs", "admin"), Permission.TEACH

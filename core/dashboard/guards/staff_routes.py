@@ -17,7 +17,7 @@ ASSISTANTS_READ = frozenset(
     {
         *("class", "class-load", "projector", "room-view", "results", "assignments", "students", "student"),
         *("gradebook", "gradebook-csv", "student-run", "review-run", "class-staff"),
-        *("exam", "exam-timer", "own-labs-zip", "upload-staff"),
+        *("exam", "exam-timer", "exam-grading", "own-labs-zip", "upload-staff"),
     }
 )
 ASSISTANTS_WRITE = frozenset({"grade", "written-answers"})

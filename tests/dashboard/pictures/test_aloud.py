@@ -381,6 +381,12 @@ def test_a_class(visit: Visit) -> None:
     teacher.judge("classroom/assignment.html")
     teacher.press("[value=collect]", "#gradebook")
     teacher.judge("classroom/gradebook.html")
+    teacher.press(".class-tabs [href$='/assignments/']", "#assignments")
+    teacher.page.select_option("[name=activity]", "exam/cka-short")
+    teacher.press("form:has([name=activity]) button.first", "#assignments a:has-text('CKA')")
+    teacher.press("#assignments a:has-text('CKA')", "[href$='/tasks/']")
+    teacher.press("[href$='/tasks/']", "#exam-plan")
+    teacher.judge("classroom/exam-tasks.html")
     teacher.press(".class-tabs [href$='/written-answers/']", "[href$='/written-answers/'][aria-current]")
     teacher.judge("classroom/written_answers.html")
     teacher.press(".class-tabs [href$='/images/']", "[name=has_known_images_only]")
@@ -468,7 +474,6 @@ def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
     one.judge("drills/exam.html")
     exam = one.page.url
     one.press(".drill-list button", "#lab #exam-timer")
-    one.press("#diagnose summary", "#diagnose select")
     one.see("#picture .hit")
     one.judge("a task of an exam")
     task = one.page.url

@@ -1,0 +1,125 @@
+"""The tasks of an assigned exam: choosing them, credit for each goal, early checks and the export."""
+
+import csv
+import io
+from math import inf
+
+import pytest
+
+from core.classroom import assignments
+from core.engine.clock import ManualClock
+from core.kernel.inodes import FILE, Inode
+from core.labs.authoring import uploads
+from core.labs.drills import jobs
+from core.labs.exams import early_checks, ending, plans
+from core.labs.exams.formats import FORMATS
+from core.labs.loading.registry import DRILLS, lab_named
+from core.labs.runner.jobs import JobStalled
+from core.models import Classroom, Enrollment, Exam, ExamTask
+from core.workstation.home import HomeDirectory, home_of_student
+from tests.classroom.test_policy import Assigned
+from tests.classroom.test_staff import login, shared, upload
+from tests.drills.test_exams import outcomes
+from tests.drills.test_runs import NAME
+from tests.world import World
+
+__all__ = ["shared"]
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+
+TASK = "publish-a-web-server"
+
+
+def choose(work, *names, minutes=""):
+    url = f"{work.base}assignments/{work.number}/tasks/"
+    return work.teacher.post(url, {"task": names, "minutes": minutes}, follow=True).text
+
+
+def upload_task(browser):
+    files = {f"unseen/{path.name}": path.read_text() for path in next(DRILLS.glob(f"*{TASK}")).iterdir()}
+    assert upload(browser, files).status_code == 302
+
+
+def write_answer(text):
+    home = HomeDirectory(home_of_student(Enrollment.objects.get()))
+    home.reload()
+    home.add({"/publish/address.txt": Inode(FILE, text)})
+    home.save()
+
+
+def create_service():
+    """Return the cluster IP, which is the answer to the third goal."""
+    task, world = ExamTask.objects.get(number=1), World.__new__(World)
+    values = lab_named(TASK, task.seed).drill.variant.values
+    world._live_in(task.run.cluster, ManualClock(task.run.cluster.clock_base))
+    metadata = {"namespace": values["namespace"], "name": values["app"]}
+    return world.create("services", {"metadata": metadata, "spec": {"ports": [{"port": 80}]}})["spec"]["clusterIP"]
+
+
+def results(work):
+    text = work.teacher.get(f"{work.base}results.csv?assignment={work.number}").text
+    return [(row["outcome"], row["goals_met"], row["points"]) for row in csv.DictReader(io.StringIO(text))]
+
+
+def stall(*_):
+    raise JobStalled
+
+
+def test_a_private_task_is_pinned_and_a_started_exam_is_fixed():
+    work = Assigned("exam/cka")
+    upload_task(work.teacher)
+    assert "from 1 to 600" in choose(work, "unseen", minutes=0)
+    assert "No task fits" in choose(work, minutes=1)
+    assert "2 tasks in 45 minutes" in choose(work, "unseen", NAME, NAME, minutes=45)
+    assert work.exported()[1] == "4"
+    uploads.remove("mine")
+    work.configure("regrade")
+    page = work.open()
+    assert "address.txt" in work.browser.post(f"{page}tasks/1", follow=True).text
+    assert Exam.objects.get().deadline - Exam.objects.get().started == pytest.approx(45 * 60)
+    assert "can no longer change" in choose(work, NAME)
+
+
+def test_uploads_and_homework_join_no_draw():
+    work, owner = Assigned("exam/cka-short"), login("owner")
+    upload_task(owner)
+    assert "from the list" in choose(work, "unseen")
+    owner.post("/own-labs/mine/staff/", {"role-owner": "owner"})
+    assert "unseen" not in {each.name for each in plans.candidates()}
+    exam = Classroom.objects.get()
+
+    def drawn():
+        return {task.drill for seed in range(3) for task in plans.plan_of(FORMATS["cka-short"], seed, exam).tasks}
+
+    homework = {task.drill for task in plans.plan_of(FORMATS["cka-short"], 0, exam).tasks}
+    for name in homework:
+        assignments.add(exam.course, "drill", name, assignments.Schedule())
+    assert drawn()
+    assert not drawn() & homework
+
+
+@pytest.mark.parametrize("is_changed", [False, True])
+def test_an_early_verdict_counts_only_for_unchanged_work_and_a_busy_server_only_delays(is_changed, monkeypatch):
+    work = Assigned("exam/cka")
+    choose(work, TASK, NAME, "node-is-not-ready")
+    page = work.open()
+    address = create_service()
+    write_answer("wrong" if is_changed else address)
+    work.browser.post(f"{page}tasks/2")
+    early_checks.check_suspended(inf)
+    assert results(work)[0] == ("open", "", "")
+    write_answer(address)
+    with monkeypatch.context() as busy:
+        busy.setattr(jobs, "judge", stall)
+        work.browser.post(f"{page}end")
+        outcomes()
+    progress = f"{1 if is_changed else 2} of 3 tasks graded"
+    assert progress in work.browser.get(f"{page}?progress").text
+    assert progress in work.teacher.get(f"{work.base}gradebook/").text
+    write_answer("too late")
+    ending.end_due_exams()
+    outcomes()
+    assert results(work)[0] == ("partial", "3", "0.5")
+    assert work.exported() == ("0.5", "6", "handed in")
+    assert "1 of 3 goals met" in work.browser.get(page).text
+    assert "HX-Refresh" in work.teacher.get(f"{work.base}grading?refresh")
