@@ -2,6 +2,7 @@ title: A client cannot find its backend
 about: Two clients have the same settings, but only one of them works.
 domain: networking
 difficulty: easy
+cluster_layout: kubeadm
 ---
 apiVersion: apps/v1
 kind: Deployment

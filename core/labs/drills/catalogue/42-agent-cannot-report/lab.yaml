@@ -4,6 +4,7 @@ domain: networking
 difficulty: medium
 variants:
   agent: [net-agent, link-monitor, traffic-meter]
+cluster_layout: kubeadm
 ---
 apiVersion: apps/v1
 kind: DaemonSet

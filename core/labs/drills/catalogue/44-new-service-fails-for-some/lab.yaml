@@ -2,6 +2,7 @@ title: A new Service fails for some clients
 about: Identical clients all reach an old Service, but only some reach a new one.
 domain: troubleshooting
 difficulty: hard
+cluster_layout: kubeadm
 ---
 apiVersion: apps/v1
 kind: DaemonSet

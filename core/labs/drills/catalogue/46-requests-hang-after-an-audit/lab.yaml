@@ -2,6 +2,7 @@ title: Requests hang after an audit
 about: A client no longer reaches the one backend that it is allowed to use.
 domain: networking
 difficulty: medium
+cluster_layout: kubeadm
 ---
 apiVersion: apps/v1
 kind: Deployment

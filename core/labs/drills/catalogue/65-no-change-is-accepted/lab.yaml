@@ -2,7 +2,9 @@ title: The cluster accepts no change
 about: Deployments time out, but the applications keep serving.
 domain: troubleshooting
 difficulty: hard
+cluster_layout: kubeadm
 members: 3
+workers: 1
 variants:
   member, member2: [etcd-0, etcd-1, etcd-2]
 ---
