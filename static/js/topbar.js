@@ -65,7 +65,7 @@ export class TopBar {
     const gauge = quorum(state);
     this.quorum.dataset.tone = gauge.tone;
     const counts = [`etcd ${gauge.say}`, `etcd ${gauge.say.split(':')[0]}`, tr('etcd {together} of {total}', { together: gauge.together, total: gauge.total })];
-    this.quorumTexts = gauge.fog ? [tr('{name}: hidden', { name: 'etcd' })] : counts;
+    this.quorumTexts = gauge.fog ? [tr('{name}: hidden', { name: 'etcd' }), 'etcd: ?', 'etcd'] : counts;
     this.quorum.title = gauge.say; // where there is no room for all of it
     for (const button of this.pace.querySelectorAll('[data-clock]')) {
       const { clock: action, speed } = button.dataset;
