@@ -45,12 +45,13 @@ export function chosen(rows, fits, lacks) {
 }
 
 export function drawServices(pen, state, plan) {
-  const behind = endpointCounts(state);
+  const behind = state.isDrill ? new Map() : endpointCounts(state);
+  const none = state.isDrill ? '' : trc('of endpoints', 'none');
   const rows = [...(state.tables.services ?? [])];
   const room = shelfRoom(pen, plan.services, tr('SERVICES'), 'services/', 'net', rows.length, tr('no Services yet'));
   const shown = chosen(rows, room.fits, ([key]) => !behind.get(key)?.ready).map(([key, { ip, ports }]) => {
     const { ready, total } = behind.get(key) ?? { ready: 0, total: 0 };
-    return { key, ready, total, count: total ? `${ready} / ${total}` : trc('of endpoints', 'none'), address: `${ip}${ports.length ? `:${ports.join(',')}` : ''}` };
+    return { key, ready, total, count: total ? `${ready} / ${total}` : none, address: `${ip}${ports.length ? `:${ports.join(',')}` : ''}` };
   });
   const taken = GAP + widest(shown.map((row) => row.count), 'small');
   const names = widest(shown.map((row) => called(row.key)), 'strong') + 2 * GAP;

@@ -86,11 +86,13 @@ export function serviceCards(state, traffic) {
   return keys.map((key) => {
     const figures = traffic?.services.get(key);
     const incoming = calls.filter(({ to }) => to === key);
+    const { type } = services.get(key);
+    const counts = { ...endpoints.get(key), dead: dead.get(key) };
     return {
       subject: `service/${key}`,
       name: called(key),
       says: tr('Service {service}', { service: key }),
-      ...endpointsNote(services.get(key).type, { ...endpoints.get(key), dead: dead.get(key) }),
+      ...(state.isDrill ? { note: type, tone: 'mute' } : endpointsNote(type, counts)),
       ...(figures && figuresText(figures)),
       callers: incoming.map(({ from, isFailing }) => ({
         subject: from === CLIENTS ? CLIENTS : `service/${from}`,

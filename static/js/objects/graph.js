@@ -5,6 +5,7 @@
 //
 // A card's `role` is its column: `root` (Ingress, Deployment, CronJob, custom object), `parent` (Service, and whatever owns Pods), `pod` or `use`.
 // `owner` is the card that it is indented under in one column, and `beside` the card that it lines up with in two.
+// A drill shows no missing objects and no endpoints, because they would point to its cause.
 // A link has a `type` (`owns`, `traffic` or `uses`) and a `state` ('', `unready` or `broken`).
 import { tr, trn } from '../language.js';
 import { health } from '../model/health.js';
@@ -40,7 +41,7 @@ export function buildGraph(state, now, toggled = new Set()) {
       .concat(rows.custom.map(([key, , resource]) => objectSubject(resource, key)));
     const isOpen = (i < NAMESPACES_OPEN && (rank(name) < 2 || rows.pods.length > 0)) !== toggled.has(id);
     const section = { id, name, isOpen, subjects, warnings: subjects.filter((subject) => failing.has(subject)).length };
-    return { ...section, ...(isOpen ? new NamespaceGraph(name, rows, state.tables, { failing, toggled }).build() : EMPTY) };
+    return { ...section, ...(isOpen ? new NamespaceGraph(name, rows, state.tables, { failing, toggled, isDrill: state.isDrill }).build() : EMPTY) };
   });
   return [...sections, ...unclaimedVolumes(state.tables, failing, toggled), ...clusterScoped(state.tables, failing, toggled)];
 }
@@ -81,8 +82,8 @@ function looseSection(id, cards, toggled) {
 }
 
 class NamespaceGraph {
-  constructor(namespace, rows, tables, { failing, toggled }) {
-    Object.assign(this, { namespace, rows, tables, failing, toggled });
+  constructor(namespace, rows, tables, { failing, toggled, isDrill }) {
+    Object.assign(this, { namespace, rows, tables, failing, toggled, isDrill });
     this.applications = []; // {name, ingresses, services, workload, uses}, each a list of cards
     this.unlinked = [];
     this.cards = new Map(); // subject → the card that shows it
@@ -92,7 +93,8 @@ class NamespaceGraph {
 
   build() {
     this.addWorkloads();
-    this.addServices();
+    if (this.isDrill) this.addServicesWithoutEndpoints();
+    else this.addServices();
     for (const [key, ingress] of this.rows[INGRESSES]) this.addIngress(key, ingress);
     this.addUses();
     this.linkDependents();
@@ -202,6 +204,15 @@ class NamespaceGraph {
     for (const [key, pod] of shown) place(this.card('pods', key, pod));
   }
 
+  addServicesWithoutEndpoints() {
+    for (const [key, service] of this.rows.services) {
+      const card = this.card('services', key, { ...service, endpoints: null });
+      const application = this.applications.find(({ name }) => name === key);
+      if (application) this.add(application, 'services', card, { role: 'parent' });
+      else this.unlinked.push(card);
+    }
+  }
+
   addServices() {
     const routed = new Set(this.rows[INGRESSES].flatMap(([, { routes }]) => routes.map(([, name]) => `${this.namespace}/${name}`)));
     const slicesOf = new Map(this.rows.services.map(([key]) => [key, []]));
@@ -233,7 +244,7 @@ class NamespaceGraph {
     const served = new Set(ids.map(([, id]) => this.cards.get(id)?.application));
     const application = this.applications.find((one) => served.has(one)) ?? this.application(key);
     this.add(application, 'ingresses', card, { role: 'root' });
-    for (const [name, id] of ids) {
+    for (const [name, id] of this.isDrill ? [] : ids) {
       const service = this.cards.get(id) ?? this.cards.get(`missing/${id}`)
         ?? this.add(application, 'services', missingCard(id, card, 'Service', name, tr('not found'), 'bad'), { role: 'parent' });
       this.link(card, service, 'traffic', service.isMissing ? 'broken' : '');
@@ -267,7 +278,7 @@ class NamespaceGraph {
   /** The card of an object that a Pod uses. An optional object that does not exist has none. */
   used(pod, resource, key, isOptional = false) {
     const [id, row] = [objectSubject(resource, key), this.tables[resource]?.get(key)];
-    if (!row && isOptional) return null;
+    if (!row && (isOptional || this.isDrill)) return null;
     const known = this.cards.get(row ? id : `missing/${id}`);
     if (known) return known;
     const made = row ? this.card(resource, key, row) : missingCard(id, pod, KINDS[resource], key.split('/')[1], tr('not found'), 'bad');

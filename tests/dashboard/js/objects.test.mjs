@@ -61,6 +61,12 @@ test('links follow ownership, traffic and use, and say where they are broken', (
   ]);
 });
 
+test('a drill draws a broken reference like a working one', () => {
+  const graphOf = (objects) => layOut(buildGraph({ ...stateOf(objects), isDrill: true }, 1000), 1100);
+  assert.deepEqual(cardsOf(graphOf(SHOP)).filter(({ isMissing }) => isMissing).map(({ name }) => name), ['No volume']);
+  assert.deepEqual(graphOf({ ...SHOP, [SLICES]: {} }), graphOf(SHOP));
+});
+
 test('default comes first, and a system namespace without Pods is collapsed until it is toggled', () => {
   const open = (toggled) => laidOut(SHOP, 1100, toggled).sections.map(({ name, cards }) => [name, cards.length > 0]);
   assert.deepEqual(open([]), [['default', true], ['jobs', true], ['kube-system', false], ['', true]]);
