@@ -1,51 +1,100 @@
 """Parses the sections of a drill's `scripts.txt`."""
 
+import random
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from core.labs.parsing.problems import BadLab, Problems
 from core.labs.runner.script import ACTIONS, NO_COMMAND, Script, is_action, read_script
 
-__all__ = ["ACTIONS", "NO_COMMAND", "SCRIPTS", "DrillScripts", "Script", "is_action", "read_script", "read_scripts"]
+__all__ = [
+    "ACTIONS",
+    "NO_COMMAND",
+    "SCRIPTS",
+    "DrillScripts",
+    "Script",
+    "is_action",
+    "read_script",
+    "read_scripts",
+    "select_cause",
+]
 
 SCRIPTS = "scripts.txt"
-HEADING = re.compile(r"== *(?:(setup|symptom)|(repair|shortcut): *(\S.*?)) *")
+HEADING = re.compile(r"== *(?:(setup|symptom)|(cause|repair|shortcut): *(\S.*?)) *")
 FAILS = "fails "
-BAD_HEADING = "expected `== setup`, `== symptom`, `== repair: NAME` or `== shortcut: NAME`"
+WAITS = ("run ", "within ")
+BAD_HEADING = "expected `== setup`, `== symptom`, `== cause: NAME`, `== repair: NAME` or `== shortcut: NAME`"
 NO_FAILS = "a shortcut must end with `> fails TEXT`, where TEXT is a part of the sentence that the check reports"
 
 
 @dataclass(frozen=True, slots=True)
 class DrillScripts:
-    """The sections of `scripts.txt`. A missing section has no commands."""
+    """The sections of `scripts.txt`. A missing section has no commands.
+
+    If the drill has several `causes`, these are the sections that apply to the selected `cause`.
+    """
 
     setup: Script
     symptom: Script
     repairs: tuple[Script, ...]
     shortcuts: tuple[Script, ...]
+    causes: tuple[str, ...] = ()
+    cause: str = ""
+
+    @property
+    def terminal_repair(self) -> Script | None:
+        """The first repair that needs no fault button."""
+        return next(filter(_runs_in_terminal, self.repairs), None)
 
 
-def read_scripts(text: str) -> DrillScripts:
+def select_cause(names: Sequence[str], seed: int) -> str:
+    """Return the cause of a seed, or an empty string if there is none to select. Stored runs depend on the result."""
+    return random.Random(f"{seed} {' '.join(names)}").choice(names) if names else ""
+
+
+def read_scripts(text: str, seed: int = 0) -> DrillScripts:
     """Parse `scripts.txt`. Raises BadLab."""
+    sections = _read_sections(text)
+    causes = tuple(owner for owner, kind in sections if kind == "cause")
+    cause = select_cause(causes, seed)
+
+    def scripts_of(kind: str) -> tuple[Script, ...]:
+        return tuple(script for owner in dict.fromkeys((cause, "")) for script in sections.get((owner, kind), ()))
+
+    setup, symptom, fault = (next(iter(scripts_of(kind)), Script(SCRIPTS)) for kind in ("setup", "symptom", "cause"))
+    setup = replace(setup, commands=fault.commands + setup.commands)
+    return DrillScripts(setup, symptom, scripts_of("repair"), scripts_of("shortcut"), causes, cause)
+
+
+def _read_sections(text: str) -> dict[tuple[str, str], list[Script]]:
+    """Return the sections by their cause and kind. The cause of a shared section is empty."""
     lines = [line.rstrip() for line in text.splitlines()]
     starts = [index for index, line in enumerate(lines) if line.startswith("==")]
     if before := read_script(SCRIPTS, "\n".join(lines[: min(starts, default=len(lines))])).commands:
         raise BadLab(SCRIPTS, before[0].line, BAD_HEADING)
-    sections: dict[str, list[Script]] = {"setup": [], "symptom": [], "repair": [], "shortcut": []}
-    problems = Problems()
+    sections: dict[tuple[str, str], list[Script]] = {}
+    problems, cause = Problems(), ""
     for start, end in pairwise([*starts, len(lines)]):
         with problems.collecting():
             if not (heading := HEADING.fullmatch(lines[start])):
                 raise BadLab(SCRIPTS, start + 1, BAD_HEADING)
-            if heading[1] and sections[heading[1]]:
-                raise BadLab(SCRIPTS, start + 1, f"a drill can have only one `== {heading[1]}`")
+            kind = heading[1] or heading[2]
+            cause = heading[3] if kind == "cause" else cause
+            if heading[1] and cause:
+                raise BadLab(SCRIPTS, start + 1, f"all causes share `== {kind}`; put it before the first one")
+            if kind not in ("repair", "shortcut") and (cause, kind) in sections:
+                raise BadLab(SCRIPTS, start + 1, f"a drill can have only one `{lines[start]}`")
             script = read_script(SCRIPTS, "\n".join(lines[start + 1 : end]), start + 2)
-            script = replace(script, line=start + 1, name=heading[3] or heading[1])
-            sections[heading[1] or heading[2]].append(_shortcut(script) if heading[2] == "shortcut" else script)
+            script = replace(script, line=start + 1, name=heading[3] or kind)
+            sections.setdefault((cause, kind), []).append(_shortcut(script) if kind == "shortcut" else script)
     problems.raise_any()
-    setup, symptom = (next(iter(sections[name]), Script(SCRIPTS)) for name in ("setup", "symptom"))
-    return DrillScripts(setup, symptom, tuple(sections["repair"]), tuple(sections["shortcut"]))
+    return sections
+
+
+def _runs_in_terminal(script: Script) -> bool:
+    return all(each.command.startswith(WAITS) or not is_action(each.command) for each in script.commands)
 
 
 def _shortcut(script: Script) -> Script:
