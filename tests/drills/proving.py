@@ -3,6 +3,7 @@
 import pytest
 
 from core.labs.drills import jobs
+from core.labs.drills.proofs import seeds_to_prove
 from core.labs.loading.registry import DRILLS
 from tests.soak import cases
 
@@ -24,7 +25,10 @@ def proofs(part):
         ],
     )
     def test_drill_is_proven(folder, seed):
-        problems = [note.text for note in jobs.prove(folder, seed) if note.is_problem]
-        assert not problems, "\n".join([f"./manage.py drill check {folder.name} --seed {seed} --verbose", *problems])
+        for each in seeds_to_prove(folder, [seed]):
+            problems = [note.text for note in jobs.prove(folder, each) if note.is_problem]
+            assert not problems, "\n".join(
+                [f"./manage.py drill check {folder.name} --seed {each} --verbose", *problems]
+            )
 
     return test_drill_is_proven

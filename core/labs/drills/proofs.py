@@ -8,6 +8,7 @@ from pathlib import Path
 from core.kube.objects import Obj
 from core.labs.drills import guard_rails
 from core.labs.drills.baseline import regressions, settings_of
+from core.labs.drills.causes import covering_seeds
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, GuardRails, pod_spec, reference
 from core.labs.drills.requirements import needs_server
@@ -15,6 +16,7 @@ from core.labs.drills.script import SCRIPTS, Script
 from core.labs.drills.setup import BrokenCluster, set_up
 from core.labs.drills.shortcuts import weakening_shortcuts
 from core.labs.drills.verdict import STAGES, Check
+from core.labs.drills.worked_repair import as_typed
 from core.labs.expressions import BadExpression
 from core.labs.loading.loader import CARD, LESSON, read_lab
 from core.labs.parsing.fields import BadLab
@@ -26,6 +28,15 @@ REPAIRS_MIN = 2
 SEEDS = [1, 2, 3]  # that `drill check` proves by default
 NOT_PROVEN = "not proven:"
 UNTOUCHED = "the untouched cluster"
+
+
+def seeds_to_prove(folder: Path, seeds: list[int]) -> list[int]:
+    """Return `seeds`, or one seed for each cause if the drill has several."""
+    try:
+        drill = read_lab(folder).drill
+    except BadLab:  # `prove` reports it
+        return seeds
+    return covering_seeds(drill.scripts.causes, seeds[0]) if drill and drill.scripts.causes else seeds
 
 
 def prove(folder: Path, seed: int) -> Iterator[Note]:
@@ -74,7 +85,8 @@ def _trials(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
             yield from (_transcript(script, cluster), *problems)
     yield from _attempt(drill, broken, Script(SCRIPTS, name=UNTOUCHED), must_pass=False)
     for script in drill.scripts.repairs:
-        yield from _attempt(drill, broken, replace(script, name=f"the repair “{script.name}”"), must_pass=True)
+        shown = as_typed(script) if script is drill.scripts.terminal_repair else script
+        yield from _attempt(drill, broken, replace(shown, name=f"the repair “{script.name}”"), must_pass=True)
     standard = list(standard_shortcuts(drill))
     for script in (*drill.scripts.shortcuts, *(standard if standard and _accepts_writes(broken) else ())):
         yield from _attempt(drill, broken, replace(script, name=f"the shortcut “{script.name}”"), must_pass=False)

@@ -9,6 +9,7 @@ from typing import ClassVar
 from core.dashboard.gallery import row_of
 from core.kube.objects import Obj
 from core.labs.drills import KIND
+from core.labs.drills.causes import NAMED_STEPS, check_causes, steps_of_cause
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS, DRILL, TASK, Drill
 from core.labs.drills.goals import Criteria, Goal
 from core.labs.drills.requirements import read_requirements
@@ -53,7 +54,9 @@ class DrillFormat(Format):
         self.drill = drill
 
     def step_classes(self) -> Mapping[str, type[Step]]:
-        """A task's steps have other fields than a drill's."""
+        """The steps of a task, and those of several causes, have other fields."""
+        if self.drill.scripts.causes:
+            return {step.kind: step for step in NAMED_STEPS}
         return {step.kind: step for step in TASK_STEPS} if self.drill.is_task else {}
 
     def lesson(self, place: str, text: str) -> str:
@@ -71,11 +74,17 @@ class DrillFormat(Format):
 
     def check_steps(self, place: str, found: Sequence[Step]) -> None:
         """A broken step has already been reported."""
-        if not any(isinstance(step, Broken) for step in found):
+        if any(isinstance(step, Broken) for step in found):
+            return
+        if self.drill.scripts.causes:
+            check_causes(place, found, self.drill.scripts.causes)
+        else:
             check_kinds(place, found, self.drill)
 
     def complete(self, lab: Lab) -> Lab:
-        """Add the drill's card and scripts."""
+        """Add the drill's card and scripts, and keep only the cause of the seed."""
+        if cause := self.drill.scripts.cause:
+            lab = replace(lab, steps=steps_of_cause(lab.steps, cause))
         return replace(lab, kind=KIND.name, drill=self.drill)
 
     @classmethod
@@ -111,8 +120,10 @@ def read_drill(folder: Path, card: Fields, seed: int) -> Drill | None:
     scripts = read_scripts("")
     with card.collecting():
         if find_file(folder, SCRIPTS).exists():
-            scripts = read_scripts(variant.fill_all(SCRIPTS, text_of(folder / SCRIPTS)))
+            scripts = read_scripts(variant.fill_all(SCRIPTS, text_of(folder / SCRIPTS)), seed)
     kind = _one_of(card, "kind", (DRILL, TASK)) if card.has("kind") else DRILL
+    if kind == TASK and scripts.causes:
+        raise card.wrong(f"a task has no diagnosis, so its {SCRIPTS} cannot have `== cause`", "kind")
     requires = read_requirements(card)
     return Drill(
         domain,

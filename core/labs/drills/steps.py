@@ -19,14 +19,21 @@ INCOMPLETE = phrase("Select an object and a cause.")
 class DrillStep(Step):
     """A step whose title is its `word`."""
 
+    takes_hints: ClassVar[bool] = False
+
     @classmethod
     def read(cls, fields: Fields, text: str) -> Self:
         """Create the step. Raises BadLab."""
-        for name in ("id", "title", "fog", "setup", *(() if cls.kind == Ticket.kind else ("hints",))):
+        for name in ("id", "title", "fog", "setup", *(() if cls.takes_hints else ("hints",))):
             if fields.has(name):
                 fields.report(f"a {cls.kind} step has no field {name!r}", name)
-        fields.found |= {"id": cls.kind, "title": cls.word}
+        fields.found |= cls.identity(fields)
         return super(DrillStep, cls).read(fields, text)
+
+    @classmethod
+    def identity(cls, fields: Fields) -> dict[str, str]:
+        """Return the step's id and title."""
+        return {"id": cls.kind, "title": cls.word}
 
     def judge(self, view: CelContext, given: Any) -> StepResult:
         """Reading is enough."""
@@ -39,6 +46,7 @@ class Ticket(DrillStep):
 
     kind: ClassVar[str] = "ticket"
     word: ClassVar[str] = phrase("Ticket")
+    takes_hints: ClassVar[bool] = True
     worth: ClassVar[float] = 0
 
 
@@ -56,11 +64,8 @@ class Cause(DrillStep):
     @classmethod
     def own(cls, fields: Fields) -> dict[str, Any]:
         """The faulty objects, the cause, and the wrong causes."""
-        is_list = isinstance(fields.found.get("object"), list)
-        objects = fields.texts("object") if is_list else (fields.take("object", str),)
+        objects = read_faulty_objects(fields)
         cause, others = fields.take("cause", str), fields.texts("others")
-        if not objects:
-            fields.report("'object' must name the faulty object", "object")
         if len(set(others) - {cause}) < max(OTHERS_MIN, len(others)):
             fields.report(f"'others' must list at least {OTHERS_MIN} different wrong causes", "others")
         return {"objects": objects, "cause": cause, "others": others}
@@ -142,6 +147,15 @@ class Debrief(DrillStep):
     def own(cls, fields: Fields) -> dict[str, Any]:
         """The path and the prevention."""
         return {"path": tuple(map(_clue, fields.inner("path"))), "prevention": fields.take("prevention", str)}
+
+
+def read_faulty_objects(fields: Fields) -> tuple[str, ...]:
+    """Take the field `object`, which is one object or a list."""
+    is_list = isinstance(fields.found.get("object"), list)
+    objects = fields.texts("object") if is_list else (fields.take("object", str),)
+    if not objects:
+        fields.report("'object' must name the faulty object", "object")
+    return objects
 
 
 def _clue(fields: Fields) -> Clue:

@@ -12,7 +12,7 @@ from core.engine.creation.clusters import BadCluster
 from core.engine.lifecycle.addresses import web_url
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.proofs import NOT_PROVEN, SEEDS
+from core.labs.drills.proofs import NOT_PROVEN, SEEDS, seeds_to_prove
 from core.labs.drills.starting import drill_named, start_drill
 from core.labs.game_days import proofs as game_day_proofs
 from core.labs.loading.registry import UnknownLab, drill_catalog
@@ -34,7 +34,11 @@ class Command(ClusterCommand):
         check = verbs.add_parser("check", help="Prove that drills fail untouched, and that only real repairs pass.")
         check.add_argument("folders", nargs="+", metavar="FOLDER", help="folder or name of a drill or a game day")
         check.add_argument(
-            "--seed", type=int, action="append", metavar="N", help="a variant to prove (default: 1, 2 and 3)"
+            "--seed",
+            type=int,
+            action="append",
+            metavar="N",
+            help="a variant to prove (default: 1, 2 and 3, or one for each cause)",
         )
         check.add_argument("--verbose", action="store_true", help="print every command with its output")
 
@@ -67,7 +71,7 @@ class Command(ClusterCommand):
         self.stdout.write(f"kubeconfig:  {COMMAND} kubeconfig {cluster.name}")
 
     def prove(self, options: Any) -> None:
-        seeds = options["seed"] or SEEDS
+        seeds = options["seed"] or []
         if failed := sum(not self._is_proven(name, seeds, options["verbose"]) for name in options["folders"]):
             raise CommandError(f"{failed} of {len(options['folders'])} failed the check")
 
@@ -75,6 +79,7 @@ class Command(ClusterCommand):
         """Print each problem once, with the first seed that has it."""
         folder, reported = folder_of(name), set[str]()
         prove = game_day_proofs.prove if game_day_proofs.is_game_day(folder) else jobs.prove
+        seeds = seeds or seeds_to_prove(folder, SEEDS)
         for seed in seeds:
             places = set()
             for note in prove(folder, seed):
@@ -94,4 +99,5 @@ class Command(ClusterCommand):
 def _entry(drill: DrillLab) -> dict[str, Any]:
     lab, card = drill.lab, drill.card
     about = {"name": lab.name, "title": lab.title, "about": lab.about, "minutes": lab.minutes}
+    about["causes"] = 0 if card.is_task else len(card.scripts.causes) or 1
     return about | {"kind": card.kind, "number": card.number, "domain": card.domain, "difficulty": card.difficulty}

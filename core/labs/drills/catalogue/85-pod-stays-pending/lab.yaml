@@ -1,0 +1,29 @@
+title: A Pod stays Pending
+about: The only Pod of an application gets no node.
+domain: workloads
+difficulty: easy
+workers: 1
+single_repair: true
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{app}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: {{app}}}}
+  template:
+    metadata: {labels: {app: {{app}}}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+        - name: server
+          image: busybox:1.36
+          command: [sh, -c, "mkdir -p /www; echo {{app}} is up > /www/index.html; exec httpd -f -p {{port}} -h /www"]
+          resources: {requests: {cpu: 50m, memory: 64Mi}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: {{app}}}
+spec:
+  selector: {app: {{app}}}
+  ports: [{port: 80, targetPort: {{port}}}]

@@ -1,0 +1,27 @@
+title: A node drops out
+about: A machine is running, but its node is NotReady.
+domain: troubleshooting
+difficulty: medium
+single_repair: true
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{app}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: {{app}}}}
+  template:
+    metadata: {labels: {app: {{app}}}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+        - name: server
+          image: busybox:1.36
+          command: [sh, -c, "mkdir -p /www; echo {{app}} is up > /www/index.html; exec httpd -f -p {{port}} -h /www"]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: {{app}}}
+spec:
+  selector: {app: {{app}}}
+  ports: [{port: 80, targetPort: {{port}}}]
