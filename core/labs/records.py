@@ -23,6 +23,8 @@ class Record:
     sent     what packets did then: the one thing that no history tells later (`View.sent`)
     draw     of a diagnose step: how many wrong diagnoses came before this fault was drawn
     offered  of a drill's diagnosis: the objects to choose from
+    follows_repair  of a drill's diagnosis: its choices are hidden until the repair has passed or is abandoned
+    is_abandoned    of a drill's repair: the learner has given it up to see those choices
     verdict  of a drill's repair: the stage of the last check, followed by its problems
     met      of a drill's repair: whether each goal earned its points in the last check
     failures of a drill's repair: the index of each failed goal → the stage, followed by its `Mismatch` if it has one
@@ -64,6 +66,8 @@ class Record:
     files: dict[str, str] = field(default_factory=dict)
     baseline: list[list[str]] = field(default_factory=list)
     home: int | None = None
+    follows_repair: bool = False
+    is_abandoned: bool = False
 
 
 def record_of(kept: dict[str, Any]) -> Record:

@@ -116,7 +116,7 @@ def diagnose(page: Page, machine: Machine) -> str:
 
 
 def solve_drill(page: Page, machine: Machine) -> None:
-    cluster = machine.cluster(diagnose(page, machine))
+    cluster = machine.cluster(page.url.split("/")[4])
     cluster.use_kubeconfig(
         page.request.get(f"http://127.0.0.1:{machine.port}/clusters/{cluster.name}/kubeconfig").text()
     )
@@ -126,6 +126,7 @@ def solve_drill(page: Page, machine: Machine) -> None:
         cluster.session.patch(url, json=patch, headers=MERGE).raise_for_status()
     press(page, "Check my repair")
     expect(page.locator("#verdict")).to_contain_text("Your repair works")
+    diagnose(page, machine)
 
 
 def test_course_from_roster_to_gradebook(tmp_path: Path) -> None:

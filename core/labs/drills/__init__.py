@@ -2,6 +2,8 @@
 
     drill, steps, goals, script     the model: the card, the four steps, a repair's goals, and `scripts.txt`
     reading                         what the lab loader does differently for a drill
+    causes                          several causes behind one ticket
+    worked_repair, path_output      the commands and the output that a debrief shows
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
     home_files                      the workstation's files that a set-up provides and a check reads
     baseline, delays, exemptions    the guard rails of the whole cluster, such as "no node is cordoned"

@@ -23,7 +23,7 @@ from core.labs.runner.jobs import Note
 from core.labs.runs.lab_run import LabSession
 from core.labs.runs.result import Result
 from core.labs.steps import Broken
-from core.models import ExamTask, LabRun
+from core.models import ExamTask, LabRun, Student
 from core.readmodel.secrecy import BUTTONS, EXPLANATIONS, INTERNALS, TERMINAL_ONLY, UNTIL_DEBRIEF
 
 
@@ -63,6 +63,9 @@ class DrillRules(Result):
         if run.pk and not result.has_debrief and ExamTask.objects.filter(run=run, exam__has_diagnosis=False).exists():
             return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF, BUTTONS: TERMINAL_ONLY}
         internals = {} if result.is_answered else {INTERNALS: UNTIL_DEBRIEF if result.is_task else WHY_HIDDEN}
+        is_wrong = result.is_answered and not result.is_diagnosed
+        if is_wrong and not result.is_repair_decided and Student.owning(run.cluster_id):
+            internals = {INTERNALS: UNTIL_DEBRIEF}  # a button would earn the points of the repair
         return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
 
     def stand_in(self, run: LabRun) -> Lab | None:

@@ -8,11 +8,14 @@ from core.labs.drills import jobs
 from core.labs.drills.drill import DIFFICULTIES, DOMAINS
 from core.labs.drills.goal_list import goal_states
 from core.labs.drills.history import debrief_history
+from core.labs.drills.path_output import LINES_SHOWN, excerpt, path_outputs
+from core.labs.drills.post_mortem import fenced
 from core.labs.drills.results import result_of
 from core.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
 from core.labs.drills.steps import Cause, Repair
 from core.labs.drills.timeline import timeline_of
 from core.labs.drills.verdict import STAGES
+from core.labs.drills.worked_repair import worked_repair
 from core.labs.parsing.pictures import picture_urls
 from core.labs.parsing.text import html
 from core.labs.runner import checks
@@ -85,6 +88,8 @@ def _diagnosis(session: DrillSession) -> dict[str, Any]:
     if record.given is not None:
         choice, chosen = cause.chosen(record.given, seed)
         return {"object": choice, "cause": html(say(chosen))}
+    if session.are_choices_hidden:
+        return {"is_hidden": True}
     groups: dict[str, list[tuple[str, str]]] = {}
     for choice in sorted(record.offered, key=lambda each: (" -n " not in each, each.partition(" -n ")[2])):
         name, _, namespace = choice.partition(" -n ")
@@ -116,7 +121,22 @@ def _repair(session: DrillSession) -> dict[str, Any]:
 
 
 def _debrief(session: DrillSession) -> dict[str, Any]:
-    return _solution(session) | {"history": debrief_history(session.run)}
+    say = session.drill.lab.translations.say
+    path = [
+        {
+            "command": _commands(clue.run),
+            "excerpt": excerpt(output, clue.shows, LINES_SHOWN),
+            "output": output,
+            "finding": html(say(clue.say)),
+        }
+        for clue, output in path_outputs(session.run.cluster, session.drill.debrief.path)
+    ]
+    return _solution(session) | {"path": path, "history": debrief_history(session.run)}
+
+
+def _commands(text: str) -> str:
+    """Render a code block with *Run in terminal*."""
+    return html(fenced(text, language="sh")) if text else ""
 
 
 def review_context(session: DrillSession) -> dict[str, Any]:
@@ -131,6 +151,7 @@ def _solution(session: DrillSession) -> dict[str, Any]:
         "cause": "" if drill.card.is_task else html(say(drill.cause.cause)),
         "text": html(say(drill.debrief.text), _pictures(session)),
         "path": [(html(f"~~~~\n{clue.run}\n~~~~"), html(say(clue.say))) for clue in drill.debrief.path],
+        "repair": _commands(worked_repair(drill.scripts)),
         "prevention": html(say(drill.debrief.prevention)),
     }
 
@@ -148,6 +169,7 @@ ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
     "hint": _action(DrillSession.hint),
     "answer": _diagnose,
     "check": _action(DrillSession.check),
+    "abandon": _action(DrillSession.abandon_repair),
     "debrief": _action(DrillSession.open_debrief),
     "over": _action(DrillSession.start_over),
 }

@@ -4,19 +4,21 @@ import re
 from collections.abc import Callable, Iterator
 
 from core.labs.drills.goal_list import goal_states
+from core.labs.drills.path_output import path_outputs
 from core.labs.drills.session import DrillSession
 from core.labs.drills.steps import Cause
 from core.labs.drills.timeline import timeline_of
+from core.labs.drills.worked_repair import worked_repair
 from core.labs.model.step import StepStatus
 from core.labs.parsing.text import TERM, THING
 from core.language import tr
 from core.workstation.screen import printable
 
 
-def fenced(text: str, indent: str = "") -> str:
+def fenced(text: str, indent: str = "", language: str = "") -> str:
     """Return a code block that no line of `text` can end."""
     fence = "`" * max(3, 1 + max(map(len, re.findall("`+", text)), default=0))
-    return "\n".join(indent + line for line in (fence, *printable(text).splitlines(), fence))
+    return "\n".join(indent + line for line in (fence + language, *printable(text).splitlines(), fence))
 
 
 def post_mortem(session: DrillSession) -> str:
@@ -65,7 +67,10 @@ def _blocks(session: DrillSession) -> Iterator[str]:
         yield fenced(entry.text, "  ") if entry.text else ""
     if drill.debrief.path:
         yield "## " + (tr("Useful commands") if drill.card.is_task else tr("The shortest way to the cause"))
-    for clue in drill.debrief.path:
-        yield from (fenced(clue.run), say(clue.say))
+    for clue, output in path_outputs(session.run.cluster, drill.debrief.path):
+        yield from (fenced(clue.run, language="sh"), fenced(output), say(clue.say))
+    if commands := worked_repair(drill.scripts):
+        yield "## " + (tr("One way to solve it") if drill.card.is_task else tr("One way to repair it"))
+        yield fenced(commands, language="sh")
     if drill.debrief.prevention:
         yield from (f"## {tr('How to prevent it')}", say(drill.debrief.prevention))

@@ -23,6 +23,12 @@ class DrillResult:
     checks: int
     earned: int = 0
     maximum: int = 0
+    is_abandoned: bool = False
+
+    @property
+    def is_repair_decided(self) -> bool:
+        """Whether the repair has passed, or the learner has given it up."""
+        return self.is_repaired or self.is_abandoned
 
     @property
     def is_task(self) -> bool:
@@ -37,7 +43,7 @@ class DrillResult:
     @property
     def is_complete(self) -> bool:
         """Whether nothing is left to earn, so that the debrief costs nothing."""
-        return self.is_repaired and (self.is_task or self.is_answered)
+        return self.is_repair_decided and (self.is_task or self.is_answered)
 
     @property
     def is_finished(self) -> bool:
@@ -62,6 +68,7 @@ def result_of(run: LabRun) -> DrillResult:
         checks=repair.get("tries", 0),
         earned=repair.get("earned", 0),
         maximum=repair.get("maximum", 0),
+        is_abandoned=repair.get("is_abandoned", False),
     )
 
 

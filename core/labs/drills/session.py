@@ -144,14 +144,31 @@ class DrillSession:
             self.run.steps[Cause.kind] |= {"given": given, "first": given, "tries": 1, "passed": passed}
 
     def check(self) -> None:
-        """Queue a check of the cluster as it is now. It counts if the debrief is not open yet."""
+        """Queue a check of the cluster as it is now. It counts unless the learner has given up."""
         self._refuse_in_exam()
         self._refuse_if_closed()
         if checks.position(self.run.pk) is None:
             state = state_of(self.run.cluster)
             files = self.current_files()
             own = DrillSession(LabRun.objects.select_related("cluster").get(pk=self.run.pk), self.drill.lab, files)
-            checks.submit(self.run.pk, partial(own.judge, state, counts=not own.result.has_debrief))
+            counts = not (own.result.has_debrief or own.result.is_abandoned)
+            checks.submit(self.run.pk, partial(own.judge, state, counts=counts))
+
+    def abandon_repair(self) -> None:
+        """Give up the points of the repair, to see the choices of the diagnosis. Raises BadAnswer."""
+        self._refuse_in_exam()
+        self._refuse_if_closed()
+        with self._locked():
+            if self.are_choices_hidden:
+                self.run.steps[Repair.kind]["is_abandoned"] = True
+
+    @property
+    def are_choices_hidden(self) -> bool:
+        """Whether the diagnosis waits for the repair, because its choices would narrow down the cause."""
+        result = self.result
+        if result.is_task or self.exam_task or result.is_answered or result.has_debrief:
+            return False
+        return self.record(Cause.kind).follows_repair and not result.is_repair_decided
 
     def open_debrief(self) -> None:
         """Reveal everything. Nothing earns points afterward."""

@@ -91,7 +91,7 @@ def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> 
         began = Mark(broken.state.time, cluster.revision, cluster.journal_seq)
         records = {
             Ticket.kind: Record(began, passed=began.time, files=encode_files(broken.files or {})),
-            Cause.kind: Record(began, offered=broken.suspects),
+            Cause.kind: Record(began, offered=broken.suspects, follows_repair=bool(lab.drill.scripts.terminal_repair)),
             Repair.kind: Record(began, baseline=sorted(map(list, broken.baseline or ()))),
         }
         if lab.drill.is_task:

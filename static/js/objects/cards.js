@@ -31,9 +31,9 @@ const LINES = {
   'replicasets.apps': (row) => (row.want || row.have ? replicas(row) : [[tr('scaled to 0'), 'gone']]),
   'jobs.batch': ({ phase, ready, want }) => [[`${phase} · ${ready}/${want}`, { Complete: 'done', Failed: 'bad', Suspended: 'gone' }[phase] ?? 'make']],
   'cronjobs.batch': ({ schedule, suspended }) => [suspended ? ['Suspended', 'gone'] : [schedule, '']],
-  services({ type, ports, endpoints }) {
+  services({ type, endpoints }) {
     if (type === 'ExternalName') return [[type, '']];
-    if (!endpoints) return [[ports.join(', '), '']];
+    if (!endpoints) return [[tr('{name}: hidden', { name: 'Endpoints' }), '']];
     const { ready, total } = endpoints;
     const count = total ? trn('{ready} of {count} endpoint', '{ready} of {count} endpoints', total, { ready }) : tr('no endpoints');
     return [[count, ready ? countTone(ready, total) : 'wait']];
