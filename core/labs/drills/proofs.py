@@ -87,10 +87,10 @@ def _trials(drill: DrillLab, broken: BrokenCluster) -> Iterator[Note]:
     for script in drill.scripts.repairs:
         shown = as_typed(script) if script is drill.scripts.terminal_repair else script
         yield from _attempt(drill, broken, replace(shown, name=f"the repair “{script.name}”"), must_pass=True)
-    standard = list(standard_shortcuts(drill))
+    standard = list(standard_shortcuts(drill)) if drill.scripts.is_first_cause else []  # causes share the guard rails
     for script in (*drill.scripts.shortcuts, *(standard if standard and _accepts_writes(broken) else ())):
         yield from _attempt(drill, broken, replace(script, name=f"the shortcut “{script.name}”"), must_pass=False)
-    if not drill.card.is_task:
+    if not drill.card.is_task and drill.scripts.is_first_cause:
         yield from _weakenings(drill, broken)
 
 

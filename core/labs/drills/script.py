@@ -44,6 +44,11 @@ class DrillScripts:
     cause: str = ""
 
     @property
+    def is_first_cause(self) -> bool:
+        """Whether the selected cause is the first or the only one."""
+        return self.cause not in self.causes[1:]
+
+    @property
     def terminal_repair(self) -> Script | None:
         """The first repair that needs no fault button."""
         return next(filter(_runs_in_terminal, self.repairs), None)
