@@ -36,6 +36,7 @@ TRANSCRIPT = {
         "error etcd/peer.crt: verification failed\n",
         2,
     ),
+    "verify -no_check_time -CAfile front-proxy-ca.crt front-proxy-client.crt": ("front-proxy-client.crt: OK\n", 0),
     "verify -CAfile front-proxy-ca.crt front-proxy-client.crt": (
         "CN=front-proxy-client\nerror 10 at 0 depth lookup: certificate has expired\n"
         "error front-proxy-client.crt: verification failed\n",

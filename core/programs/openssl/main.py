@@ -47,7 +47,7 @@ COMMANDS = {
         "text subject pubkey modulus verify",
     ),
     "rsa": Command(key_commands.convert, "Check or convert an RSA key", f"{KEY} modulus"),
-    "verify": Command(verify.verify, "Verify certificates", "CAfile= untrusted= verbose", ANY_NUMBER),
+    "verify": Command(verify.verify, "Verify certificates", "CAfile= untrusted= no_check_time verbose", ANY_NUMBER),
     "version": Command(lambda call: call.write("OpenSSL 3.5 (simulated by cluster-viz)\n"), "Print the version"),
     "x509": Command(
         certificates.x509_command,

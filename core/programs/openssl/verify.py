@@ -16,7 +16,8 @@ def verify(call: Invocation) -> int:
         system.work(PARSE_UNITS * len(trusted + untrusted) ** 2)
         try:
             chain = _chain(load_certificate(call, path, "certificate file"), trusted + untrusted)
-            if problems := _problems(chain, trusted, system.time()):
+            now = None if "no_check_time" in call.options else system.time()
+            if problems := _problems(chain, trusted, now):
                 raise OpensslError(from_text("\n".join(problems)) + f"\nerror {path or 'stdin'}: verification failed")
             system.print(f"{path or 'stdin'}: OK")
         except OpensslError as error:
@@ -39,7 +40,7 @@ def _chain(certificate: Certificate, issuers: list[Certificate]) -> list[Certifi
     return chain
 
 
-def _problems(chain: list[Certificate], trusted: list[Certificate], now: float) -> list[str]:
+def _problems(chain: list[Certificate], trusted: list[Certificate], now: float | None) -> list[str]:
     def problem(code: int, depth: int, message: str) -> str:
         return f"{text.name(chain[depth].x509.subject)}\nerror {code} at {depth} depth lookup: {message}"
 
@@ -52,6 +53,8 @@ def _problems(chain: list[Certificate], trusted: list[Certificate], now: float) 
         return [problem(19, last, "self-signed certificate in certificate chain")]
     if root not in trusted:
         return [problem(18, 0, "self-signed certificate")]
+    if now is None:
+        return []
     found = []
     for depth in range(last, -1, -1):
         if now < chain[depth].not_before:
