@@ -184,6 +184,8 @@ def test_teachers_fault_is_announced(client, route):
     ada.post(f"{page}do/on")
     ada.get(page)
     before = ada.get(f"{page}step").headers["ETag"]
+    if "{name}" in route:
+        client.post(f"/class/{room.code}/runs/{room.students.get().pk}/changes", {"allow": ""})
     client.post(route.format(code=room.code, name=page.split("/")[2]), {"verb": "kill", "target": "etcd-0"})
     text = ada.get(f"{page}step", headers={"If-None-Match": before}).content.decode()
     assert "Your instructor changed your cluster" in text
