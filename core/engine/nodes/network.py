@@ -235,10 +235,11 @@ class ClusterNetwork:
         return next(iter(self.objects.find("services", services_by_address, address)), None)
 
     def _route(self, start: str, packet: Packet, draw: random.Random) -> Route:
-        if isinstance(draw, Decisions):
-            self._changes.watch(start)
         version = self.informers.revision, self._follows
-        return self._routes.route(version, (start, packet), draw, partial(self._walk, start, packet))
+        route = self._routes.route(version, (start, packet), draw, partial(self._walk, start, packet))
+        if isinstance(draw, Decisions):
+            self._changes.watch(start, packet.source, route.address)
+        return route
 
     def _walk(self, start: str, packet: Packet, draw: random.Random) -> Walked:
         topology = self._topology()

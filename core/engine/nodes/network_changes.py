@@ -8,6 +8,7 @@ from core.controllers.network.endpointfacts import HEADLESS
 from core.kube import gateways
 from core.kube.ingresses import INGRESS_CLASSES, INGRESSES
 from core.kube.objects import Obj, labels_of
+from core.kube.pods import host_ports
 from core.network.objects import POLICIES, SLICES
 from core.runtime import Disk
 from core.runtime.records import Portals, Rules
@@ -24,10 +25,12 @@ class NetworkChanges:
         self.informers, self.disks = informers, disks
         self._routes = self._names = 0
         self._rules: dict[str, tuple[object, ...]] = {}
+        self._addresses: set[str] = set()
         self._is_watching = False
 
-    def watch(self, node: str) -> None:
-        """A route starts on this node, so it depends on kube-proxy's rules there."""
+    def watch(self, node: str, *addresses: str) -> None:
+        """A route depends on kube-proxy's rules on the node where it starts, and on the Pods that have its addresses."""
+        self._addresses.update(addresses)
         if node not in self._rules:
             self._rules[node] = self._rules_of(node)
 
@@ -38,20 +41,30 @@ class NetworkChanges:
         self._is_watching = True
         if any(self._rules_of(node) != rules for node, rules in self._rules.items()):
             self._routes += 1
-            self._rules = {}
+            self._rules, self._addresses = {}, set()
         return self._routes, self._names
 
     def _count(self, event: WatchEvent) -> None:
-        if event.resource == "pods" and event.type == "MODIFIED" and _routed_by(event.object) == _routed_by(event.old):
+        if event.resource == "pods" and not self._can_affect_routes(event):
             return
         if event.resource in OF_INGRESSES and not self.informers(INGRESSES).objects:
             return
         self._routes += 1
         self._names += event.resource in OF_NAMES or HEADLESS in labels_of(event.object)
 
+    def _can_affect_routes(self, event: WatchEvent) -> bool:
+        if event.type == "MODIFIED" and _routed_by(event.object) == _routed_by(event.old):
+            return False
+        spec = event.object["spec"]
+        has_userspace_proxy = any(portals for _, portals in self._rules.values())  # it also tries other endpoints
+        if has_userspace_proxy or spec.get("hostNetwork") or any(host_ports(spec)):
+            return True
+        statuses = (pod.get("status") or {} for pod in (event.object, event.old) if pod)
+        return any(status.get("podIP") in self._addresses for status in statuses)
+
     def _rules_of(self, node: str) -> tuple[object, ...]:
         disk = self.disks.get(node)
-        return () if disk is None else (disk.notes.get(Rules.key), disk.notes.get(Portals.key))
+        return (None, None) if disk is None else (disk.notes.get(Rules.key), disk.notes.get(Portals.key))
 
 
 def _routed_by(pod: Obj | None) -> object:
