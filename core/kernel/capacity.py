@@ -16,6 +16,7 @@ from core.kernel.task import Task
 QUEUE_SECONDS, QUEUE_MAX = 30, 4096  # net.core.somaxconn
 SLOW = 0.5  # seconds from which a response can matter to a probe, whose shortest timeout is one second
 IDLE_MILLIS = 100  # a container's other processes slow its server down only above this
+NEGLIGIBLE_MILLIS = 5  # a neighbor that uses no more than this counts from the next solution of steady load
 RANDOM_WAITS = ((0.5, 0.1), (0.3, 1.0), (0.15, 2.6), (0.05, 5.2))
 """The distribution of `Load.random_wait`: a share of the requests, and their multiple of the mean."""
 WORKER = "worker"  # the event of a thread's end

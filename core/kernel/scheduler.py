@@ -70,7 +70,6 @@ class Kernel(KernelTables):
         """Also end the steady load that the task sends and serves."""
         task.state.flows, task.state.load = {}, None
         self.load.pod_changed(task)
-        self.load.usage_changed(task)
         super().remove(task)
 
     def note_change(self, task: Task) -> None:

@@ -10,7 +10,7 @@ from dataclasses import replace
 import orjson
 
 from core.kernel import outside, usage
-from core.kernel.capacity import IDLE_MILLIS
+from core.kernel.capacity import IDLE_MILLIS, NEGLIGIBLE_MILLIS
 from core.kernel.clock import SECOND, microseconds
 from core.kernel.encoding import from_text, to_text
 from core.kernel.errors import SIGNALED, Signal, SystemCallError
@@ -242,6 +242,8 @@ class Tasks:
                 message=to_text(message),
             )
         )
+        if counted_rate(container) + usage.recent_millis(task.state, ended) > NEGLIGIBLE_MILLIS:
+            self.kernel.load.usage_changed(task)
         if counted_rate(container) > IDLE_MILLIS:
             _share_cpu(disk, ended)
         for joined in [each for each in task.pod.tasks.values() if each.state.pid_target == task.id]:
@@ -261,7 +263,8 @@ class Tasks:
         container, rate = disk.containers.records[task.id], usage.declared_millis(task.state)
         if rate != (before := counted_rate(container)):
             disk.containers.put(replace(container, cpu_time=replace(counted(container, now), rate=rate)))
-            self.kernel.load.usage_changed(task)
+            if max(rate, before) > NEGLIGIBLE_MILLIS:
+                self.kernel.load.usage_changed(task)
             if max(rate, before) > IDLE_MILLIS:
                 _share_cpu(disk, now)
         if "memory-growth" in container.config.settings:
