@@ -15,7 +15,7 @@ export DATA PYTHON
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak histories compare compare-faults lint lint-js node format types bench bench-ui bench-class bench-sizing bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
+.PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak histories compare compare-faults lint lint-js node format types bench bench-ui bench-class bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -112,6 +112,12 @@ bench-class: setup ## benchmark a class of STUDENTS (40) that start a rollout at
 
 bench-sizing: setup ## benchmark a class of STUDENTS (40) in ROUNDS (3): its latencies, and the CPU, memory and writes per student
 	@$(PY) -m bench.sizing
+
+bench-node-loss: setup ## benchmark a class of STUDENTS (40) who each run the shop, and all kill a node at once
+	@$(PY) -m bench.node_loss
+
+bench-neighbors: setup ## benchmark STUDENTS (10) beside a heavy cluster: all loads, or FIGURES="bombs cel pods"
+	@$(PY) -m bench.neighbors $(FIGURES)
 
 bench-lecture: test-tools ## benchmark a class of STUDENTS (200) on PostgreSQL with four workers; takes about 15 minutes
 	@STUDENTS=$(or $(STUDENTS),200) $(PY) -m bench.lecture

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
+from functools import partial
 from ipaddress import IPv4Address
 from urllib.parse import urlsplit
 
@@ -64,6 +65,14 @@ class Lesson:
             "class_rollout_s": p95([student.rollout_seconds for student in students]),
             "class_failed_requests": len(errors),
         }
+
+    def grow_clusters(self, workers: int) -> None:
+        """Add nodes to the one that the lab has, and wait until they are Ready."""
+        for student in self.students:
+            for number in range(2, workers + 1):
+                student.inject_fault("add", f"node/worker-{number}")
+        for student in self.students:
+            eventually(partial(student.has_ready_nodes, workers), 120, 0.5)
 
     def _wait_for_feeds(self) -> None:
         """Give the last writes up to two seconds to reach the pages."""

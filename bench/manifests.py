@@ -3,8 +3,8 @@
 from typing import Any
 
 
-def deployment(replicas: int, name: str = "bench") -> dict[str, Any]:
-    """A Deployment of the smallest pods there are."""
+def deployment(replicas: int, name: str = "bench", **fields: Any) -> dict[str, Any]:
+    """A Deployment of the smallest pods there are. `fields` replace those of its container."""
     labels = {"app": name}
     requests = {"cpu": "10m", "memory": "8Mi"}
     container = {"name": "c", "image": "registry.k8s.io/pause:3.10", "resources": {"requests": requests}}
@@ -15,7 +15,7 @@ def deployment(replicas: int, name: str = "bench") -> dict[str, Any]:
         "spec": {
             "replicas": replicas,
             "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}},
+            "template": {"metadata": {"labels": labels}, "spec": {"containers": [container | fields]}},
         },
     }
 

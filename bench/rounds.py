@@ -6,6 +6,8 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar
 
+from bench.budgets import BUDGETS
+
 Side = TypeVar("Side")
 Figures = Iterable[tuple[str, float]]
 Samples = dict[str, dict[str, list[float]]]  # figure → side → its value in each round
@@ -45,6 +47,16 @@ def print_table(samples: Samples, sides: Iterable[str], heading: str, last_colum
     for figure, values in samples.items():
         print(f"{figure:44}", *(f"{_summary(values.get(side)):>30}" for side in sides), "", last_column.get(figure, ""))
     print(flush=True)
+
+
+def print_with_budgets(samples: Samples, side: str) -> None:
+    """Print the figures of one side, and whether their medians meet the budgets."""
+    verdicts = {
+        name: f"{BUDGETS[name].text}  {BUDGETS[name].verdict(statistics.median(values[side]))}"
+        for name, values in samples.items()
+        if name in BUDGETS
+    }
+    print_table(samples, [side], "budget", verdicts)
 
 
 def _summary(values: list[float] | None) -> str:

@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from bench import classroom
-from bench.student import DEPLOYMENTS, MERGE, NAMESPACE
+from bench.student import DEPLOYMENTS, MERGE, NAMESPACE, Student
 from bench.usage import cpu_percent, rss_mib
 from bench.visitor import Browser
 from tests.machine import ROOT, Machine, eventually
@@ -41,18 +41,23 @@ def _set_users(machine: Machine, users: str) -> None:
 
 def class_figures(machine: Machine) -> Iterator[tuple[str, float]]:
     """The class benchmark, while each student's cluster also runs the shop."""
-    _, *objects = yaml.safe_load_all((ROOT / "core/dashboard/gallery/starts/shop.yaml").read_text())
     empty = rss_mib(machine)
     with classroom.lesson(f"http://127.0.0.1:{machine.port}") as running:
-        for student in running.students:
-            for obj in objects:
-                student.kubectl.request("POST", PATHS[obj["kind"]], obj)
-        for student in running.students:
-            eventually(partial(_has_users, machine, student.cluster), 120, 1)
+        start_shops(machine, running.students)
         latencies = running.work()
         assert not latencies.pop("class_failed_requests")
         yield from ((f"shop_{name}", value) for name, value in latencies.items())
         yield "shop_class_mib_per_student", (rss_mib(machine) - empty) / len(running.students)
+
+
+def start_shops(machine: Machine, students: list[Student]) -> None:
+    """Return when each student's shop serves its users."""
+    _, *objects = yaml.safe_load_all((ROOT / "core/dashboard/gallery/starts/shop.yaml").read_text())
+    for student in students:
+        for obj in objects:
+            student.kubectl.request("POST", PATHS[obj["kind"]], obj)
+    for student in students:
+        eventually(partial(_has_users, machine, student.cluster), 120, 1)
 
 
 def _cpu_at(machine: Machine, speed: int) -> float:

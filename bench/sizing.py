@@ -4,17 +4,14 @@ A class has three phases. It is *idle* with its lab pages open, it is *working* 
 *shells*: each student has a terminal open and a Pod that requests a Service once a second.
 """
 
-import statistics
 import time
 from collections.abc import Callable, Iterator
 from functools import partial
-from typing import Any
 
-from bench.budgets import BUDGETS
 from bench.classroom import SECONDS, STUDENTS, Lesson, lesson
 from bench.instance import Instance
 from bench.manifests import deployment
-from bench.rounds import alternate, print_table
+from bench.rounds import alternate, print_with_budgets
 from bench.student import DEPLOYMENTS, NAMESPACE, Student
 from bench.usage import rss_mib, usage
 from tests.machine import Machine, eventually
@@ -25,13 +22,7 @@ REQUEST_LOOP = "while sleep 1; do wget -q -T 1 -O /dev/null http://web && echo o
 
 def main() -> None:
     side = f"{STUDENTS} students"
-    samples = alternate({side: STUDENTS}, _on_new_instance)
-    verdicts = {
-        name: f"{BUDGETS[name].text}  {BUDGETS[name].verdict(statistics.median(values[side]))}"
-        for name, values in samples.items()
-        if name in BUDGETS
-    }
-    print_table(samples, [side], "budget", verdicts)
+    print_with_budgets(alternate({side: STUDENTS}, _on_new_instance), side)
 
 
 def _on_new_instance(count: int) -> Iterator[tuple[str, float]]:
@@ -75,21 +66,15 @@ def _costs(phase: str, machine: Machine, running: Lesson, run: Callable[[], None
 def start_shells_and_traffic(running: Lesson) -> None:
     """Return when each student's terminal has listed the Pods, and each request loop has had a response."""
     service = {"metadata": {"name": "web"}, "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}}
-    client = _deployment("client", image="busybox:1.37", command=["sh", "-c", REQUEST_LOOP])
+    client = deployment(1, "client", image="busybox:1.37", command=["sh", "-c", REQUEST_LOOP])
     for student in running.students:
-        student.kubectl.request("POST", DEPLOYMENTS, _deployment("web", image="nginx:1.27"))
+        student.kubectl.request("POST", DEPLOYMENTS, deployment(1, "web", image="nginx:1.27"))
         student.kubectl.request("POST", f"{NAMESPACE}/services", service)
         student.kubectl.request("POST", DEPLOYMENTS, client)
         student.open_terminal(running.sockets)
     for student in running.students:
         eventually(lambda student=student: "STATUS" in student.terminal_output, 120)
         eventually(partial(_has_traffic, student), 120, 0.5)
-
-
-def _deployment(name: str, **container: Any) -> dict[str, Any]:
-    wanted = deployment(1, name)
-    wanted["spec"]["template"]["spec"]["containers"][0] |= container
-    return wanted
 
 
 def _has_traffic(student: Student) -> bool:

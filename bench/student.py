@@ -49,7 +49,8 @@ class Student:
         for _ in range(STEPS_BEFORE):
             self.browser.press(f"{self.desk}do/on")
         self.browser.look(f"{self.desk}step")
-        self.kubectl = Kubeconfig(self.browser.look(f"/clusters/{self.cluster}/kubeconfig").text).connect()
+        self.kubeconfig = Kubeconfig(self.browser.look(f"/clusters/{self.cluster}/kubeconfig").text)
+        self.kubectl = self.kubeconfig.connect()
         self.kubectl.headers["Accept-Encoding"] = "gzip"
         snapshot = self.browser.look(f"/clusters/{self.cluster}/snapshot.json?compact").json()
         path = f"/ws/clusters/{self.cluster}/?since={'.'.join(map(str, snapshot['at']))}"
@@ -72,9 +73,15 @@ class Student:
             self.terminal_output += message["text"]
             await socket.send(orjson.dumps({"t": "shown"}), text=True)
 
-    def has_ready_nodes(self) -> bool:
+    def inject_fault(self, verb: str, target: str) -> None:
+        """Do what a fault's button on the dashboard does."""
+        headers = {"X-CSRFToken": self.browser.cookies["csrftoken"], "HX-Request": "true"}
+        url, fields = f"{self.browser.url}/clusters/{self.cluster}/do/fault", {"verb": verb, "target": target}
+        self.browser.post(url, fields, headers=headers, timeout=120).raise_for_status()
+
+    def has_ready_nodes(self, count: int = 1) -> bool:
         nodes = self.kubectl.json("GET", "/api/v1/nodes")["items"]
-        return bool(nodes) and all(map(is_ready, nodes))
+        return len(nodes) >= count and all(map(is_ready, nodes))
 
     def revision(self) -> int:
         return int(self.kubectl.json("GET", f"{NAMESPACE}/configmaps")["metadata"]["resourceVersion"])
