@@ -28,7 +28,8 @@ from core.apiserver.section.batch import Batch
 from core.apiserver.section.conversion_webhooks import convert_with
 from core.apiserver.section.decisions import Decision, decide_all, settle, want_newest, withdraw_reads
 from core.apiserver.section.deferred import BATCH_STEPS
-from core.apiserver.section.in_flight import Awaited, InFlight, WebhookWait, track
+from core.apiserver.section.evaluation import Evaluation
+from core.apiserver.section.in_flight import Awaited, EvaluationWait, InFlight, WebhookWait, track
 from core.apiserver.section.trace import Stage, Stopwatch, Trace, standing
 from core.apiserver.section.waits import Waits, conclude
 from core.apiserver.section.webhook_calls import Dispatcher, PendingCall, StoredDispatcher
@@ -122,6 +123,7 @@ class ApiServer:
         self.kubelets = kubelets
         self.followed = followed
         self.tail = Tail(self)
+        self.evaluation = Evaluation()
         self.webhooks: Dispatcher = StoredDispatcher(self.group)
         self.detach: Callable[[WebhookWait], None] = lambda wait: self.webhooks.cancel(wait.calls)
 
@@ -202,6 +204,9 @@ class ApiServer:
         self.webhooks.poll([call for wait in waits for call in wait.calls])
         now = self.now(Cluster.read(self.cluster_id))
         self.webhooks.cancel([call for wait in waits if now >= wait.check_at for call in wait.calls])
+        for wait in waits:
+            if isinstance(wait, EvaluationWait):
+                wait.check_again(now)
         over = [wait for wait in waits if wait.is_over]
         for wait in over:
             wait.request.work.record(wait.calls)
@@ -338,10 +343,10 @@ class ApiServer:
         waits: dict[int, WebhookWait] = {}
         while waiting:
             group_commit.commit()
-            for request in waiting:
-                if request.work is not None:
-                    steps -= request.work.run(steps)
-            waits |= self._call_webhooks(waiting)
+            spent, evaluating = self.evaluation.run(waiting, steps)
+            steps -= spent
+            waits |= {id(wait.request): wait for wait in evaluating}
+            waits |= self._call_webhooks([request for request in waiting if id(request) not in waits])
             if waiting := [request for request in waiting if id(request) not in waits]:
                 decided = self._section(waiting, also, attempt)
                 answers, waiting = answers + decided, waiting[len(decided) :]

@@ -7,7 +7,6 @@ returns the result, provided that the arguments are equal. If the cluster change
 `Batch.call_webhooks` works the same way, but its calls can take virtual time (`webhook_calls.py`).
 """
 
-import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from math import ceil
@@ -33,9 +32,9 @@ class Call:
     result: Any = None
     error: Exception | None = None
 
-    def run(self) -> int:
+    def run(self, pause: Callable[[], None]) -> int:
         """Call the function and return its steps. An exception is kept for the handler, and fails only its request."""
-        counter = StepCounter(_let_others_run)
+        counter = StepCounter(pause)
         try:
             with counting(counter):
                 self.result = self.function(*self.arguments)
@@ -101,23 +100,18 @@ class Work:
     def record(self, calls: Sequence[PendingCall]) -> None:
         """Keep webhook calls that ran in parallel and have ended."""
         self.webhook_calls |= {call.requested or call.post: call for call in calls}
-        self.waited += max(call.outcome.seconds for call in calls if call.outcome is not None)
+        self.waited += max((call.outcome.seconds for call in calls if call.outcome is not None), default=0.0)
         if self.waited >= self.timeout:
             self.refusal = ServerTimeout(TIMED_OUT)
 
-    def run(self, allowed: int) -> int:
+    def run(self, allowed: int, pause: Callable[[], None]) -> int:
         """Run the pending functions while fewer than `allowed` steps are spent, and return the steps. Hold no lock."""
         spent = 0
         for call in (each for each in self.pending if isinstance(each, Call)):
             if spent >= allowed:
                 self.refusal = TooManyRequests(TOO_MUCH_WORK, retry_after=1)
                 break
-            spent += call.run()
+            spent += call.run(pause)
             self.done.append(call)
         self.pending = tuple(each for each in self.pending if isinstance(each, PendingCall) and self.refusal is None)
         return spent
-
-
-def _let_others_run() -> None:
-    """Release the interpreter lock, so that the threads that serve other clusters need not wait for it."""
-    time.sleep(0)  # noqa: TID251

@@ -5,6 +5,7 @@ or until a commit is overdue. Then the `InFlight` is the answer: a timeout of a 
 """
 
 from collections.abc import Callable, Sequence
+from concurrent.futures import Future
 from typing import NamedTuple
 
 from core.apiserver.section.batch import Batch
@@ -16,6 +17,7 @@ from core.kube.objects import Obj
 from core.kube.requests import Request
 
 REQUEST_TIMEOUT = 7.0  # seconds; etcd gives a request 5 s plus two election timeouts
+EVALUATION_CHECK = 0.5  # virtual seconds between two checks whether an evaluation has ended
 CALL_LOST_AFTER = 60.0  # virtual seconds past a webhook's timeout, which the nodes' worker normally reports
 
 
@@ -47,13 +49,31 @@ class WebhookWait(Awaited):
     def __init__(self, request: Request, calls: Sequence[PendingCall], now: float) -> None:
         super().__init__("the request is still waiting for an admission webhook")
         self.request, self.calls = request, calls
-        self.check_at = now + max(call.post.timeout for call in calls) + CALL_LOST_AFTER
+        self.check_at = now + max((call.post.timeout for call in calls), default=0) + CALL_LOST_AFTER
         self.on_answer: Callable[[Obj | ApiError], None] = lambda answer: None
 
     @property
     def is_over(self) -> bool:
         """Whether every call has its outcome."""
         return all(call.outcome is not None for call in self.calls)
+
+
+class EvaluationWait(WebhookWait):
+    """A request that is decided again when another thread has run its functions (`evaluation.py`)."""
+
+    def __init__(self, request: Request, future: Future[int], now: float) -> None:
+        super().__init__(request, (), now)
+        self._future = future
+        self.check_again(now)
+
+    @property
+    def is_over(self) -> bool:
+        """Whether the functions have run."""
+        return self._future.done()
+
+    def check_again(self, now: float) -> None:
+        """Set the next follow-up, because the thread does not wake the sender."""
+        self.check_at = now + EVALUATION_CHECK
 
 
 class InFlight(Awaited):

@@ -8,6 +8,7 @@ import threading
 import time
 from collections.abc import Callable
 
+from core.apiserver.section.evaluation import ThrottledEvaluation
 from core.apiserver.section.webhook_calls import StoredDispatcher
 from core.apiserver.server import ApiServer
 from core.engine import memory
@@ -43,6 +44,7 @@ def server_of(cluster_id: int) -> ApiServer:
                 followed=lambda: suspension.keep_awake(cluster_id),
             )
             server.webhooks = StoredDispatcher(server.group, may_block=True)
+            server.evaluation = ThrottledEvaluation(server.cluster_id)
             for listener in _listeners:
                 listener(server)
         return server

@@ -17,6 +17,7 @@ from django.conf import settings
 from core.apiserver.availability import handshake_error, rejecting_kubelets
 from core.apiserver.http.signing import ClusterAuthority
 from core.apiserver.load_balancer import running_servers
+from core.apiserver.section.evaluation import BackgroundEvaluation
 from core.apiserver.section.trace import standing
 from core.apiserver.server import ApiServer
 from core.client import Agenda, Context, Delivery, Informers, LoopId, Reconciler
@@ -109,6 +110,7 @@ class Host:
         )
         if isinstance(clock, WallClock):
             self.server.batch_max = WORKER_BATCH
+            self.server.evaluation = BackgroundEvaluation(cluster_id, self.now)
         self.transport = InProcess(self.server)
         self.informers = Informers(self.transport)
         self.agenda: Agenda[Reconciler] = Agenda(clock.now(self.cluster))
