@@ -32,6 +32,7 @@ CPU_PER_UNIT = 50  # microseconds of the container's CPU time that `kubectl top`
 BURST_UNITS, CONNECTION_BURST_UNITS = 60_000, 5_000  # that a session may spend at once
 UNITS_PER_SECOND = 300  # that a session gets back in a virtual second
 CROWD = 16  # processes of a container that wait for their budget, past which they run one a second
+MANY_PROCESSES = 128  # of a container, which is then costly to save: it shares its burst, and waits longer in a crowd
 SLICE_UNITS = 2_000  # after which a process returns to the scheduler, without virtual time passing
 CATCH_UP_UNITS = 1_000_000  # that the lazy processes of a Pod may spend at once
 RUN_UNITS_MAX = 200_000  # after which a process that never returned to the scheduler is killed

@@ -67,7 +67,7 @@ def create(
     process = Process(pid, 0, pid, program, argv, kernel.now, fds=dict(fds))
     if parent is None:
         process.cwd, process.uid, process.gid = task.spec.cwd, task.spec.uid, task.spec.gid
-        open_session(kernel, task, process, BURST_UNITS // (1 + len(kernel.throttled)) ** 2)
+        open_session(kernel, task, process, kernel.share_of(BURST_UNITS))
     else:
         process.parent, process.session, process.env = parent.pid, parent.session, parent.env
         process.cwd, process.uid, process.gid, process.umask = parent.cwd, parent.uid, parent.gid, parent.umask

@@ -32,6 +32,7 @@ logger = logging.getLogger(__name__)
 Program = Callable[[System], int | None]
 MEASURE_EVERY = 4_000  # units of work between two measurements of a task's state
 PIDS_STEP = 64  # new processes after which the supervisor is told
+BUSY_MAX = 64  # busy processes of a container, past which one more changes nothing on any node
 INTERNAL_ERROR = 70  # EX_SOFTWARE
 TOO_BIG = f"the processes of a container can hold {STATE_MAX >> 20} MiB of data in the simulator"
 
@@ -202,7 +203,8 @@ class Kernel(KernelTables):
         if system.uses_more_memory and task.id in self.tasks:
             self.check_memory(task)
         uses_more = system.uses_more_memory or len(task.processes) // PIDS_STEP > count // PIDS_STEP
-        has_changed = (uses_more or was_computing != process.computing) and not process.lazy
+        uses_other_cpu = was_computing != process.computing and self.throttled.get(task.id, 0) <= BUSY_MAX
+        has_changed = (uses_more or uses_other_cpu) and not process.lazy
         if (has_changed or cpu_millis != process.cpu_millis) and task.id in self.tasks:
             self.supervisor.usage_changed(task)
         if task.state.unmeasured > MEASURE_EVERY and task.id in self.tasks:

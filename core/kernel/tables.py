@@ -117,6 +117,10 @@ class KernelTables(ABC):
             if self.throttled[task.id] <= 0:
                 del self.throttled[task.id]
 
+    def share_of(self, burst: int) -> int:
+        """Return what the busy containers leave of a burst. The shares of any number of them add up to less than two."""
+        return burst // (1 + len(self.throttled)) ** 2
+
     def write_log(self, task: Task, stream: int, data: str) -> None:
         """Add output to a container's log."""
         log.append(task.state.log, self.now, data, lambda number, lines: self.supervisor.store_log(task, number, lines))

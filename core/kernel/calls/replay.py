@@ -26,6 +26,7 @@ from core.kernel.limits import (
     CPU_PER_UNIT,
     CROWD,
     DELAY_MAX,
+    MANY_PROCESSES,
     RUN_UNITS_MAX,
     SLICE_UNITS,
     STEPS_PER_UNIT,
@@ -199,7 +200,9 @@ class Replay:
         if process.lazy or process.status is not None or not units:
             return
         now, session = self.kernel.now, self._session
-        earliest = now - session.burst * SECOND // UNITS_PER_SECOND
+        is_large = len(self.task.processes) >= MANY_PROCESSES
+        burst = self.kernel.share_of(session.burst) if is_large else session.burst
+        earliest = now - burst * SECOND // UNITS_PER_SECOND
         session.busy_until = max(session.busy_until, earliest) + units * SECOND // UNITS_PER_SECOND
         process.allowance = max(process.allowance - units, 0)
         self.task.state.unmeasured += units
@@ -234,7 +237,8 @@ class Replay:
             kernel.note_computing(self.task, process, True)
             session.busy_until += SECOND * (len(kernel.throttled) - 1)  # all busy containers share one budget
             if kernel.throttled[self.task.id] > CROWD:  # pay in advance, or each would spend the same second's budget
-                session.busy_until += SECOND
+                size = len(self.task.processes) // MANY_PROCESSES
+                session.busy_until += SECOND * (1 + size * len(kernel.throttled))
             process.allowance = UNITS_PER_SECOND
             self._block(wake=session.busy_until)
         if session.delay >= DELAY_MAX and not process.is_thread:

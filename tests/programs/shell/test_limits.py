@@ -56,6 +56,16 @@ def test_a_fork_bomb_stops_at_the_pid_limit(monkeypatch):
     assert len(box.task.processes) <= 60
 
 
+def test_fork_bombs_that_start_together_share_one_burst(monkeypatch):
+    monkeypatch.setattr("core.kernel.calls.replay.MANY_PROCESSES", 8)
+    node, burst = Node(strict=False), 3000
+    boxes = [node.start("busybox", "sh", "-c", "sleep 1; f() { f | f & }; f; sleep 1000") for _ in range(6)]
+    for box in boxes:
+        box.task.state.sessions["1"].burst = burst
+    node.run(1.5)
+    assert burst < sum(box.task.state.cpu_total for box in boxes) / CPU_PER_UNIT < 4 * burst  # six without sharing
+
+
 def test_the_processes_of_a_fork_bomb_share_one_budget(monkeypatch):
     monkeypatch.setattr("core.kernel.processes.BURST_UNITS", 2000)
     node = Node(strict=False)
