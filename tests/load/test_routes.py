@@ -4,6 +4,7 @@ import pytest
 
 from core.kube.ingresses import INGRESSES
 from core.kube.users import USERS
+from core.network.objects import POLICIES
 from tests.load.cluster import SERVER, arrivals, create, expose, run_pods
 from tests.load.shop import failing, fault, tasks_of, totals
 from tests.world import World
@@ -59,3 +60,27 @@ def test_a_call_waits_for_its_dns_lookup():
     world.run(12)
     round_trips = 3  # the lookup, the handshake and the request
     assert tasks_of(world, "front")[0].state.load.holding == pytest.approx(round_trips * 0.1, abs=0.01)
+
+
+def test_a_pod_off_the_routes_causes_no_new_solution():
+    world = two_tiers(1)
+    world.run(1)
+    graph = world.host.tasks.kernel.load.graph
+    create(world, "pods", "other", spec={"containers": [{"name": "main", "image": "nginx"}]})
+    world.run(1)
+    assert tasks_of(world, "other")
+    world.api("delete", "pods", "default", "other")
+    world.run(2)
+    assert not tasks_of(world, "other")
+    assert world.host.tasks.kernel.load.graph is graph
+
+
+@pytest.mark.parametrize(("pod", "direction"), [("front-0", "Egress"), ("back-0", "Ingress")])
+def test_a_label_at_either_end_brings_a_route_under_a_policy(pod, direction):
+    world, labels = two_tiers(1), {"isolated": "yes"}
+    create(world, POLICIES, "deny", spec={"podSelector": {"matchLabels": labels}, "policyTypes": [direction]})
+    world.run(3)
+    assert arrivals(world, "back") == [100]
+    world.patch("pods", "default", pod, {"metadata": {"labels": labels}})
+    world.run(2)
+    assert arrivals(world, "back") == [0]
