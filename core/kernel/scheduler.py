@@ -6,7 +6,7 @@ the stored state, and does not depend on when the kernel was loaded or read.
 """
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from heapq import heappop
 
 import orjson
@@ -99,6 +99,13 @@ class Kernel(KernelTables):
         self.load.check_network(self.now)
         due = first_of(self._next_timer(), self.load.due)
         return None if due is None else due / SECOND
+
+    def due_before(self, end: float) -> Iterator[tuple[float, Task, Process]]:
+        """Yield the processes that have to run before `end`, each with its time, in no particular order."""
+        limit = microseconds(end)
+        for timer in self._timers:
+            if timer[0] < limit and (found := self._find(timer, lazy=False)) is not None:
+                yield timer[0] / SECOND, *found
 
     def _next_timer(self) -> int | None:
         while self._timers and self._find(self._timers[0], lazy=False) is None:

@@ -178,7 +178,9 @@ class Driver:
         host, due = self.host, self.host.tasks.kernel.next_due()
         if due is None or isinstance(host.clock, ManualClock):
             return due
-        return max(due, host.now() + self.process_batch(host.cluster.speed))
+        now, speed = host.now(), host.cluster.speed
+        due = max(due, now + self.process_batch(speed))
+        return due if host.has_clients else host.batches.postpone(due, now, speed, host.clock.wall())
 
     def process_batch(self, speed: float) -> float:
         """Return the virtual seconds of a batch. In an overload, the outcome depends on how soon a failed probe acts."""

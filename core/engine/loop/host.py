@@ -53,6 +53,7 @@ from core.engine.nodes.kubelets import Kubelets
 from core.engine.nodes.machines import machines_of
 from core.engine.nodes.network import ClusterNetwork, InformedObjects
 from core.engine.nodes.network_servers import ApiForPods
+from core.engine.nodes.process_batches import ProcessBatches
 from core.engine.nodes.provisioning import config_of, provision_new
 from core.engine.nodes.request_counts import RequestCounts
 from core.engine.nodes.systemd import Systemd
@@ -125,6 +126,7 @@ class Host:
         self.network.sources.has_dns_pods = self.cluster.is_kubeadm
         self.network.sources.without = self.cluster.missing_addons
         self.tasks = Tasks(self.volumes, self.network, lambda node, pod: self._wake_kubelet(node, Key(*pod.split("/"))))
+        self.batches = ProcessBatches(cluster_id, self.tasks)
         self.usage = UsageSamples(self.tasks, self.network.objects, self._speed)
         opener = Opener(self.tasks, self.server.cache, kubelets, self.network, self.now)
         self.streams = Streams(opener, lambda: self.transport.execute((), self.save))
@@ -164,6 +166,11 @@ class Host:
     def has_webhook_news(self) -> bool:
         """Whether `refresh` has a webhook call to begin or to end."""
         return self.webhooks is not None and self.webhooks.has_news
+
+    @property
+    def has_clients(self) -> bool:
+        """Whether a stream or a webhook call waits for the processes of containers."""
+        return self.streams.are_open or (self.webhooks is not None and self.webhooks.is_calling)
 
     def _schedule_upkeep(self) -> None:
         """Start the timers and watches that belong to no component."""
@@ -205,6 +212,7 @@ class Host:
         self.tasks.kernel.set_speed(self._speed())
         self.tasks.kernel.is_paused = self.cluster.paused
         self.server.cache.catch_up(self.cluster.revision)
+        self.batches.catch_up(self.now(), self.cluster.limits.slice / 2)
         if self.cluster.topology != self.topology:
             self.topology = self.cluster.topology
             self._follow_topology()

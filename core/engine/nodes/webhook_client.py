@@ -66,6 +66,11 @@ class WebhookClient:
                 connection.close()
 
     @property
+    def is_calling(self) -> bool:
+        """Whether a call waits for its response."""
+        return bool(self._open)
+
+    @property
     def has_news(self) -> bool:
         """Whether `catch_up` has something to do."""
         return bool(self._queued) or (bool(self._open) and any(each.has_news for each in self._open.values()))

@@ -45,6 +45,11 @@ class Streams:
         self._open: list[Stream] = []
         self._has_api_server = True
 
+    @property
+    def are_open(self) -> bool:
+        """Whether any stream has not ended."""
+        return any(each.end is None for each in self._open)
+
     def open(self, target: Target) -> Stream:
         """Open a stream. Raises ApiError."""
         if not self._has_api_server and not isinstance(target, ExternalDial | Login | Channel):
