@@ -10,6 +10,7 @@ import orjson
 
 from bench.inline import database_mib, resident_mib
 from bench.manifests import config_map, deployment
+from core.apiserver.http.responses import list_chunks
 from core.dashboard.feed.snapshot import snapshot, snapshot_then
 from core.engine.history.rewind import rewound
 from core.kube.requests import ADMIN, PatchType, Request
@@ -33,6 +34,7 @@ def costs(nodes: int = 3, pods: int = 10, students: int = 1, revisions: int = 0)
     world, numbers = worlds[-1], count()
     world.cluster.refresh_from_db()
     yield "list_pods_ms", _ms(lambda: orjson.dumps(world.api("list", "pods", "default")), 9)
+    yield "serve_pods_ms", _ms(partial(_serve_pods, world), 9)
     yield "snapshot_ms", _ms(partial(snapshot, world.host.server), 5)
     yield "past_snapshot_ms", _ms(partial(snapshot_then, world.host.server, world.now - IDLE_SECONDS / 2), 3)
     yield "rewind_ms", _ms(partial(rewound, world.cluster, world.now - IDLE_SECONDS / 2), 3)
@@ -49,6 +51,15 @@ def _populate(world: World, pods: int, revisions: int) -> World:
         world.host.transport.execute([patch(body={"data": {"n": str(first + n)}}) for n in range(BATCH)])
         world.run()
     return world
+
+
+def _serve_pods(world: World) -> int:
+    """Read and encode the list as the web process does for a client that polls. Return its length."""
+    server, request = world.host.server, Request("list", "pods", "default", user=ADMIN)
+    found = server.read(request)
+    assert isinstance(found, dict)
+    pods = server.client_clock.convert_pod_list(request, found, server.read_clock(world.cluster))
+    return sum(map(len, list_chunks(pods)))
 
 
 def _start_pods(world: World, replicas: int, name: str) -> None:

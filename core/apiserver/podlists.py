@@ -5,6 +5,8 @@ the list holds the same object and the offset of the clients' clock is the same.
 """
 
 from collections.abc import Sequence
+from operator import is_
+from typing import NamedTuple
 
 import orjson
 
@@ -12,29 +14,42 @@ from core.apimachinery.clienttime import all_to_client_time
 from core.kube.objects import Obj
 from core.kube.packing import packed
 
-BYTES_MAX = 256 * 1024  # of JSON that is kept for one cluster: about a hundred Pods
+BYTES_MAX = 8 * 1024 * 1024  # of JSON that is kept for one cluster: about 2,500 Pods
 
-Encoded = tuple[Obj, orjson.Fragment, int]
-"""A stored Pod, its JSON as a list item in client time, and the length of that."""
+
+class Listed(NamedTuple):
+    """Stored Pods, the JSON of each as a list item with this offset, and the length of each."""
+
+    offset: int
+    pods: Sequence[Obj] = ()
+    items: Sequence[orjson.Fragment] = ()
+    sizes: Sequence[int] = ()
 
 
 class PodListEncoder:
     """Encodes the items of one cluster's PodLists. Threads share it without a lock."""
 
     def __init__(self) -> None:
-        self._last: tuple[int, dict[int, Encoded]] = (0, {})  # the offset, and the Pods by `id`
+        self._last = Listed(0)
 
-    def items(self, pods: Sequence[Obj], offset: int) -> list[orjson.Fragment]:
+    def items(self, pods: Sequence[Obj], offset: int) -> Sequence[orjson.Fragment]:
         """Return the items of a list of stored Pods, in client time and ready for `orjson.dumps`."""
-        last_offset, last = self._last
-        known = dict(last) if last_offset == offset else {}
-        changed = [pod for pod in pods if id(pod) not in known]
-        for pod, served in zip(changed, all_to_client_time(changed, offset), strict=True):
-            item = served.copy()
-            del item["kind"], item["apiVersion"]  # a list states them once
-            text = packed(item)
-            known[id(pod)] = (pod, orjson.Fragment(text), len(text))
-        encoded = [known[id(pod)] for pod in pods]
-        is_small = sum(size for _, _, size in encoded) <= BYTES_MAX
-        self._last = (offset, dict(zip(map(id, pods), encoded, strict=True)) if is_small else {})
-        return [fragment for _, fragment, _ in encoded]
+        listed = self._last
+        if listed.offset != offset:
+            listed = Listed(offset)
+        if len(pods) != len(listed.pods) or not all(map(is_, pods, listed.pods)):
+            listed = _updated(listed, pods)
+            self._last = listed if sum(listed.sizes) <= BYTES_MAX else Listed(offset)
+        return listed.items
+
+
+def _updated(last: Listed, pods: Sequence[Obj]) -> Listed:
+    known = dict(zip(map(id, last.pods), zip(last.items, last.sizes, strict=True), strict=True))
+    changed = [pod for pod in pods if id(pod) not in known]
+    for pod, served in zip(changed, all_to_client_time(changed, last.offset), strict=True):
+        item = served.copy()
+        del item["kind"], item["apiVersion"]  # a list states them once
+        text = packed(item)
+        known[id(pod)] = orjson.Fragment(text), len(text)
+    encoded = [known[id(pod)] for pod in pods]
+    return Listed(last.offset, list(pods), [item for item, _ in encoded], [size for _, size in encoded])

@@ -331,3 +331,15 @@ def test_a_failed_request_has_the_warnings_of_kubernetes_but_none_about_stored_f
 @pytest.mark.parametrize(("token", "why"), [("x", "illegal base64 data at input byte 0"), ("e30", "encoded version ")])
 def test_a_bad_continue_token_says_what_is_wrong(api: Client, token: str, why: str) -> None:
     assert api.get(f"{PODS}?continue={token}").json["message"].endswith(why)
+
+
+def test_a_long_list_of_pods_arrives_in_chunks_with_the_same_bytes(api: Client, monkeypatch) -> None:
+    api.post("/api/v1/namespaces/default/serviceaccounts", {"metadata": {"name": "default"}})
+    for name in "ecabd":
+        api.post(PODS, POD | {"metadata": {"name": name}})
+    whole = api.get(PODS)
+    monkeypatch.setattr("core.apiserver.http.responses.CHUNK_ITEMS", 2)
+    chunked = api.get(PODS)
+    assert [pod["metadata"]["name"] for pod in chunked.json["items"]] == list("abcde")
+    assert chunked.body == whole.body
+    assert (whole.header("content-length"), chunked.header("content-length")) == (str(len(whole.body)), "")

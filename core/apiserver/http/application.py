@@ -192,6 +192,7 @@ class KubernetesApplication:
             headers,
             body.whole(),
             certificate_of(scope),
+            accepts_chunks=scope["method"] == "GET",
         )
 
     async def answer(self, incoming: Incoming) -> Answer:

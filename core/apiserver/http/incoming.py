@@ -29,6 +29,7 @@ class Incoming:
     certificate: str = ""
     is_websocket: bool = False
     audit_id: str = field(default_factory=lambda: str(uuid.UUID(bytes=os.urandom(16), version=4)))
+    accepts_chunks: bool = False  # whether a long list can be a stream
 
     def header(self, name: bytes) -> str:
         """The first header of that name, or an empty string."""

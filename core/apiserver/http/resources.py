@@ -14,7 +14,7 @@ from core.apiserver.http.directory import Entry
 from core.apiserver.http.incoming import Incoming
 from core.apiserver.http.negotiation import Form
 from core.apiserver.http.paths import ResourcePath
-from core.apiserver.http.responses import Answer, Response, of_object, page_not_found, warnings
+from core.apiserver.http.responses import Answer, of_list, of_object, page_not_found, warnings
 from core.apiserver.http.streams import subresources
 from core.apiserver.http.views import shown
 from core.apiserver.http.watching import WatchStream, check_room
@@ -174,7 +174,7 @@ def begin(asked: Asked, user: User, readers: Executor) -> Answer | Write:
     return Write(asked.entry, request, partial(respond, asked, request, row, told))
 
 
-def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], found: Obj | ApiError) -> Response:
+def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], found: Obj | ApiError) -> Answer:
     """Encode the API server's result, with the warnings `told` of decoding. Raises ApiError."""
     if isinstance(found, ApiError):
         if not isinstance(found, NotAuthorized):
@@ -183,7 +183,8 @@ def respond(asked: Asked, request: Request, row: Resource, told: Sequence[str], 
     server = asked.entry.server
     now = server.read_clock(asked.entry.cluster)
     if (request.verb, row.name) == ("list", "pods") and asked.form == Form() and not asked.pretty:
-        return of_object(server.client_clock.convert_pod_list(request, found, now), asked.form)
+        pods = server.client_clock.convert_pod_list(request, found, now)
+        return of_list(pods) if asked.incoming.accepts_chunks else of_object(pods, asked.form)
     found = server.client_clock.convert_response(request, found, now)
     include = str(asked.options.get("includeObject") or "Metadata")
     if asked.form.view == "Table" and include not in ("Metadata", "Object", "None"):

@@ -1,6 +1,6 @@
 """Answers as bytes: encoding, status codes, the headers every answer has."""
 
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from email.utils import formatdate
 from functools import lru_cache
@@ -24,6 +24,7 @@ TEXT = "text/plain; charset=utf-8"
 NOT_FOUND = b"404 page not found\n"
 NO_SNIFF = (b"x-content-type-options", b"nosniff")
 CACHE = (b"cache-control", b"no-cache, private")
+CHUNK_ITEMS = 64  # of a list that is sent in chunks
 MAX_WARNINGS = 80  # headers; Python's http.client refuses a response with more than 100
 WARNING_TOTAL, WARNING_CUT = 4096, 256  # characters; above that total, Kubernetes cuts each warning and drops the rest
 HEADER_TEXT = str.maketrans({"\\": "\\\\", '"': '\\"', "\r": " ", "\n": " ", "\0": " "})
@@ -83,6 +84,28 @@ def encode(obj: Any, form: Form, pretty: bool = False) -> bytes:
 def of_object(obj: Any, form: Form, *, code: int = 200, pretty: bool = False) -> Response:
     """In the media type that was negotiated."""
     return Response(code, encode(obj, form, pretty), form.media_type)
+
+
+def of_list(obj: Obj) -> Response | Stream:
+    """Return a list as compact JSON, in chunks if it is long: a buffer of megabytes costs more to map than to fill."""
+    if len(obj["items"]) <= CHUNK_ITEMS:
+        return of_object(obj, Form())
+
+    async def chunks() -> AsyncIterator[bytes]:
+        for chunk in list_chunks(obj):
+            yield chunk
+
+    return Stream(chunks)
+
+
+def list_chunks(obj: Obj) -> Iterator[bytes]:
+    """Yield the compact JSON of a list whose last field is `items`."""
+    items = obj["items"]
+    yield orjson.dumps(obj | {"items": []}).removesuffix(b"]}")
+    for start in range(0, len(items), CHUNK_ITEMS):
+        text = memoryview(orjson.dumps(items[start : start + CHUNK_ITEMS]))
+        yield (b"," if start else b"") + text[1:-1]
+    yield b"]}\n"
 
 
 def of_error(error: ApiError, form: Form | None = None, *, pretty: bool = False) -> Response:

@@ -20,6 +20,7 @@ from core.apiserver.section.trace import Stage, Trace
 from core.apiserver.section.webhook_calls import PendingCall
 from core.apiserver.store.encryption import record_key
 from core.apiserver.store.kubelets import Kubelets
+from core.apiserver.store.listing import in_order
 from core.apiserver.store.watchcache import EVENTS, WatchCache
 from core.apiserver.verbs.decoding import check_size
 from core.etcd import Op, Section
@@ -151,6 +152,10 @@ class Batch:
         for key, new in staged.items():
             if new is not None and (not namespace or key.namespace == namespace):
                 yield new
+
+    def ordered(self, row: Resource, namespace: str) -> list[Obj]:
+        """Return those objects in the order of a response."""
+        return in_order(row, self.all(row.name, namespace))
 
     def new_uid(self) -> str:
         """Of the form that a real server gives, but drawn from the cluster's seed, so that runs repeat."""

@@ -77,6 +77,9 @@ class ReadSource(Protocol):
     def all(self, resource: str, namespace: str = "") -> Iterable[Obj]:
         """Of all namespaces for ''."""
 
+    def ordered(self, row: Resource, namespace: str) -> list[Obj]:
+        """Return a new list of those objects, in the order of a response."""
+
 
 Predicate = Callable[[Obj], bool]
 
@@ -90,25 +93,24 @@ def answer(row: Resource, request: Request, view: ReadSource) -> Obj:
     listoptions.check(options, is_watch=False)
     matches = predicate(row, request)
     start, revision = "", view.revision
-    objects: Iterable[Obj]
     if token:
         if wanted not in (None, 0):
             raise BadRequest(WITH_CONTINUE)
         at, start = _parse_token(token)
         if at < 0:
-            objects = view.all(row.name, request.namespace)
+            objects = view.ordered(row, request.namespace)
         else:
-            objects, revision = _at(row, request, view, at, _expired_token(start)), at
+            objects, revision = in_order(row, _at(row, request, view, at, _expired_token(start))), at
     elif options.get("resourceVersionMatch") == "Exact" or (
         wanted and limit and not options.get("resourceVersionMatch")
     ):
         assert wanted is not None
-        objects, revision = _at(row, request, view, wanted, Expired(TOO_OLD)), wanted
+        objects, revision = in_order(row, _at(row, request, view, wanted, Expired(TOO_OLD))), wanted
     else:
         check_revision(options.get("resourceVersion"), view.revision)
-        objects = view.all(row.name, request.namespace)
+        objects = view.ordered(row, request.namespace)
     if isinstance(row, CustomResource):
-        objects = all_from_storage(row, objects)
+        objects = list(all_from_storage(row, objects))
     return _page(row, request, objects, revision, start, limit, matches)
 
 
@@ -171,10 +173,15 @@ def order(row: Resource, obj: Obj) -> str:
     return f"{meta.get('namespace', '')}/{meta['name']}" if row.namespaced else str(meta["name"])
 
 
+def in_order(row: Resource, objects: Iterable[Obj]) -> list[Obj]:
+    """Return the objects sorted by `order`."""
+    return sorted(objects, key=partial(order, row))
+
+
 def _page(
     row: Resource,
     request: Request,
-    objects: Iterable[Obj],
+    found: list[Obj],
     revision: int,
     start: str,
     limit: int,
@@ -182,7 +189,6 @@ def _page(
 ) -> Obj:
     prefix = f"{request.namespace}/" if request.namespace and row.namespaced else ""
     key = partial(order, row)
-    found = sorted(objects, key=key)
     if start:
         found = found[bisect_left(found, prefix + start, key=key) :]
     if matches is not None:

@@ -48,6 +48,11 @@ class Glance:
         """Of all namespaces for ''."""
         return self.cache.all(resource, namespace)
 
+    def ordered(self, row: Resource, namespace: str) -> list[Obj]:
+        """Within a namespace, the cache's order is that of a response."""
+        objects = self.all(row.name, namespace)
+        return objects if namespace else listing.in_order(row, objects)
+
 
 def get(row: Resource, request: Request, view: ReadSource) -> Obj:
     """Raises NotFound, and asks for patience when the client has seen a newer revision than there is here."""
