@@ -18,7 +18,7 @@ unexport PYTHONDONTWRITEBYTECODE
 .PHONY: help run setup-run setup wheel check-wheels test test-system test-browsers test-tools test-fast scenarios soak histories compare compare-faults lint lint-js node format types bench bench-ui bench-class bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures scenes check clean
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-15s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: setup-run ## start the dashboard (PORT) and the Kubernetes API (API_PORT) with a demo cluster, storing all state in DATA
 	@exec $(PY) manage.py up --port $(PORT) --api-port $(API_PORT) --data "$$DATA"
