@@ -2,6 +2,7 @@
 
 import io
 import json
+import zipfile
 from functools import cache
 
 import pytest
@@ -9,12 +10,13 @@ from django.core.management import call_command
 
 from core.engine.clock import ManualClock
 from core.kernel.inodes import FILE, Inode
+from core.labs.authoring import uploads
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.results import result_of
 from core.labs.drills.session import DrillSession
 from core.labs.drills.verdict import Failure, Verdict
-from core.labs.loading.registry import lab_named
+from core.labs.loading.registry import DRILLS, lab_named
 from core.labs.mismatch import Mismatch
 from core.labs.runner import checks
 from core.labs.runs.grading import grade
@@ -64,7 +66,7 @@ def test_check_reads_the_learners_file_and_the_best_check_counts(learner):
     column = learner.check()
     assert "1 of 4 points" in column
     assert "The Service does not answer" in column
-    assert "Connection refused" in column
+    assert "wget: download timed out" in column
     assert "The file does not contain" not in column
     assert "The Service does not answer" not in learner.do("over")
     assert learner_files(learner.run)[ANSWER].data == ""
@@ -125,8 +127,20 @@ def test_class_gets_partial_credit_and_only_the_students_own_files_count(monkeyp
         assert learner_files(LabRun.objects.get())[ANSWER].data == "the student's"
     work.do("check")
     checks.wait(run.pk)
-    assert work.exported()[:2] == ("3", "4")
     page = work.browser.get(url).text
     assert "The file does not contain" in page
     assert "the-answer" not in page
     assert "the-answer" in work.do("debrief")
+    assert work.exported() == ("3", "4", "handed in")
+
+
+def test_uploaded_task_runs_and_hides_what_a_drill_hides(client, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    with zipfile.ZipFile(packed := io.BytesIO(), "w") as archive:
+        for path in (DRILLS / f"100-{NAME}").iterdir():
+            archive.write(path, f"my-task/{path.name}")
+    uploads.install(io.BytesIO(packed.getvalue()), "mine.zip")
+    learner = Learner(client, "my-task")
+    assert "Check my work" in learner.column()
+    assert client.get(f"{learner.url}hand-in").status_code == 409
+    assert client.get(f"{learner.url}post-mortem.md").status_code != 200
