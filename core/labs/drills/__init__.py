@@ -1,10 +1,11 @@
-"""Drills: labs that open with a broken cluster and a ticket. docs/drills.md describes the format.
+"""Drills: labs that open with a broken cluster and a ticket. docs/writing-drills.md describes the format.
 
     drill, steps, goals, script     the model: the card, the four steps, a repair's goals, and `scripts.txt`
     reading                         what the lab loader does differently for a drill
     causes                          several causes behind one ticket
     worked_repair, path_output      the commands and the output that a debrief shows
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
+    goal_tester                     testing one goal
     home_files                      the workstation's files that a set-up provides and a check reads
     baseline, delays, exemptions    the guard rails of the whole cluster, such as "no node is cordoned"
     shortcuts                       the commands that must break those guard rails

@@ -1,27 +1,23 @@
 """Judges a repair by what a copy of the cluster does: now, after its Pods are replaced, and some minutes later."""
 
-import shlex
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.kernel.inodes import Tree
-from core.kube.objects import Obj, controller_of, is_true, key_of
+from core.kube.objects import Obj, controller_of, key_of
 from core.kube.pods import is_finished, is_ready
 from core.kube.podsummary import summary
 from core.kube.requests import Request
-from core.labs.cel_context import CelContext, mark
 from core.labs.drills.baseline import Setting, regressions, settings_of
 from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
-from core.labs.drills.goals import OUTSIDE, Criteria, Goal
+from core.labs.drills.goal_tester import GoalTester
+from core.labs.drills.goals import Criteria
 from core.labs.drills.guard_rails import WORKLOADS, GuardRails, is_rolled_out, pod_spec, pods_of
-from core.labs.drills.home_files import checked_files
-from core.labs.expressions import Expression, NotYet
-from core.labs.mismatch import Mismatch, output_mismatch
+from core.labs.mismatch import Mismatch
 from core.labs.recent_traffic import DELAY, WINDOW
-from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
+from core.labs.runner.virtual_cluster import VirtualCluster
 from core.language import noted
 
 SAMPLES = 3
@@ -30,12 +26,6 @@ WAIT_MAX = 120.0
 BACK_OFF = 310.0  # virtual seconds: a little more than the kubelet's longest back-off
 GRACE_PERIOD = 30.0  # virtual seconds until the kubelet kills a container that has failed its probe
 REPLACED = ("ReplicaSet", "StatefulSet", "DaemonSet")
-CLIENT, CLIENT_NAMESPACE = "drill-client", "kube-system"
-SEPARATOR = "-- end of response --"
-GET = (
-    'get() {{ if command -v curl >/dev/null; then curl -fsSk -m 5 "$1"; else wget -qO- -T 5 "$1"; fi; }}; '
-    "for i in {times}; do get {url} || exit; echo {separator}; done"
-)
 
 NOT_READY = noted("A workload does not have all of its Pods ready and up to date.")
 RESTARTS = noted("A container was restarted or replaced during the check.")
@@ -98,9 +88,7 @@ class Check:
     def __init__(self, cluster: VirtualCluster, expectations: Expectations) -> None:
         self.cluster, self.expectations, self.criteria = cluster, expectations, expectations.criteria
         self.rails = GuardRails(expectations.originals, self.criteria.allow)
-        self.since = mark(cluster.look()) if any(goal.that for goal in self.criteria.wants) else None
-        self.files = checked_files(cluster.home_files(), self.criteria)
-        cluster.reset_workstation(self.files)
+        self.tester = GoalTester(cluster, self.criteria, expectations.namespace)
         self.goals = dict(enumerate(self.criteria.wants))  # those that have not failed
         self.failures: dict[int, str] = {}  # the stage at which each of the others did
         self.mismatches: dict[int, Mismatch | None] = {}
@@ -163,20 +151,9 @@ class Check:
     def _start(self) -> list[str]:
         if any(goal.request and not goal.sender for goal in self.criteria.wants):
             self.cluster.run(FIRST_WAIT)  # an election may be under way
-            self.cluster.send([Request("delete", "pods", CLIENT_NAMESPACE, CLIENT, body={"gracePeriodSeconds": 0})])
-            if self.cluster.send([Request("create", "pods", CLIENT_NAMESPACE, body=self._client_pod())]):
+            if not self.tester.start_client():
                 return [NO_WRITES]
         return self._settle()
-
-    def _client_pod(self) -> Obj:
-        """The Pod bypasses the scheduler, and so runs whatever the learner has done to taints."""
-        nodes = sorted(self.cluster.all("nodes"), key=lambda node: not is_true(node, "Ready"))
-        spec = {
-            "containers": [{"name": "client", "image": "busybox:1.36", "command": ["sleep", "infinity"]}],
-            "tolerations": [{"operator": "Exists"}],
-            "nodeName": nodes[0]["metadata"]["name"] if nodes else "",
-        }
-        return {"metadata": {"name": CLIENT, "namespace": CLIENT_NAMESPACE}, "spec": spec}
 
     def _replace_pods(self) -> list[str]:
         if not self.criteria.replaces_pods:
@@ -233,19 +210,9 @@ class Check:
     def _play_scripts(self) -> list[str]:
         self.regressions = self._find_regressions()  # before a script changes the cluster
         for index, goal in enumerate(self.criteria.wants):
-            if goal.script and index in self.goals and not self._is_lost():
-                self._isolate_goal()
-                try:
-                    self.cluster.play(goal.script)
-                except ScriptFailed as error:
-                    self.mismatches[index] = output_mismatch(error.output)
-                    self._fail([index])
+            if goal.script and index in self.goals and not self._is_lost() and not self._is_met(index):
+                self._fail([index])
         return []
-
-    def _isolate_goal(self) -> None:
-        """A goal of a task must not see what another has written. The goals of a drill can share files in /tmp."""
-        if self.criteria.has_partial_credit:
-            self.cluster.reset_workstation(self.files)
 
     def _unmet(self, indexes: list[int]) -> Iterator[int]:
         """Yield the goals that do not hold now. Scripts run only at the end."""
@@ -280,34 +247,5 @@ class Check:
 
     def _is_met(self, index: int) -> bool:
         """Test a goal, and keep what it found."""
-        goal = self.goals[index]
-        is_met, self.mismatches[index] = self._ask(goal.that) if goal.that else self._run(goal)
+        is_met, self.mismatches[index] = self.tester.test(self.goals[index])
         return is_met
-
-    def _ask(self, expression: Expression) -> tuple[bool, Mismatch | None]:
-        assert self.since is not None, "it is set if a goal has an expression"
-        context = CelContext(self.cluster.look(), self.since)
-        with suppress(NotYet):
-            if context.ask(expression) is True:
-                return True, None
-        explanation = context.explain(expression)
-        return False, explanation.mismatch if explanation else None
-
-    def _run(self, goal: Goal) -> tuple[bool, Mismatch | None]:
-        self._isolate_goal()
-        output, status = self.cluster.shell(goal.run or self._request(goal))
-        *responses, rest = output.split(SEPARATOR) if goal.request else (output, output)
-        wrong = rest if status else next((each for each in responses if goal.shows not in each), None)
-        if wrong is None:
-            return True, None
-        return False, output_mismatch(wrong, goal.shows, goal.request)
-
-    def _request(self, goal: Goal) -> str:
-        """Return the command that sends the requests of a goal."""
-        times = " ".join(map(str, range(goal.times)))
-        script = GET.format(times=times, url=shlex.quote(goal.request), separator=shlex.quote(SEPARATOR))
-        if goal.sender == OUTSIDE:
-            return script
-        sender = goal.sender or f"{CLIENT} -n {CLIENT_NAMESPACE}"
-        namespace = "" if " -n " in sender else f" -n {self.expectations.namespace}"
-        return f"kubectl exec {sender}{namespace} -- sh -c {shlex.quote(script)}"

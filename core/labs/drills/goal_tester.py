@@ -1,0 +1,92 @@
+"""Tests one goal at one time, in a copy of the cluster."""
+
+import shlex
+from contextlib import suppress
+
+from core.kube.objects import Obj, is_true
+from core.kube.requests import Request
+from core.labs.cel_context import CelContext, mark
+from core.labs.drills.goals import OUTSIDE, Criteria, Goal
+from core.labs.drills.home_files import checked_files
+from core.labs.drills.script import Script
+from core.labs.expressions import Expression, NotYet
+from core.labs.mismatch import Mismatch, output_mismatch
+from core.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
+
+CLIENT, CLIENT_NAMESPACE = "drill-client", "kube-system"
+SEPARATOR = "-- end of response --"
+GET = (
+    'get() {{ if command -v curl >/dev/null; then curl -fsSk -m 5 "$1"; else wget -qO- -T 5 "$1"; fi; }}; '
+    "for i in {times}; do get {url} || exit; echo {separator}; done"
+)
+
+
+class GoalTester:
+    """It replaces the workstation of `cluster` with one that has only the files that the goals name."""
+
+    def __init__(self, cluster: VirtualCluster, criteria: Criteria, namespace: str) -> None:
+        self.cluster, self.criteria, self.namespace = cluster, criteria, namespace
+        self.since = mark(cluster.look()) if any(goal.that for goal in self.criteria.wants) else None
+        self.files = checked_files(cluster.home_files(), self.criteria)
+        cluster.reset_workstation(self.files)
+
+    def start_client(self) -> bool:
+        """Create the Pod that sends requests, and return whether the API server accepted it."""
+        self.cluster.send([Request("delete", "pods", CLIENT_NAMESPACE, CLIENT, body={"gracePeriodSeconds": 0})])
+        return not self.cluster.send([Request("create", "pods", CLIENT_NAMESPACE, body=self._client_pod())])
+
+    def test(self, goal: Goal) -> tuple[bool, Mismatch | None]:
+        """Return whether a goal is met, and otherwise what it found."""
+        if goal.that:
+            return self._ask(goal.that)
+        self._isolate_goal()
+        return self._play(goal.script) if goal.script else self._run(goal)
+
+    def _client_pod(self) -> Obj:
+        """The Pod bypasses the scheduler, and so runs whatever the learner has done to taints."""
+        nodes = sorted(self.cluster.all("nodes"), key=lambda node: not is_true(node, "Ready"))
+        spec = {
+            "containers": [{"name": "client", "image": "busybox:1.36", "command": ["sleep", "infinity"]}],
+            "tolerations": [{"operator": "Exists"}],
+            "nodeName": nodes[0]["metadata"]["name"] if nodes else "",
+        }
+        return {"metadata": {"name": CLIENT, "namespace": CLIENT_NAMESPACE}, "spec": spec}
+
+    def _isolate_goal(self) -> None:
+        """A goal of a task must not see what another has written. The goals of a drill can share files in /tmp."""
+        if self.criteria.has_partial_credit:
+            self.cluster.reset_workstation(self.files)
+
+    def _play(self, script: Script) -> tuple[bool, Mismatch | None]:
+        try:
+            self.cluster.play(script)
+        except ScriptFailed as error:
+            return False, output_mismatch(error.output)
+        return True, None
+
+    def _ask(self, expression: Expression) -> tuple[bool, Mismatch | None]:
+        assert self.since is not None, "it is set if a goal has an expression"
+        context = CelContext(self.cluster.look(), self.since)
+        with suppress(NotYet):
+            if context.ask(expression) is True:
+                return True, None
+        explanation = context.explain(expression)
+        return False, explanation.mismatch if explanation else None
+
+    def _run(self, goal: Goal) -> tuple[bool, Mismatch | None]:
+        output, status = self.cluster.shell(goal.run or self._request(goal))
+        *responses, rest = output.split(SEPARATOR) if goal.request else (output, output)
+        wrong = rest if status else next((each for each in responses if goal.shows not in each), None)
+        if wrong is None:
+            return True, None
+        return False, output_mismatch(wrong, goal.shows, goal.request)
+
+    def _request(self, goal: Goal) -> str:
+        """Return the command that sends the requests of a goal."""
+        times = " ".join(map(str, range(goal.times)))
+        script = GET.format(times=times, url=shlex.quote(goal.request), separator=shlex.quote(SEPARATOR))
+        if goal.sender == OUTSIDE:
+            return script
+        sender = goal.sender or f"{CLIENT} -n {CLIENT_NAMESPACE}"
+        namespace = "" if " -n " in sender else f" -n {self.namespace}"
+        return f"kubectl exec {sender}{namespace} -- sh -c {shlex.quote(script)}"
