@@ -188,6 +188,15 @@ def test_change_of_spec_is_a_new_generation(world):
     assert [labelled["metadata"]["generation"], scaled["metadata"]["generation"]] == [1, 2]
 
 
+def test_annotating_a_deployment_is_a_new_generation_except_through_its_status(world):
+    world.create("deployments.apps", deployment("web"))
+    annotated = world.patch("deployments.apps", "default", "web", {"metadata": {"annotations": {"a": "b"}}})
+    assert annotated["metadata"]["generation"] == 2
+    body = annotated | {"metadata": annotated["metadata"] | {"annotations": {"a": "c"}}}
+    found = world.api("update", "deployments.apps", "default", "web", body, subresource="status")["metadata"]
+    assert (found["generation"], found["annotations"]) == (2, {"a": "c"})
+
+
 def test_status_and_spec_are_written_apart(world):
     world.create("deployments.apps", deployment("web"))
     body = deployment("web", replicas=7) | {"status": {"replicas": 3}}

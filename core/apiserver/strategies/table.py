@@ -77,6 +77,14 @@ class KeepsLabels(Strategy):
     kept_by_status = ("labels",)
 
 
+class DeploymentStrategy(KeepsLabels):
+    """A change of annotations is a new generation too, because the controller copies them to the ReplicaSet."""
+
+    def content(self, obj: Obj) -> Any:
+        """Include the annotations."""
+        return super().content(obj), obj["metadata"].get("annotations") or {}
+
+
 class AttachmentStrategy(NeedsVersion):
     """The status takes nothing of the metadata along (metav1.ResetObjectMetaForStatus)."""
 
@@ -108,7 +116,7 @@ STRATEGIES: dict[str, Strategy] = {
     "replicationcontrollers": ReplicationControllerStrategy(has_generation=True),
     API_SERVICES: NeedsVersion(),
     CRDS: DefinitionStrategy(has_generation=True),
-    "deployments.apps": KeepsLabels(has_generation=True),
+    "deployments.apps": DeploymentStrategy(has_generation=True),
     "replicasets.apps": Strategy(has_generation=True),
     "statefulsets.apps": Strategy(has_generation=True),
     "daemonsets.apps": Strategy(has_generation=True),

@@ -261,7 +261,7 @@ def replace(
         meta["managedFields"] = managed
     draft, new = new, completed(row, new)
     meta = new["metadata"]
-    if strategy.has_generation and strategy.content(new) != strategy.content(old):
+    if strategy.has_generation and subresource != "status" and strategy.content(new) != strategy.content(old):
         meta["generation"] = current.get("generation", 0) + 1
     meta["resourceVersion"] = current["resourceVersion"]
     ownership.record(row, request, old, new, batch)

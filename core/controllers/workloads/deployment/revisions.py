@@ -80,7 +80,7 @@ async def sign(rollout: Rollout) -> None:
         return
     annotations = annotations_of(deployment) | {REVISION: revision}
     signed = {**deployment, "metadata": deployment["metadata"] | {"annotations": annotations}}
-    rollout.deployment = await rollout.client.update("deployments.apps", signed)
+    rollout.deployment = await rollout.client.update_status("deployments.apps", signed)
 
 
 def extended(history: str, revision: int) -> str:
