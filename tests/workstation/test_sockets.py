@@ -67,6 +67,7 @@ async def test_files_belong_to_one_learner_and_are_deleted_with_them(settings):
     first = await Student.objects.select_related("cluster", "enrollment").aget()
     await run_as(ada, "hers", "touch ada")
     await run_as(eve, first.cluster.name, "echo hello > eve")
+    await sync_to_async(grace.post)(f"/class/{people.classroom.code}/runs/{first.pk}/changes", {"allow": ""})
     assert [await run_as(grace, name, "ls") for name in ("hers", first.cluster.name)] == ["", ""]
 
     next_week = await sync_to_async(lambda: roster.open_class(lab_named("why-three")))()
