@@ -183,6 +183,8 @@ class ApiServer:
         """
         answers: list[Obj | ApiError] = []
         for start in range(0, max(len(requests), 1), self.batch_max):
+            if start:
+                group_commit.commit_if_due()
             answers += self._answer(requests[start : start + self.batch_max], also)
         return answers
 

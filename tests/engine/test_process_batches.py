@@ -3,10 +3,12 @@
 import pytest
 
 from bench.manifests import deployment
+from core.engine.loop.drive import BUSY_SAVE_EVERY
 from core.engine.nodes import process_batches
 from core.engine.nodes.process_batches import ACTIVE_FOR, FEW, SECONDS_MAX, ActiveClusters
 from core.engine.roles import NODES
 from core.kube.streams import Exec
+from core.models import Container
 from tests.engine.test_pacing import Workers
 from tests.load.cluster import expose
 
@@ -76,3 +78,18 @@ def test_a_container_that_stops_runs_on_time(workers):
     workers.world.patch("deployments.apps", "default", "client", {"spec": {"replicas": 0}})
     workers.run(2, steps=2)
     assert next_run_in(workers) < 0.51
+
+
+@pytest.mark.parametrize("is_paused", [False, True])
+def test_a_busy_cluster_saves_its_processes_once_a_second_and_when_it_pauses(workers, is_paused):
+    driver, task = workers.drivers[NODES], client(workers)
+    saved_lines = Container.objects.filter(container_id=task.id).values_list("data__task__log__total", flat=True)
+    driver.host.tasks.kernel.write_log(task, 1, "new\n")
+    assert driver.drive(budget=-1).busy
+    assert saved_lines.get() == task.state.log.total - 1
+    if is_paused:
+        driver.flush()
+    else:
+        workers.run(BUSY_SAVE_EVERY, roles=())
+        assert driver.drive(budget=-1).busy
+    assert saved_lines.get() == task.state.log.total

@@ -29,6 +29,7 @@ from core.models import group_commit
 
 BATCH_MAX = 400  # requests per round; ApiServer cuts them into critical sections
 PROCESS_BATCH = 0.1  # wall seconds between two runs of the containers' processes
+BUSY_SAVE_EVERY = 1.0  # wall seconds
 DETAIL_DELAY = 1.0  # seconds, wall or virtual, whichever is shorter: the diagram takes longer to animate one write
 TOLD_MAX = 3  # writes of one reconcile that a step tells of
 
@@ -67,6 +68,7 @@ class Driver:
         self.reconciles = Reconciles(host.units, host.failures, host.notes)
         self.node_links = NodeLinks(host, self.reconciles)
         self._is_inline = isinstance(host.clock, ManualClock)
+        self._saved_at = -inf  # wall time of the last transaction
         self._driven_at = -inf  # virtual time at which the last drive ended
         self._detail_due: float | None = None  # virtual time at which unsaved detail gets a transaction of its own
 
@@ -88,7 +90,7 @@ class Driver:
             if deadline is not None and self._timer() > deadline:
                 done.busy = True
                 break
-            self._start_ready(1 if steps is not None else BATCH_MAX, done)
+            self._start_ready(1 if steps is not None else self._round_size, done)
             if host.is_report_due(host.agenda.now):
                 self._note_progress()
             if self.reconciles.pending or self._must_save():
@@ -105,7 +107,8 @@ class Driver:
             if until is None or not self._jump(until, deadline):
                 break
         has_counts = host.requests.is_due(host.agenda.now)
-        if not self.reconciles.pending and (host.tasks.is_dirty or has_counts or self._is_detail_due()):
+        has_processes = self._must_save_processes(is_busy=done.busy)
+        if not self.reconciles.pending and (has_processes or has_counts or self._is_detail_due()):
             self._execute(done, steps=False)
         self._driven_at = host.agenda.now
         if until is not None and isinstance(host.clock, ManualClock) and not done.busy and steps is None:
@@ -124,9 +127,9 @@ class Driver:
         return inf if due is None else self.host.cluster.wall_delay(due, self.host.clock.wall())
 
     def flush(self) -> None:
-        """Store the detail and the Events that wait for a transaction, because this driver will not run again soon."""
+        """Store the detail, Events and processes that are unsaved, because this driver will not run again soon."""
         host = self.host
-        if self._detail_due is not None or host.outbox:
+        if self._detail_due is not None or host.outbox or host.tasks.is_dirty:
             self._detail_due = None
             host.outbox.hear(host.transport.execute(host.outbox.take(), host.save))
 
@@ -145,6 +148,16 @@ class Driver:
                 self._execute(Driven(), steps=False)
             elif not host.agenda.standing:
                 return None
+
+    @property
+    def _round_size(self) -> int:
+        """A slice ends only between rounds, so a guest's are short."""
+        return self.host.server.batch_max if self.host.cluster.guest and not self._is_inline else BATCH_MAX
+
+    def _must_save_processes(self, *, is_busy: bool) -> bool:
+        """Processes that fill one slice after another can be megabytes, so they are not saved after each."""
+        can_wait = is_busy and not self._is_inline and 0 <= self.host.clock.wall() - self._saved_at < BUSY_SAVE_EVERY
+        return self.host.tasks.is_dirty and not can_wait
 
     def _must_save(self) -> bool:
         """Whether the host needs a transaction now. With a manual clock, detail never waits."""
@@ -245,6 +258,7 @@ class Driver:
         host.prepare_save()
         group_commit.begin()
         answers = host.transport.execute(requests + events, host.save)
+        self._saved_at = host.clock.wall()
         self._detail_due = None
         host.outbox.hear(answers[len(requests) :])
         start = 0

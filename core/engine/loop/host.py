@@ -110,8 +110,9 @@ class Host:
             window_bytes=WINDOW_BYTES,
         )
         if isinstance(clock, WallClock):
-            self.server.batch_max = WORKER_BATCH
             self.server.evaluation = BackgroundEvaluation(cluster_id, self.now)
+            if not self.cluster.guest:  # the neighbors of a guest wait for the write lock
+                self.server.batch_max = WORKER_BATCH
         self.transport = InProcess(self.server)
         self.informers = Informers(self.transport)
         self.agenda: Agenda[Reconciler] = Agenda(clock.now(self.cluster))
