@@ -42,7 +42,7 @@ def current_scale(kind: str, name: str) -> dict[str, float]:
 def is_outdated(assignment: Classroom) -> bool:
     """Return whether the catalog has other files or other points than the assignment."""
     if assignment.scale:
-        return assignment.scale != current_scale(assignment.kind, assignment.lab)
+        return bool(assignment.scale != current_scale(assignment.kind, assignment.lab))
     sources = activities()[assignment.kind].assigned_sources(assignment)
     return sources is not None and editions.name_of(sources) != assignment.edition
 

@@ -131,7 +131,7 @@ class Placement:
         While no worker is alive, the task goes to the queue that all workers of the role share. If this process dies
         before it sends the task, the queue's mark expires and the sweep sends it.
         """
-        arguments = list(chain.from_iterable(roles))
+        arguments = list(map(str, chain.from_iterable(roles)))
         for role, queue in self._wake(args=arguments) if arguments else ():
             self._send(role.decode(), queue.decode())
 

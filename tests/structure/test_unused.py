@@ -42,10 +42,10 @@ ENTRIES = {
     "docs/messages.py",
     *FORMATS,
     "core/labs/checkpoint_titles.py",  # this and the next four are named in the settings
+    "core/labs/runs/downloads.py",
     "core/dashboard/templatetags/addresses.py",
     "core/dashboard/templatetags/extensions.py",
     "core/dashboard/templatetags/glossary.py",
-    "core/dashboard/templatetags/navigation.py",
     "core/dashboard/templatetags/translation.py",
 }
 """Files that Django, a server or Python begin with."""
@@ -56,6 +56,7 @@ NOT_READ = {
     "core/apimachinery/gotypes.py: ALWAYS",  # two signs of a file format, named with the three that the code compares
     "core/apimachinery/gotypes.py: PRESENT",
     "core/engine/analysis/forecast.py: foretell",  # released, so they stay for callers outside this repository
+    "core/labs/exams/running.py: drill_domains",
     "core/labs/model/step.py: Standing",
     "core/faults/burdens.py: REQUESTS_MAX",
 }

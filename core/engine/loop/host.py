@@ -110,9 +110,7 @@ class Host:
             window_bytes=WINDOW_BYTES,
         )
         if isinstance(clock, WallClock):
-            self.server.evaluation = BackgroundEvaluation(cluster_id, self.now)
-            if not self.cluster.guest:  # the neighbors of a guest wait for the write lock
-                self.server.batch_max = WORKER_BATCH
+            self._configure_for_worker()
         self.transport = InProcess(self.server)
         self.informers = Informers(self.transport)
         self.agenda: Agenda[Reconciler] = Agenda(clock.now(self.cluster))
@@ -152,6 +150,11 @@ class Host:
         self.store_time = RaftTicker(self.agenda, lambda: self.server.catch_up_store(self.save))
         self.refresh()
         self._schedule_upkeep()
+
+    def _configure_for_worker(self) -> None:
+        self.server.evaluation = BackgroundEvaluation(self.cluster_id, self.now)
+        if not self.cluster.guest:  # the neighbors of a guest wait for the write lock
+            self.server.batch_max = WORKER_BATCH
 
     def _connect_webhooks(self) -> WebhookClient | None:
         """Let the API server call webhooks directly if this host runs their Pods."""

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from core.kube.controlplane import ROLE_LABEL
 from core.kube.objects import Obj, is_true, key_of, labels_of
 from core.labs.drills.delays import long_delays
 from core.labs.drills.guard_rails import SENTENCES, pod_spec
@@ -16,10 +17,10 @@ ENFORCE = "pod-security.kubernetes.io/enforce"
 LEVELS = {"baseline": ("baseline",), "restricted": ("baseline", "restricted")}
 CONDITIONS = ("not-ready", "unreachable", "memory-pressure", "disk-pressure", "pid-pressure", "network-unavailable")
 AUTOMATIC_TAINTS = {
-    "node-role.kubernetes.io/control-plane",
+    ROLE_LABEL,
     *(f"node.kubernetes.io/{name}" for name in (*CONDITIONS, "unschedulable")),
 }
-EVERY_PEER = ({"namespaceSelector": {}}, {"ipBlock": {"cidr": "0.0.0.0/0"}})
+EVERY_PEER: tuple[Obj, ...] = ({"namespaceSelector": {}}, {"ipBlock": {"cidr": "0.0.0.0/0"}})
 WEBHOOKS = ("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
 TEMPLATED = ("Deployment", "StatefulSet", "DaemonSet")
 ADMISSION = "admissionregistration.k8s.io"

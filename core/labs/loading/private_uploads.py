@@ -16,11 +16,6 @@ from core.models import Upload
 Value = TypeVar("Value")
 
 
-def private_names() -> set[str]:
-    """Return the names of the exercises in all private uploads."""
-    return _names_in(_private_uploads())
-
-
 def hidden_from(request: HttpRequest) -> set[str]:
     """Return the names of the exercises that the visitor may not list, start or assign."""
     visitor = visitor_of(request)
