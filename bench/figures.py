@@ -16,6 +16,7 @@ from bench import (
     copying,
     custom_resources,
     drills,
+    exams,
     gradebook,
     history,
     kits,
@@ -55,6 +56,7 @@ MANY = {"clusters_40_idle_cpu_percent", "clusters_40_rss_mib"}
 COPYING = {name for name in BUDGETS if name.startswith(("fork", "reset", "export", "import"))}
 CLASS = {name for name in BUDGETS if name.startswith("class")}
 DRILLS = {name for name in BUDGETS if name.startswith("drill")}
+EXAMS = {"exam_graded_s", "exam_results_changed"}
 LAYOUTS = {"kubeadm_ready_s", "kubeadm_idle_ratio"}
 GRADEBOOK = {"gradebook_s"}
 BUILDS = {"build_ten_steps_s"}
@@ -71,7 +73,7 @@ SHOP = {
 }
 REAL_SERVER = {"real_throughput_gap_percent", "real_latency_gap_percent"}
 HISTORY, RECORDING = {"history_open_s"}, {"recording_shop_mb"}
-PLAIN = (set(BUDGETS) - HISTORY - RECORDING - SHOP - SHOP_CLASS - BUILDS - REAL_SERVER).difference(
+PLAIN = (set(BUDGETS) - HISTORY - RECORDING - SHOP - SHOP_CLASS - BUILDS - EXAMS - REAL_SERVER).difference(
     SEEN, LOOKING, BIG, RESTART, COPYING, MANY, CONTAINERS, CLASS, DRILLS, LAYOUTS, GRADEBOOK, KITS, WAKE, CUSTOM
 )
 MANY_CLUSTERS, MANY_NODES = 40, 5
@@ -100,6 +102,7 @@ def measure(wanted: set[str], folder: Path = ROOT) -> Iterator[tuple[str, float]
         (WAKE, ("--no-demo",), _wake_figures),
         (BUILDS, ("--no-demo",), builds.figures),
         (DRILLS, ("--no-demo",), drills.figures),
+        (EXAMS, ("--no-demo",), exams.figures),
         (LAYOUTS, ("--no-demo",), layouts.figures),
         (CUSTOM, ("--no-demo",), custom_resources.figures),
         (GRADEBOOK, ("--no-demo",), gradebook.figures),

@@ -1,0 +1,62 @@
+"""A class ends a CKA exam together. `exam_class.py` describes its work."""
+
+import csv
+import io
+import json
+import os
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from subprocess import check_output
+from typing import Any
+
+from bench.visitor import Browser
+from tests.machine import Machine
+
+STUDENTS = int(os.environ.get("EXAM_STUDENTS", "100"))
+UNCHECKED = int(os.environ.get("EXAM_UNCHECKED", "2"))  # of each student's tasks changed too late for an early check
+POLL = 5.0  # seconds, as on the page
+WAIT_MAX = 3600.0
+
+
+class Student:
+    """Has joined, and is on the exam's page."""
+
+    def __init__(self, url: str, code: str, seat: dict[str, Any]) -> None:
+        self.browser, self.page, self.cluster = Browser(url), f"/exams/{seat['exam']}/", seat["cluster"]
+        self.browser.look("/join/")
+        self.browser.press("/join/", code=code, name=seat["name"], word=seat["word"])
+        self.browser.look(self.page)
+
+    def resume(self) -> None:
+        """Let the cluster of the current task run."""
+        self.browser.look(f"/clusters/{self.cluster}/lab/step")
+
+    def finish(self) -> None:
+        """End the exam, and wait until the page shows the result."""
+        deadline = time.monotonic() + WAIT_MAX
+        self.browser.press(f"{self.page}end")
+        while "tasks graded" in self.browser.look(f"{self.page}?progress").text:
+            assert time.monotonic() < deadline, "the exam was not graded"
+            time.sleep(POLL)
+
+
+def figures(machine: Machine) -> Iterator[tuple[str, float]]:
+    """Yield the time until the last student has a result, and the number of results that differ from the idle ones."""
+    command = [*machine.command, "shell", "-c", f"from bench.exam_class import fill; fill({STUDENTS}, {UNCHECKED})"]
+    filled = json.loads(check_output(command, cwd=machine.cwd, env=machine.environment).splitlines()[-1])
+    url = f"http://127.0.0.1:{machine.port}"
+    students = [Student(url, filled["code"], seat) for seat in filled["seats"]]
+    for student in students:
+        student.resume()
+    began = time.monotonic()
+    with ThreadPoolExecutor(STUDENTS) as pool:
+        list(pool.map(Student.finish, students))
+    yield "exam_graded_s", time.monotonic() - began
+    exported = Browser(url).look(f"/class/{filled['code']}/results.csv").content.decode("utf-8-sig")
+    results = {
+        (row["student"], row["task"]): [row["outcome"], row["goals_met"]]
+        for row in csv.DictReader(io.StringIO(exported))
+    }
+    idle = {(seat["name"], task): result for seat in filled["seats"] for task, result in seat["idle"].items()}
+    yield "exam_results_changed", sum(results[key] != result for key, result in idle.items())
