@@ -7,14 +7,12 @@ import random
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 
-from core.engine.injection.dispatch import VERBS
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.exams import drawing, formats
 from core.labs.exams.drawing import Candidate
 from core.labs.exams.formats import MINUTES_PER_TASK, TASK_SEED_MAX, DrawnTask, Format
 from core.labs.loading.registry import EMPTY_EDITION, drill_catalog, lab_named
 from core.labs.model.lab import Lab
-from core.labs.runner.script import Script
 from core.language import noted
 from core.models import Classroom, Exam
 
@@ -33,13 +31,9 @@ class Plan:
 def why_unsuitable(lab: Lab) -> str:
     """Return why an exam cannot use a drill, or an empty string. Show it with `retold`."""
     card = DrillLab(lab).card
-    if card.scripts.repairs and all(map(_needs_button, card.scripts.repairs)):
+    if card.scripts.repairs and card.scripts.terminal_repair is None:
         return NEEDS_BUTTON
     return card.installation_advice
-
-
-def _needs_button(repair: Script) -> bool:
-    return any(each.command.partition(" ")[0] in VERBS for each in repair.commands)
 
 
 def candidate_of(lab: Lab) -> Candidate:
