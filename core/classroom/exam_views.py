@@ -41,17 +41,19 @@ def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
             messages.info(request, tr("Your changes are saved."))
             return redirect(request.path)
     chosen = [labs[name] for name in assignment.exam_tasks if name in labs]
+    estimate = sum(lab.minutes for lab in chosen)
+    own_minutes = None if assignment.exam_minutes == estimate else assignment.exam_minutes
     context = {
         "course": course,
         "choice": assignments.choice_of(assignment),
         "size": plans.size_of(FORMATS[assignment.lab], assignment),
         "minutes": plans.minutes_of(FORMATS[assignment.lab], assignment),
         "chosen": chosen,
-        "estimate": sum(lab.minutes for lab in chosen),
+        "estimate": estimate,
         "is_fixed": exam_settings.is_fixed(assignment),
         "groups": _groups(labs.values()),
         "checked": request.POST.getlist("task") if problem else assignment.exam_tasks,
-        "typed_minutes": request.POST.get("minutes", "") if problem else assignment.exam_minutes,
+        "typed_minutes": request.POST.get("minutes", "") if problem else own_minutes,
         "minutes_max": exam_settings.MINUTES_MAX,
         "problem": problem,
     }

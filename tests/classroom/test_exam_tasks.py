@@ -70,6 +70,8 @@ def test_a_private_task_is_pinned_and_a_started_exam_is_fixed():
     upload_task(work.teacher)
     assert "from 1 to 600" in choose(work, "unseen", minutes=0)
     assert "No task fits" in choose(work, minutes=1)
+    by_estimate = choose(work, "unseen")
+    assert ("1 task in 5 minutes" in by_estimate, 'value="5"' in by_estimate) == (True, False)
     assert "2 tasks in 45 minutes" in choose(work, "unseen", NAME, NAME, minutes=45)
     assert work.exported()[1] == "4"
     uploads.remove("mine")
