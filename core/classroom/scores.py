@@ -124,10 +124,10 @@ def _store(student: Student, score: Score, *, is_handed_in: bool, now: float | N
 
 @receiver(post_save, sender=LabRun)
 def _on_saved_run(instance: LabRun, update_fields: Collection[str] | None, **_: Any) -> None:
-    """The score commits in the same transaction as the step that earned it."""
-    if (update_fields is None or not UNSCORED_FIELDS.issuperset(update_fields)) and (
-        student := Student.owning(instance.cluster_id)
-    ):
+    """The score commits in the same transaction as the step that earned it. That of an exam does not depend on runs."""
+    if update_fields is not None and UNSCORED_FIELDS.issuperset(update_fields):
+        return
+    if (student := Student.owning(instance.cluster_id)) and student.classroom.kind != "exam":
         record(student)
 
 

@@ -25,7 +25,7 @@ from core.models.turns import turn
 logger = logging.getLogger(__name__)
 
 Outcome = ExamTask.Outcome
-UNDECIDED = (Outcome.OPEN, Outcome.WAITING)
+UNDECIDED = grading.UNDECIDED
 LONGEST_WAIT = 60.0  # wall seconds; another process may have started an exam
 
 _changed = threading.Event()

@@ -18,6 +18,7 @@ from core.models.turns import turn
 logger = logging.getLogger(__name__)
 
 Outcome = ExamTask.Outcome
+UNDECIDED = (Outcome.OPEN, Outcome.WAITING)
 TRIES = 2
 
 
@@ -41,9 +42,10 @@ def grade(task_id: int) -> None:
 
 
 def announce(exam_id: int) -> None:
-    """Let the class store the exam's score. Call it in the transaction that changes an outcome."""
+    """Let the class store the exam's score, if it is final. Call it in the transaction that changes an outcome."""
     for student in Student.objects.filter(exams=exam_id).select_for_update():
-        score_changed.send(Exam, student=student)
+        if not ExamTask.objects.filter(exam=exam_id, outcome__in=UNDECIDED).exists():
+            score_changed.send(Exam, student=student)
 
 
 def _final_verdict(task: ExamTask) -> Verdict:
