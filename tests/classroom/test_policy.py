@@ -230,3 +230,16 @@ def test_student_downloads_no_seed_while_it_is_worth_points(home, has_deadline):
     else:
         courses.close(Classroom.objects.get().course)
     assert [work.browser.get(url).status_code for url in urls] == [200] * 3
+
+
+def test_only_the_students_own_visit_stores_a_pass():
+    work = Assigned()
+    page = work.open()
+    work.do("on")
+    act(Cluster.objects.get(), "kill", "scheduler", by=STUDENT, now=WallClock().now)
+    before = LabRun.objects.values().get()
+    for path in ("", "step", "hand-in"):
+        assert work.teacher.get(page + path).status_code == 200
+    assert LabRun.objects.values().get() == before
+    work.browser.get(f"{page}step")
+    assert Student.objects.get().points == 2

@@ -22,7 +22,8 @@ def panel_of(session: LabSession) -> dict[str, Any] | None:
         return None
     jobs.forks.start()
     game_day, objective = GameDaySession(session), session.step.objective
-    game_day.settle()
+    if not session.is_read_only:
+        game_day.settle()
     live, current = game_day.live(), game_day.current and game_day.current[0]
     shown = live or (result_of(current) if current else None)
     finished = [(run.number, result) for run in game_day.runs if (result := result_of(run))]

@@ -84,17 +84,17 @@ def cached_digest(run: LabRun) -> str | None:
     return entry.digest
 
 
-def check(run: LabRun) -> tuple[LabSession, StepState | None, str]:
+def check(run: LabRun, *, is_read_only: bool = False) -> tuple[LabSession, StepState | None, str]:
     """Judge the run. Return its session, the state of its step and their digest. A page that polls has no such state."""
     lab = lab_of(run)
     # Both are taken first, so that a change during judging outdates the entry. That includes a pass that it stores.
     key, position = _key(run, lab), (run.cluster.revision, run.cluster.journal_seq)
-    session = LabSession(run, lab)
+    session = LabSession(run, lab, is_read_only=is_read_only)
     if (polled := page_of(lab).poll(session)) is not None:
         return session, None, _digest(session, polled)
     state = judge(session)
     digest = _digest(session, state)
-    if not session.inputs.is_volatile:
+    if not (session.inputs.is_volatile or is_read_only):  # an entry would keep the student's page from storing a pass
         _store(run, _Entry(digest, lab, key, session.inputs, *position, monotonic() + MAX_AGE))
     return session, state, digest
 

@@ -103,7 +103,7 @@ def begin(request: HttpRequest, lab: str) -> HttpResponse:
 @require_GET
 def lab_page(request: HttpRequest, name: str) -> HttpResponse:
     """Show the dashboard with the lab beside it."""
-    return render_page(request, session_of(cluster_named(name)))
+    return render_page(request, _viewed_session(request, name))
 
 
 @in_a_lane
@@ -113,7 +113,7 @@ def step(request: HttpRequest, name: str) -> HttpResponse:
     run = _run_of(_cluster(request, name))
     digest = step_state.cached_digest(run)
     if digest is None or (response := get_conditional_response(request, tag := _etag(request, digest))) is None:
-        session, state, digest = step_state.check(run)
+        session, state, digest = step_state.check(run, is_read_only=_is_read_only(request, run.cluster))
         tag = _etag(request, digest)
         response = get_conditional_response(request, tag) or column(request, session, state=state)
     response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
@@ -181,7 +181,7 @@ def draft(request: HttpRequest, name: str) -> HttpResponse:
 @require_GET
 def hand_in(request: HttpRequest, name: str) -> HttpResponse:
     """Download the run as a submission."""
-    session = session_of(cluster_named(name))
+    session = _viewed_session(request, name)
     headers = {"Content-Disposition": f'attachment; filename="{name}{SUFFIX}"', "Cache-Control": "no-store"}
     return HttpResponse(submissions.create_submission(session), PACKED, headers=headers)
 
@@ -218,6 +218,15 @@ def session_of(cluster: Cluster) -> LabSession:
     """Return the session of the cluster's lab run. Raises Http404 if it has none."""
     run = _run_of(cluster)
     return LabSession(run, lab_of(run))
+
+
+def _viewed_session(request: HttpRequest, name: str) -> LabSession:
+    run = _run_of(cluster_named(name))
+    return LabSession(run, lab_of(run), is_read_only=_is_read_only(request, run.cluster))
+
+
+def _is_read_only(request: HttpRequest, cluster: Cluster) -> bool:
+    return cluster.guest and visitor_of(request).is_read_only(cluster.name)
 
 
 def _run_of(cluster: Cluster) -> LabRun:

@@ -57,12 +57,20 @@ class CheckpointGone(LookupError):
 class LabSession:
     """Works on one lab run during a request. `look` reads the cluster; tests pass one that uses virtual time.
 
-    `inputs` collects what the session reads from the cluster.
+    `inputs` collects what the session reads from the cluster. A read-only session judges, but stores nothing.
     """
 
-    def __init__(self, run: LabRun, lab: Lab, look: Callable[[Cluster], ClusterView] = ClusterView.for_judging) -> None:
+    def __init__(
+        self,
+        run: LabRun,
+        lab: Lab,
+        look: Callable[[Cluster], ClusterView] = ClusterView.for_judging,
+        *,
+        is_read_only: bool = False,
+    ) -> None:
         self.run = run
         self.lab = lab
+        self.is_read_only = is_read_only
         self._look = look
         self.inputs = Inputs()
         run.step = min(
@@ -297,7 +305,10 @@ class LabSession:
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""
-        if setup_runner.is_due(self.run, self.step):
+        if self.is_read_only:
+            if self.record(self.step) is None:
+                self.run.steps[self.step.id] = asdict(Record(mark(self.moment)))
+        elif setup_runner.is_due(self.run, self.step):
             is_applied = setup_runner.run_setup(self.run, self.lab, self.step)
             self.refresh()
             if is_applied:
@@ -320,7 +331,7 @@ class LabSession:
     def _veil(self) -> None:
         can_hide = any(step.fog or isinstance(step, Diagnose) for step in self.lab.steps)
         veiled = hidden_parts(self.run, self.lab, list(self.moment.parts) if can_hide else [])
-        if veiled != self.run.fog:
+        if veiled != self.run.fog and not self.is_read_only:
             self.run.fog = veiled
             self.run.save(update_fields=["fog"])
 
@@ -334,6 +345,8 @@ class LabSession:
 
     def _keep(self, step: Step, record: Record) -> None:
         """Store only the changed fields, because a parallel request may have stored an answer in the meantime."""
+        if self.is_read_only:
+            return
         known = self.run.steps.get(step.id, {})
         new = {name: value for name, value in asdict(record).items() if name not in known or known[name] != value}
         with turn(), transaction.atomic():
