@@ -243,3 +243,14 @@ def test_only_the_students_own_visit_stores_a_pass():
     assert LabRun.objects.values().get() == before
     work.browser.get(f"{page}step")
     assert Student.objects.get().points == 2
+
+
+def test_assigned_lab_does_not_show_the_expected_answer(home):
+    write_lab(
+        home, GOAL.replace("parts.scheduler == 'stopped'", "objects.namespaces.all(n, n.status.phase == 'walrus')")
+    )
+    work = Assigned()
+    assert "walrus" in work.teacher.post(reverse("begin-lab", args=["mine"]), follow=True).text
+    page = work.browser.get(work.open()).text
+    assert "It is down." in page
+    assert "walrus" not in page

@@ -259,6 +259,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "step": session.step,
         "text": html(say(session.step.text), pictures),
         "verdict": state.verdict,
+        "hides_mismatches": session.policy.is_graded or bool(session.run.edition),  # they could show a graded answer
         "record": record,
         "game_day": state.panel,
         "question": question,
