@@ -10,7 +10,7 @@ from core.labs.drills.results import result_of
 from core.labs.drills.session import DrillSession
 from core.labs.drills.verdict import Verdict
 from core.labs.runner.virtual_cluster import VirtualCluster
-from core.models import Classroom, Course, Enrollment, LabRun, Student
+from core.models import Classroom, Course, Enrollment, Exam, LabRun, Student
 from core.readmodel.secrecy import INTERNALS
 from tests.drills import test_runs
 from tests.drills.test_runs import NAME, SEED, Learner
@@ -54,8 +54,18 @@ def test_run_of_an_earlier_release_keeps_its_choices(learner):
     assert CHOICE in learner.column()
 
 
-@pytest.mark.parametrize(("app", "is_hidden"), [("app", False), ("app2", True)])
-def test_wrong_diagnosis_of_a_student_reveals_no_component(learner, app, is_hidden):
+@pytest.mark.parametrize(
+    ("app", "case", "is_hidden"),
+    [("app", "", False), ("app2", "", True), ("app2", "button", False), ("app2", "exam", False)],
+)
+def test_wrong_diagnosis_of_a_student_reveals_no_component(learner, app, case, is_hidden):
+    run = learner.run
+    if case == "button":  # as in a run of an earlier release, whose cluster may allow no other repair
+        del run.steps["cause"]["follows_repair"]
+        run.save()
+    if case == "exam":
+        exam = Exam.objects.create(name="cka", seed=1, started=0, deadline=1e12, has_diagnosis=True)
+        exam.tasks.create(number=1, drill=NAME, seed=SEED, run=run)
     course = Course.objects.create(opened=0)
     Student.objects.create(
         classroom=Classroom.objects.create(course=course, lab=NAME, kind="drill"),

@@ -64,7 +64,7 @@ class DrillRules(Result):
             return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF, BUTTONS: TERMINAL_ONLY}
         internals = {} if result.is_answered else {INTERNALS: UNTIL_DEBRIEF if result.is_task else WHY_HIDDEN}
         is_wrong = result.is_answered and not result.is_diagnosed
-        if is_wrong and not result.is_repair_decided and Student.owning(run.cluster_id):
+        if is_wrong and not result.is_repair_decided and _can_withhold_buttons(run):
             internals = {INTERNALS: UNTIL_DEBRIEF}  # a button would earn the points of the repair
         return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
 
@@ -82,6 +82,13 @@ class DrillRules(Result):
     def confirms(self, step: Step, record: Record, seed: int) -> bool:
         """Only a diagnosis can be checked again."""
         return not isinstance(step, Cause) or bool(record.given and step.is_correct(record.given, seed))
+
+
+def _can_withhold_buttons(run: LabRun) -> bool:
+    """The repair must be possible without them. In an exam, their absence would reveal that the diagnosis is wrong."""
+    has_terminal_repair = run.steps[Cause.kind].get("follows_repair")
+    is_assigned = Student.owning(run.cluster_id) is not None
+    return bool(has_terminal_repair) and is_assigned and not ExamTask.objects.filter(run=run).exists()
 
 
 class DrillCheck(Check):
