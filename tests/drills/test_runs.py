@@ -10,6 +10,7 @@ from django.core.management import call_command
 
 from core.engine.clock import ManualClock
 from core.engine.history.past import earliest
+from core.kernel.inodes import FILE, Inode
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.results import DrillResult, result_of
@@ -18,6 +19,7 @@ from core.labs.loading.registry import DRILLS, lab_named
 from core.labs.runner import checks
 from core.labs.runs.grading import grade
 from core.models import ClusterObject, JournalEntry, LabRun, Revision
+from core.workstation.task_files import learner_files
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -153,3 +155,12 @@ def test_command_starts_a_second_run_beside_the_first(learner):
     call_command("drill", "start", NAME, "--seed", str(SEED), stdout=(out := io.StringIO()))
     assert f"namespace {learner.values['namespace']} refuses" in out.getvalue()
     assert f"/clusters/{NAME}-2/lab/" in out.getvalue()
+
+
+def test_learner_gets_only_the_set_up_files_that_the_ticket_names(client, monkeypatch, settings, tmp_path):
+    settings.LABS = [tmp_path]
+    lesson = shutil.copytree(next(DRILLS.glob(f"*{NAME}")), tmp_path / "with-files") / "lesson.md"
+    lesson.write_text(lesson.read_text().replace("\n---\nkind: cause", "Read ~/notes.txt.\n\n---\nkind: cause"))
+    files = dict.fromkeys(("/fault.yaml", "/notes.txt"), Inode(FILE, "text"))
+    monkeypatch.setattr(jobs, "set_up", lambda drill: broken_cluster()._replace(files=files))
+    assert set(learner_files(Learner(client, "with-files").run)) == {"/", "/notes.txt"}

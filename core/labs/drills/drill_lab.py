@@ -3,9 +3,11 @@
 from dataclasses import replace
 from typing import cast
 
+from core.kernel.inodes import Tree
 from core.labs.drills.baseline import Setting
 from core.labs.drills.drill import Drill
 from core.labs.drills.exemptions import ReferenceRepairs
+from core.labs.drills.home_files import mentioned_files
 from core.labs.drills.steps import Cause, Debrief, Repair, Ticket
 from core.labs.drills.verdict import Expectations
 from core.labs.model.lab import Lab
@@ -32,6 +34,10 @@ class DrillLab:
     def faulty_objects(self) -> tuple[str, ...]:
         """The objects that a correct diagnosis can name."""
         return () if self.card.is_task else self.cause.objects
+
+    def files_for_learner(self, files: Tree) -> Tree:
+        """Select from the set-up's files. In a repair drill, one that the ticket does not name could reveal the cause."""
+        return files if self.card.is_task else mentioned_files(files, self.ticket.text)
 
     def expectations(self, opened: float, baseline: frozenset[Setting] | None = None) -> Expectations:
         """Return what a check needs, for a run that opened at this virtual time."""

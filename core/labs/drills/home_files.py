@@ -14,6 +14,12 @@ def provided_files(home: Tree) -> Tree:
     return {path: inode for path, inode in home.items() if path != "/" and not path.startswith("/.")}
 
 
+def mentioned_files(home: Tree, text: str) -> Tree:
+    """Return the entries of the home directory that a text names as `~/NAME`, with everything below them."""
+    names = {name.rstrip(".") for name in re.findall(r"~/([\w.-]+)", text)}
+    return {path: inode for path, inode in home.items() if _entry_of(path) in names}
+
+
 def checked_files(home: Tree, criteria: Criteria) -> Tree:
     """Return the entries of the home directory that a goal names, with everything below them.
 

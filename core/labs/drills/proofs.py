@@ -48,6 +48,7 @@ def prove(folder: Path, seed: int) -> Iterator[Note]:
         drill = DrillLab(lab)
         yield from (Note(str(problem)) for problem in (*lab.translations.problems, *_omissions(drill)))
         broken = set_up(lab.beginning, drill.scripts.setup, seed, START)
+        broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
         yield Note("\n".join(["== setup", *broken.transcript]), False)
         yield from _trials(drill, broken)
     except BadLab as error:

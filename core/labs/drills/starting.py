@@ -89,8 +89,9 @@ def _create(lab: Lab, broken: BrokenCluster, wanted_name: str, edition: str) -> 
         check_name(name := gallery.free_name(wanted_name))
         cluster = put(broken.state, name)
         began = Mark(broken.state.time, cluster.revision, cluster.journal_seq)
+        files = DrillLab(lab).files_for_learner(broken.files or {})
         records = {
-            Ticket.kind: Record(began, passed=began.time, files=encode_files(broken.files or {})),
+            Ticket.kind: Record(began, passed=began.time, files=encode_files(files)),
             Cause.kind: Record(began, offered=broken.suspects, follows_repair=bool(lab.drill.scripts.terminal_repair)),
             Repair.kind: Record(began, baseline=sorted(map(list, broken.baseline or ()))),
         }
