@@ -14,7 +14,7 @@ from core.labs.drills import jobs
 from core.labs.drills.drill import DOMAINS
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.verdict import Verdict
-from core.labs.exams import ending, plans
+from core.labs.exams import early_checks, ending, plans
 from core.labs.exams.formats import FORMATS, DrawnTask, draw
 from core.labs.loading.registry import lab_named
 from core.labs.runner import checks
@@ -118,6 +118,20 @@ def test_exam_reveals_nothing_and_judges_the_work_as_it_was_when_time_was_up(
     assert Candidate(client).page != candidate.page
     assert not Cluster.objects.exists()
     assert "2 of 8 points" in client.get(candidate.page).text
+
+
+def test_a_cluster_that_cannot_be_copied_delays_no_other_task(four_tasks, client, monkeypatch):
+    monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())
+    candidate, snapshot_of = Candidate(client), early_checks.snapshot_of
+    candidate.open(1)
+    candidate.open(2)
+    Exam.objects.update(deadline=F("started"))
+    with monkeypatch.context() as broken:
+        broken.setattr(early_checks, "snapshot_of", lambda each: fail() if each.name[-1] == "2" else snapshot_of(each))
+        ending.end_due_exams()
+    assert [outcome for _, outcome in outcomes()[:2]] == ["passed", "open"]
+    ending.end_due_exams()
+    assert [outcome for _, outcome in outcomes()[:2]] == ["passed", "passed"]
 
 
 def test_what_cannot_be_set_up_or_checked_earns_its_points(four_tasks, client, monkeypatch):

@@ -6,7 +6,6 @@ a restart loses nothing. A thread of the web process ends an exam on time even i
 
 import logging
 import threading
-from contextlib import suppress
 from functools import partial
 
 from django.db import connections, transaction
@@ -94,8 +93,12 @@ def _collect(exams: QuerySet[Exam]) -> None:
     tasks = ExamTask.objects.filter(exam__in=exams.exclude(ended=None))
     in_order = tasks.filter(outcome=Outcome.OPEN).order_by(F("run__cluster__asleep").desc(nulls_first=True))
     for task_id in list(in_order.values_list("pk", flat=True)):
-        with suppress(Cluster.DoesNotExist):  # the next round finds the task without its run
+        try:
             _freeze(task_id)
+        except Cluster.DoesNotExist:  # the next round finds the task without its run
+            continue
+        except Exception:  # the next round tries again, and the other tasks must not wait for that
+            logger.exception("Cannot copy the cluster of exam task %s", task_id)
     for task_id, run_id in list(tasks.filter(outcome=Outcome.WAITING).values_list("pk", "run")):
         checks.submit(run_id or -task_id, partial(grading.grade, task_id))
 
