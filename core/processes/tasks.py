@@ -57,6 +57,7 @@ worker_init.connect(start_sharing)
 
 
 @app.task(name=DRIVE_TASK)
+@watchdog.watching()
 def drive_waiting(role: str, queue: str) -> None:
     """Drive the clusters that have waited longest for this worker, each for a slice."""
     with_streams = [cluster_id for (cluster_id, _), relay in relays.items() if relay]  # a move would end them

@@ -26,12 +26,12 @@ class Watchdog:
 
     @contextmanager
     def watching(self) -> Iterator[None]:
-        """End the process if the block takes too long."""
+        """End the process if the block takes too long. The time in a nested block counts only for that block."""
         if not self._seconds:
             yield
             return
-        signal.setitimer(signal.ITIMER_REAL, self._seconds)
+        outer, _ = signal.setitimer(signal.ITIMER_REAL, self._seconds)
         try:
             yield
         finally:
-            signal.setitimer(signal.ITIMER_REAL, 0)
+            signal.setitimer(signal.ITIMER_REAL, outer)

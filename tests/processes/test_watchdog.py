@@ -21,6 +21,8 @@ print("an idle worker lives", flush=True)
 
 @watchdog.watching()
 def hanging_task():
+    with watchdog.watching():
+        pass
     re.match("(a+)+b", "a" * 100)
 
 hanging_task()
