@@ -7,7 +7,7 @@ Outside a `GroupCommit`, the functions here change nothing.
 
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from time import monotonic
 
 from django.db import DatabaseError, connection, transaction
@@ -54,6 +54,16 @@ class GroupCommit:
         if error is not None:
             raise error
 
+    @contextmanager
+    def ending_on_error(self) -> Iterator[None]:
+        """End the transaction if the block raises, so that the error is handled outside it."""
+        try:
+            yield
+        except Exception:
+            with suppress(DatabaseError):  # `commit` has called each member's `discard`
+                self.commit()
+            raise
+
     @property
     def is_due(self) -> bool:
         """Whether the transaction has been open for long enough."""
@@ -64,10 +74,14 @@ class GroupCommit:
         """Whether writes wait for the commit."""
         return self._transaction is not None
 
-    def begin(self) -> None:
-        """Open the transaction, unless one is open. Raises what a failed commit of this member raised."""
+    def check(self) -> None:
+        """Raise what a failed commit of this member raised, because its caches are ahead of the database."""
         if self._error is not None:
             raise self._error
+
+    def begin(self) -> None:
+        """Open the transaction, unless one is open. Raises what a failed commit of this member raised."""
+        self.check()
         if connection.in_atomic_block:
             return
         with ExitStack() as stack:
@@ -143,8 +157,13 @@ def after_commit(callback: Callback) -> None:
 
 
 def notify_of_rollback(callback: Callback) -> bool:
-    """Have `callback` called if the next write is rolled back later. Return False if that could happen unnoticed."""
+    """Have `callback` called if the next write is rolled back later. Return False if that could happen unnoticed.
+
+    Raises what a failed commit of this member raised.
+    """
     group = _current.group
+    if group is not None:
+        group.check()
     if group is None or not group.is_open or connection.savepoint_ids:
         return not connection.in_atomic_block
     group.on_rollback(callback)

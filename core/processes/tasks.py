@@ -81,7 +81,12 @@ def drive_all(role: str, woken: dict[int, list[Frame] | None]) -> None:
                 if frames == [] and (delay := shares.delay(key, time.monotonic())):
                     timers.set(key, delay)
                     continue
-                with watchdog.watching(), handling_errors(cluster_id, role, frames), charging(key):
+                with (
+                    watchdog.watching(),
+                    handling_errors(cluster_id, role, frames),
+                    charging(key),
+                    group.ending_on_error(),
+                ):
                     drive_slice(cluster_id, role, frames, group)
     except NotWritable as error:
         said.refused(error)

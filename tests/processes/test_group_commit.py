@@ -2,15 +2,18 @@
 
 import time
 from contextlib import suppress
+from math import inf
 from unittest.mock import Mock
 
 import pytest
 from django.db import DatabaseError, connection, connections, transaction
 
-from bench.manifests import deployment
+from bench.manifests import config_map, deployment
+from core.engine.history import retention
 from core.engine.loop.host import Host
 from core.engine.roles import CONTROL_PLANE
 from core.journal import on_commit
+from core.kube.requests import ADMIN, Request
 from core.models import Cluster, ClusterObject, Failure, group_commit
 from core.models.group_commit import GroupCommit
 from core.models.refusals import FULL, NotWritable
@@ -78,7 +81,7 @@ def test_a_failed_commit_announces_nothing_and_the_work_is_done_again(ids, annou
     assert pods(ids) == [2, 2, 2]
 
 
-def test_one_clusters_error_leaves_the_others_alone(ids, monkeypatch):
+def test_one_clusters_error_leaves_the_others_alone(ids, announced, monkeypatch):
     def save(host, section, save=Host.save):
         save(host, section)
         if host.cluster_id == ids[1]:
@@ -88,6 +91,19 @@ def test_one_clusters_error_leaves_the_others_alone(ids, monkeypatch):
     drive(ids)
     assert pods(ids) == [2, 0, 2]
     assert [failure.cluster_id for failure in Failure.objects.all()] == [ids[1]]
+    assert not any(announced)
+
+
+def test_a_rollback_after_a_slice_does_not_fail_the_later_clusters(ids, monkeypatch):
+    def note(driver, *arguments):
+        if driver.host.cluster_id == ids[0]:
+            if connection.in_atomic_block:
+                transaction.set_rollback(True)  # as SQLite does on a full disk
+            raise NotWritable(FULL)
+
+    monkeypatch.setattr(tasks, "note", note)
+    drive(ids)
+    assert pods(ids[1:]) == [2, 2]
 
 
 def test_a_cluster_that_has_used_its_share_waits(ids):
@@ -105,6 +121,37 @@ def test_a_member_cannot_continue_after_a_silent_rollback():
 
     with pytest.raises(DatabaseError, match="rolled"), GroupCommit() as group, group.member():
         work()
+
+
+def test_a_member_that_catches_a_failed_commit_writes_nothing_more():
+    world = World(workers=0)
+
+    def work():
+        group_commit.begin()
+        world.create("configmaps", config_map("first"))
+        transaction.set_rollback(True)
+        with suppress(DatabaseError):
+            group_commit.commit()
+        world.create("configmaps", config_map("second"))
+
+    with pytest.raises(DatabaseError, match="rolled"), GroupCommit() as group, group.member():
+        work()
+    assert not ClusterObject.objects.filter(name__in=("first", "second")).exists()
+
+
+def test_long_work_lets_other_writers_in(monkeypatch):
+    world = World(workers=0)
+    server, locked = world.host.server, []
+    server.batch_max = 1
+    requests = [Request("create", "configmaps", "default", body=config_map(name), user=ADMIN) for name in "ab"]
+    with GroupCommit() as group, group.member():
+        group.begin()
+        retention.run_retention(world.cluster, server, world.now)
+        locked.append(group.is_open)
+        group.begin()
+        monkeypatch.setattr(group_commit, "monotonic", lambda: inf)
+        server.execute(requests, lambda _: locked.append(group.is_open))
+    assert locked == [False, True, False]
 
 
 def test_endless_work_gets_its_share_after_a_burst():
