@@ -58,7 +58,7 @@ class Assignment:
 
 @dataclass(frozen=True, slots=True)
 class Broker:
-    """What Redis says of itself and of its queues: queue → tasks that wait, role → where its wake-ups go."""
+    """What Redis says of itself and of its queues: queue → clusters that wait, role → where its wake-ups go."""
 
     pid: int
     version: str
@@ -108,7 +108,7 @@ def ask_redis(cluster_id: int, roles: Iterable[str] = ROLES) -> Broker | None:
         homes = {role: queue for role, queue in homes.items() if server.exists(ALIVE + queue)}
         queues = [*roles, *homes.values()]
         for queue in queues:
-            pipeline.llen(queue)
+            pipeline.zcard(WAITING + queue)
         lengths = dict(zip(queues, pipeline.execute(), strict=True))
         woken = frozenset(role for role in roles if server.zscore(WAITING + homes.get(role, role), cluster_id))
     except (redis.RedisError, OSError):

@@ -14,6 +14,7 @@ from core.processes import placement
 from core.processes.announcements import GROUP, LAYER, from_message
 from core.processes.placement import own_queue
 from core.processes.wakeups import Wakeups
+from core.processes.worker_status import ask_redis
 from tests.machine import eventually
 from tests.scaleout import redis_server
 
@@ -63,6 +64,14 @@ def test_one_task_waits_and_clusters_keep_their_places(line: Wakeups) -> None:
         taken.append(list(line.take(ROLE, own_queue(ROLE))))
     assert [cluster for task in taken for cluster in task] == list(CLUSTERS)
     assert set(map(len, taken)) == {placement.TAKEN_MAX}
+
+
+def test_the_workers_panel_counts_the_waiting_clusters(line: Wakeups, settings) -> None:
+    settings.REDIS_URL = line.url
+    line.placement.send_heartbeat(ROLE)
+    broker = ask_redis(CLUSTERS[0], [ROLE])
+    assert broker is not None
+    assert (broker.queues, broker.woken) == ({ROLE: 0, own_queue(ROLE): len(CLUSTERS)}, {ROLE})
 
 
 def test_who_waits_for_a_dead_worker_goes_to_any_once(line: Wakeups) -> None:

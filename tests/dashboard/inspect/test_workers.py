@@ -73,8 +73,8 @@ def test_crew_says_why_nothing_moves(crew: Crew, says: str, is_wrong: bool) -> N
 
 def test_queue_says_what_waits_and_whose_it_is() -> None:
     assert queues(CREW) == [
-        ("nodes", "0 tasks", ""),
-        ("nodes.h1", "2 tasks", "serves this cluster's nodes role, woken just now"),
+        ("nodes", "0 clusters waiting", ""),
+        ("nodes.h1", "2 clusters waiting", "serves this cluster's nodes role, woken just now"),
     ]
     assert queues(replace(CREW, broker=None)) == []
 

@@ -76,7 +76,7 @@ def queues(found: facts.Crew) -> list[tuple[str, str, str]]:
     if broker is None:
         return []
     return [
-        (queue, trn("{count} task", "{count} tasks", length), words.woken(broker, queue))
+        (queue, trn("{count} cluster waiting", "{count} clusters waiting", length), words.woken(broker, queue))
         for queue, length in sorted(broker.queues.items())
     ]
 
