@@ -84,3 +84,6 @@ def test_a_label_at_either_end_brings_a_route_under_a_policy(pod, direction):
     world.patch("pods", "default", pod, {"metadata": {"labels": labels}})
     world.run(2)
     assert arrivals(world, "back") == [0]
+    world.patch("pods", "default", pod, {"metadata": {"labels": {"isolated": None}}})
+    world.run(2)
+    assert arrivals(world, "back")[0] > 0
