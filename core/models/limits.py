@@ -21,7 +21,7 @@ class Limits:
     stored     bytes of JSON of all objects: three processes hold them in memory. Then etcd is full; a real one stops at
                2 GiB of database (--quota-backend-bytes)
     events     bytes of JSON of Events, which count toward neither `objects` nor `stored`. Past it, the oldest are deleted
-    slice      wall seconds that a worker drives it before the next cluster's turn: they take turns, so this is how long one
+    slice      seconds, mostly of CPU time, that a worker drives it before the next cluster's turn: this is how long one
                with endless work holds up each of the others
     """
 
