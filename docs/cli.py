@@ -48,7 +48,7 @@ def _section(name: str, parser: ArgumentParser, purpose: str) -> Iterator[str]:
         raise ValueError(f"`{name}` has no help text for {', '.join(missing)}")
     yield f"`{' '.join(('./manage.py', name, *map(_usage, arguments)))}`"
     if arguments:
-        rows = (f"| `{_label(action)}` | {action.help} |" for action in arguments)
+        rows = (f"| `{_label(action)}` | {str(action.help).replace('%%', '%')} |" for action in arguments)
         yield "\n".join(("| Argument | Meaning |", "|---|---|", *rows))
 
 
