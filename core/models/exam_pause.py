@@ -1,14 +1,28 @@
-"""Whether a cluster belongs to a paused exam. Pages, terminals and the Kubernetes API all ask here."""
+"""Whether a cluster belongs to an exam that takes no work now. Pages, terminals and the Kubernetes API all ask here."""
 
 from django.db.models import QuerySet
 
 from core.models.drills import ExamTask
 from core.models.prepared import prepared
 
+TASK_INFIX = "-task-"  # in the name of every task's cluster
+
 
 def is_in_paused_exam(cluster: str) -> bool:
     """Return whether the cluster with this name is a task of a running exam whose timer is paused."""
     return any(is_paused and ended is None for is_paused, ended in _timers(cluster))
+
+
+def is_in_ending_exam(cluster: str) -> bool:
+    """Return whether the cluster's exam has ended, and some of its work is not copied yet. A whole class takes a while."""
+    if TASK_INFIX not in cluster or all(ended is None for _, ended in _timers(cluster)):
+        return False
+    return ExamTask.objects.filter(exam__tasks__run__cluster__name=cluster, outcome=ExamTask.Outcome.OPEN).exists()
+
+
+def is_in_locked_exam(cluster: str) -> bool:
+    """Return whether the cluster's exam is paused or ending."""
+    return is_in_paused_exam(cluster) or is_in_ending_exam(cluster)
 
 
 @prepared

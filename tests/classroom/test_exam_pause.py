@@ -11,7 +11,9 @@ from core.apiserver.http.application import KubernetesApplication
 from core.dashboard.guards.sockets import guarded
 from core.engine.clock import WallClock
 from core.engine.lifecycle.servers import server_by_name
-from core.models import Cluster
+from core.labs.exams import ending
+from core.labs.runner import checks
+from core.models import Cluster, Exam
 from tests.classroom.test_policy import Assigned
 from tests.http.client import Client as KubernetesClient
 
@@ -79,3 +81,15 @@ def test_terminal_reads_its_input_only_after_the_pause(work):
 
     async_to_sync(resume_after_the_input)()
     assert events == ["resumed", "one", "two"]
+
+
+def test_the_api_is_closed_between_the_end_and_the_copy_of_the_work(work, monkeypatch):
+    monkeypatch.setattr(checks, "submit", lambda *_: None)
+    work.open()
+    cluster = Cluster.objects.get()
+    token = issue_token(cluster, "kubernetes-admin", ["system:masters"], WallClock().wall())
+    api = KubernetesClient(KubernetesApplication(server_by_name, WallClock().wall), f"/clusters/{cluster.name}", token)
+    Exam.objects.update(ended=WallClock().wall())
+    assert api.request("GET", "/version").code == 403
+    ending.end_due_exams()
+    assert api.request("GET", "/version").code == 200

@@ -29,12 +29,13 @@ from core.apiserver.section.trace import Stage
 from core.kube.errors import ApiError, Forbidden, NotFound, TooManyRequests, Unauthorized, Unavailable
 from core.kube.requests import Request
 from core.models import Cluster
-from core.models.exam_pause import is_in_paused_exam
+from core.models.exam_pause import is_in_ending_exam, is_in_paused_exam
 from core.models.refusals import NotWritable
 
 __all__ = ["Door", "Lookup"]
 
 NO_DATABASE = "the cluster database is not responding; try again"
+EXAM_ENDING = "cluster-viz: the exam has ended; wait until your work is saved"
 EXAM_PAUSED = "cluster-viz: your instructor has paused the exam; wait until it resumes"
 WHERE = "this port serves the Kubernetes API; the API of each cluster is at /clusters/NAME"
 
@@ -136,6 +137,8 @@ class Door:
             and is_in_paused_exam(entry.cluster.name)
         ):
             raise Forbidden(EXAM_PAUSED)
+        if entry.cluster.guest and is_in_ending_exam(entry.cluster.name):
+            raise Forbidden(EXAM_ENDING)
         if path is None:
             wanted = Attributes(incoming.method.lower(), path="/" + "/".join(parts))
             user = self.identities.acting_as(entry, incoming, user, wanted)

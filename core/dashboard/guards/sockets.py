@@ -27,7 +27,7 @@ from core.dashboard.guards.paused_input import PausedInput
 from core.dashboard.guards.permissions import TERMINALS
 from core.dashboard.guards.staff_routes import needs_changes_allowed
 from core.dashboard.routing import SOCKETS
-from core.models.exam_pause import is_in_paused_exam
+from core.models.exam_pause import is_in_locked_exam
 
 RECHECK_SECONDS = 5.0  # the next message after this time triggers a new permission check
 FORBIDDEN = 4403  # close code
@@ -67,7 +67,7 @@ async def _pausable(scope: Scope, visitor: Visitor, receive: Receive) -> Receive
         return receive
     if not await in_thread(student.exams.exists, _threads):
         return receive
-    is_paused = partial(is_in_paused_exam, cluster_in(found))
+    is_paused = partial(is_in_locked_exam, cluster_in(found))
     return PausedInput(receive, lambda: in_thread(is_paused, _threads)).receive
 
 

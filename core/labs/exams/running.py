@@ -20,6 +20,7 @@ from core.labs.runs.policy import policy_of
 from core.labs.runs.result import hidden_parts, lab_of
 from core.language import noted
 from core.models import Classroom, Cluster, Exam, ExamTask, LabRun, Student
+from core.models.exam_pause import TASK_INFIX
 from core.models.turns import turn
 
 NO_DRILLS = noted("there are no drills for this exam")
@@ -99,7 +100,7 @@ def _set_up(task: ExamTask) -> LabRun:
     exam, row = task.exam, ExamTask.objects.filter(pk=task.pk, outcome=ExamTask.Outcome.OPEN, run=None)
     if not exam.seconds_left(WallClock().wall()):
         raise BadCluster(OVER)
-    name = f"{exam.prefix or f'exam-{exam.pk}'}-task-{task.number}"
+    name = f"{exam.prefix or f'exam-{exam.pk}'}{TASK_INFIX}{task.number}"
     try:
         run = start_drill(task.drill, task.seed, name, exam.student)
     except (JobFailed, UnknownLab, BadCluster):
