@@ -248,3 +248,8 @@ async def test_page_in_the_background_lets_its_cluster_sleep_until_it_is_looked_
     await cluster.arefresh_from_db()
     assert cluster.asleep is None
     await communicator.disconnect()
+
+
+def test_an_expensive_batch_delays_only_its_own_dashboards():
+    assert pacing.share_costs([0.002, 0.2, 0.003], 6) == (pytest.approx(0.005), [0, 0.8, 0])
+    assert pacing.share_costs([0.002, 0.003], 6) == (0.005, [0, 0])

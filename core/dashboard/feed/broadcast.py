@@ -85,6 +85,7 @@ class Broadcast:
         self._reader = FeedReader(server)
         self._follower = server.tail.follow(changed=dispatcher.changed)
         self._number = 0
+        self.read_after = 0.0  # if its last batch was far more expensive than the others
         self._sent_at = time.monotonic()
         self._retry_at = 0.0  # after a failure; infinite once the cluster is gone
 
@@ -110,7 +111,9 @@ class Broadcast:
 
     def claim_read(self, slowdown: float) -> bool:
         """Return whether a commit was announced or a poll is due. If so, the caller has to `read`."""
-        return time.monotonic() >= self._retry_at and (self._follower.take() or self._reader.is_poll_due(slowdown))
+        if time.monotonic() < max(self._retry_at, self.read_after):
+            return False
+        return self._follower.take() or self._reader.is_poll_due(slowdown)
 
     def read(self, slowdown: float, detail: Detail) -> str | None:
         """Return the next message, if there is one. Call it on a thread."""
@@ -181,7 +184,10 @@ class Dispatcher:
             slowdown, cost, has_sent = pacing.slowdown(len(active)), 0.0, False
             if due := [broadcast for broadcast in active if broadcast.claim_read(slowdown)]:
                 try:
-                    cost, has_sent = await in_thread(partial(self._read_round, due, slowdown, detail))
+                    costs, has_sent = await in_thread(partial(self._read_round, due, slowdown, detail))
+                    cost, delays = pacing.share_costs(costs, len(active))
+                    for broadcast, delay in zip(due, delays, strict=True):
+                        broadcast.read_after = began + delay
                 except Exception:  # this task has to outlive any failure: it serves every dashboard
                     logger.exception("could not read the feeds")
                     await asyncio.sleep(POLL)
@@ -190,15 +196,17 @@ class Dispatcher:
             detail = pacing.detail_after(cost, len(active))
             await asyncio.sleep(began + pacing.interval(cost, len(active), has_sent=has_sent) - time.monotonic())
 
-    def _read_round(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[float, bool]:
-        """Send each batch as soon as it is read. Return the CPU seconds of the round, and whether it sent anything."""
-        began, has_sent = time.thread_time(), False
+    def _read_round(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[list[float], bool]:
+        """Send each batch as soon as it is read. Return the CPU seconds of each, and whether any was sent."""
+        costs, has_sent = [], False
         for broadcast in due:
+            began = time.thread_time()
             if (text := broadcast.read(slowdown, detail)) is not None:
                 has_sent = True
                 with suppress(RuntimeError):  # the loop has ended
                     self.loop.call_soon_threadsafe(broadcast.send, text)
-        return time.thread_time() - began, has_sent
+            costs.append(time.thread_time() - began)
+        return costs, has_sent
 
     async def _keep_writing(self) -> None:
         scribe, held = Scribe(), 0.0

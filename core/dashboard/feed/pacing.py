@@ -11,6 +11,7 @@ FEW = 10  # broadcasts
 SHARE_OF_FEW, SHARE_OF_MANY = 0.25, 0.06  # of one core; many dashboards mean many API clients too
 OVERLOAD_SHARE = 0.12
 CLASS_SIZE, CLASS_INTERVAL = 40, 0.5  # broadcasts, and their longest interval; it grows in proportion for more
+EXPENSIVE = INTERVAL_MIN * SHARE_OF_FEW  # CPU seconds of one batch that would delay the next round
 WRITE_INTERVAL_MIN, WRITE_SHARE = 0.25, 0.04
 
 
@@ -27,6 +28,18 @@ def interval(cost: float, broadcasts: int, *, has_sent: bool = True) -> float:
     share = max(SHARE_OF_MANY, SHARE_OF_FEW / slowdown(broadcasts))
     longest = CLASS_INTERVAL * max(1, broadcasts / CLASS_SIZE) if broadcasts > FEW else INTERVAL_MAX
     return min(INTERVAL_MAX, longest, max(INTERVAL_MIN if has_sent else 0.0, cost / share))
+
+
+def share_costs(costs: list[float], broadcasts: int) -> tuple[float, list[float]]:
+    """Return the CPU seconds that count for a round, and the wall seconds for which each of its broadcasts waits.
+
+    The most expensive batch delays only its own dashboards.
+    """
+    delays, highest = [0.0] * len(costs), max(costs)
+    if broadcasts == 1 or highest <= EXPENSIVE:
+        return sum(costs), delays
+    delays[costs.index(highest)] = interval(highest, broadcasts)
+    return sum(costs) - highest, delays
 
 
 def write_interval(held: float) -> float:
