@@ -123,7 +123,7 @@ _current = Current()
 
 def _is_intact() -> bool:
     """After some errors, the database aborts the transaction, and a commit would still report success."""
-    if connection.needs_rollback or connection.closed_in_transaction:
+    if transaction.get_rollback():
         return False
     if connection.vendor == "sqlite":
         return bool(connection.connection.in_transaction)
