@@ -5,6 +5,7 @@ for the last connection, under an exclusive lock on the database.
 """
 
 import re
+import sqlite3
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, nullcontext
 from itertools import islice
@@ -14,8 +15,14 @@ from django.db.backends.sqlite3 import base
 
 from cluster_viz.sqlite.turns import turn_at
 
-LOG_BYTES = 32 << 20  # between two checkpoints, which write a page once, however often it has changed
+LOG_BYTES = 32 << 20  # at most, between two checkpoints
 READ = re.compile(r"[\s(]*(SELECT|EXPLAIN|PRAGMA (?!wal_checkpoint|incremental_vacuum|optimize))", re.IGNORECASE)
+
+
+def set_log_size(connection: sqlite3.Connection, size: int) -> None:
+    """Let a connection's commits start a checkpoint when the write-ahead log has `size` bytes."""
+    (page_size,) = connection.execute("PRAGMA page_size").fetchone()
+    connection.execute(f"PRAGMA wal_autocheckpoint={size // page_size}")
 
 
 class Cursor(base.SQLiteCursorWrapper):
@@ -70,10 +77,9 @@ class DatabaseWrapper(base.DatabaseWrapper):
         self._transaction_turn = ExitStack()
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
-        """Set the size of the write-ahead log, which SQLite counts in pages."""
+        """Allow the longest log, so that a connection that rarely writes starts no checkpoint."""
         connection = super().get_new_connection(conn_params)
-        (page_size,) = connection.execute("PRAGMA page_size").fetchone()
-        connection.execute(f"PRAGMA wal_autocheckpoint={LOG_BYTES // page_size}")
+        set_log_size(connection, LOG_BYTES)
         return connection
 
     def turn(self) -> AbstractContextManager[None]:

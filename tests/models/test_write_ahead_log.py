@@ -1,0 +1,21 @@
+"""SQLite's log is long only while students' clusters run."""
+
+import threading
+
+import pytest
+from django.db import connection
+
+from core.etcd.lock import locked
+from core.models import Cluster, write_ahead_log
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("running", "mib"), [(0, 2), (3, 5), (40, 32)])
+def test_the_log_grows_with_the_class(monkeypatch, running, mib):
+    monkeypatch.setattr(write_ahead_log, "_thread", threading.local())
+    for number in range(40):
+        asleep = None if number < running else 1
+        cluster = Cluster.objects.create(name=f"c{number}", guest=True, asleep=asleep, clock_base=0, clock_anchor=0)
+    with locked(cluster.pk), connection.cursor() as cursor:
+        assert cursor.execute("PRAGMA page_size").fetchone() == (1024,)
+        assert cursor.execute("PRAGMA wal_autocheckpoint").fetchone() == (mib * 1024,)
