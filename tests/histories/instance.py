@@ -6,14 +6,14 @@ wakes it. The roles share nothing but the database.
 
 import itertools
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from math import ceil, inf
 from random import Random
 from typing import Any
 from unittest.mock import patch
 
-from django.db import connection, transaction
+from django.db import DatabaseError, connection, transaction
 from django.test import override_settings
 
 from cluster_viz.broker import SWEEP_EVERY
@@ -25,6 +25,7 @@ from core.engine.loop.host import Host
 from core.engine.roles import ROLES, is_woken
 from core.journal import Announcement, on_announcement
 from core.models import Cluster
+from core.models.group_commit import GroupCommit
 from tests.world import START
 
 ROUNDS = 4  # the fewest turns that each worker gets during a wait
@@ -69,6 +70,7 @@ class Instance:
         self.kills: dict[str, Kill] = {}
         self.killed = 0
         self._due = dict.fromkeys(ROLES, inf)  # wall times
+        self._shares_commit = itertools.cycle((True, True, False))
         self._owners = itertools.count()
 
     @property
@@ -113,6 +115,8 @@ class Instance:
             with ExitStack() as stack:
                 if role in self.kills:
                     stack.enter_context(connection.execute_wrapper(self.kills[role]))
+                if role in self.drivers and next(self._shares_commit):
+                    stack.enter_context(_sharing_one_commit())
                 self._drive(role)
         except Fenced:
             self.restart(role)
@@ -132,12 +136,28 @@ class Instance:
 
 
 @contextmanager
+def _sharing_one_commit() -> Iterator[None]:
+    """Run a slice as that of a student's cluster. A kill loses all that it has not committed."""
+    with GroupCommit() as group:
+        try:
+            with group.member():
+                yield
+        except Killed:
+            if group.is_open:
+                transaction.set_rollback(True)
+                with suppress(DatabaseError):
+                    group.commit()
+            raise
+
+
+@contextmanager
 def running(random: Random) -> Iterator[Instance]:
     """Yield an instance whose clock replaces `time.time`, and delete all clusters afterward."""
     instance = Instance(random)
     with ExitStack() as stack:
         stack.enter_context(override_settings(HELM="", KUBECTL=""))
         stack.enter_context(patch("time.time", lambda: instance.wall))
+        stack.enter_context(patch("core.models.group_commit.monotonic", lambda: 0.0))
         # A cluster's ID depends on the histories that ran before.
         stack.enter_context(patch("core.engine.history.checkpoints.stagger", lambda cluster_id: 0.0))
         stack.callback(on_announcement(instance.wake))
