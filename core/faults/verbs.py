@@ -211,7 +211,9 @@ def terminate_machine(act: Act) -> str:
     VolumeContent.objects.filter(cluster=act.cluster, node=node, key__regex=VolumeContent.ON_MACHINE).delete()
     for model in NODE_DISK:
         model._default_manager.filter(cluster=act.cluster, node=node).delete()
-    Component.objects.filter(cluster=act.cluster, node=node).delete()
+    components = Component.objects.filter(cluster=act.cluster, node=node)
+    Fault.open(act.cluster.pk).filter(target__in=components.values("target")).update(healed=act.section.now)
+    components.delete()
     return wordings.TERMINATED.format(target=act.target)
 
 
