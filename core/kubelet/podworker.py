@@ -58,6 +58,7 @@ LOOKS_MAX = (
     10_000  # at one pod at one moment; each but the last finds something to do, so more are a fault of the rules
 )
 FILES, MIRROR = "files:", "mirror:"  # the key that reads the node's files, and the prefix of the keys of mirror Pods
+VOLUMES_IN_USE = "volumes:"  # the key that corrects that field of the Node
 BY_NODE = "spec.nodeName"  # as the field selector of a real kubelet's watch
 BY_KEY = "metadata.name"  # of one object in its namespace
 
@@ -126,6 +127,9 @@ class PodWorkers(Reconciler):
         """Bring one pod as far as it can get now. The node's own name stands for its housekeeping."""
         if key == FILES:
             return self._read_files()
+        if key == VOLUMES_IN_USE:
+            await self._say_volumes()
+            return None
         if key.startswith(MIRROR):
             return await self._publish(key.removeprefix(MIRROR))
         if not self.disk.serving:
@@ -283,6 +287,12 @@ class PodWorkers(Reconciler):
             self.runtime.tasks.run_briefly(self.now, key)
         raise AssertionError(f"there is always something to do for {key}: {actions}")
 
+    def _check_volumes(self, node: Obj) -> None:
+        """A write from before a restart can be committed after its Pod is gone."""
+        reported = set(mounted_on(node))
+        if reported and reported - self.volumes.needed_by(self.pods.indexed(BY_NODE, self.node)):
+            self.enqueue(VOLUMES_IN_USE)
+
     async def _say_volumes(self) -> None:
         """Of a pod that is over the volumes are free, if it had any."""
         node = self.nodes.get("", self.node)
@@ -394,6 +404,7 @@ class PodWorkers(Reconciler):
         before = event.old or {}
         if attached_to(before) != attached_to(event.object) or mounted_on(before) != mounted_on(event.object):
             self._wake_users(event)
+            self._check_volumes(event.object)
 
     def _on_pod(self, event: WatchEvent) -> None:
         # What this kubelet wrote itself tells it nothing new, unless a static Pod has waited for the name.

@@ -42,11 +42,15 @@ class VolumeManager:
         namespace = pod["metadata"]["namespace"]
         return lambda resource, name: self.informers(resource).get(home_of(resource, namespace), name)
 
+    def needed_by(self, pods: Iterable[Obj]) -> set[str]:
+        """Return the unique names of the volumes that have to be attached for the Pods."""
+        return {unique_name(volume) for pod in pods for volume in volumes_needed(pod, self.finder(pod))}
+
     async def report(self, pods: Iterable[Obj], admitted: Container[str]) -> None:
         """Say which volumes the node needs: those of the `pods` whose uid is among the `admitted`. Raises ApiError."""
         node = self.informers("nodes").get("", self.node)
         here = [pod for pod in pods if pod["metadata"]["uid"] in admitted]
-        needed = {unique_name(volume) for pod in here for volume in volumes_needed(pod, self.finder(pod))}
+        needed = self.needed_by(here)
         if node is not None and sorted(needed) != mounted_on(node):
             patch = {"status": {"volumesInUse": sorted(needed) or None}}
             await self.client.patch("nodes", "", self.node, patch, subresource="status")

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.histories import operations
+from core.kube.storage import mounted_on
+from tests.histories import healing, operations
 from tests.histories.history import history_of
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
@@ -29,3 +30,24 @@ def test_a_rewind_to_before_the_first_checkpoint_keeps_volumes_and_manifests():
         operations.rewind(history.instance, history.client, before)
         history.run(1)
         history.converge()
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+def test_the_kubelet_withdraws_a_volume_that_a_late_write_reported(restarts):
+    with history_of(MANAGED) as history:
+        busy = history.snapshot().pods(app="store")[0]["spec"]["nodeName"]
+        name = min({"worker-1", "worker-2"} - {busy})
+        late = {"status": {"volumesInUse": ["kubernetes.io/csi/disk^gone"]}}
+        assert mounted_on(history.client.send("patch", "nodes", name, late, subresource="status"))
+        if restarts:
+            history.instance.restart("nodes")
+        history.run(2)
+        assert [node["metadata"]["name"] for node in history.snapshot().all("nodes") if mounted_on(node)] == [busy]
+
+
+def test_the_faults_of_a_terminated_machine_end():
+    with history_of(MANAGED) as history:
+        assert history.apply(("exhaust", "node/worker-2", "pids"))
+        assert history.apply(("drop", "kubelet/worker-2", ""))
+        assert history.apply(("terminate", "node/worker-2", ""))
+        assert healing.undo_commands(history.instance.cluster) == []
