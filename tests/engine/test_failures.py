@@ -278,4 +278,4 @@ class TestRole:
 class Silence:
     """A line of wake-ups on which nothing is heard."""
 
-    end = try_wake = staticmethod(lambda *subject: None)
+    end = try_wake = wake_all = staticmethod(lambda *subject: None)
