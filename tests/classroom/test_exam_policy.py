@@ -10,11 +10,13 @@ from core.engine.creation import clusters
 from core.labs.drills import jobs
 from core.labs.drills.verdict import Verdict
 from core.labs.exams import ending, timing
+from core.labs.exams.running import open_task
 from core.labs.runner.jobs import JobDied
 from core.models import Classroom, Cluster, Exam, ExamTask
+from core.workstation.command_log import record_command
 from tests.classroom.test_policy import Assigned, in_hours
 from tests.drills.test_exams import fail, four_tasks, outcomes
-from tests.drills.test_runs import NAME, Learner
+from tests.drills.test_runs import NAME, Learner, broken_cluster
 
 __all__ = ["four_tasks"]
 
@@ -77,10 +79,42 @@ def test_downtime_and_a_pause_cost_no_time_and_extra_minutes_add_up(monkeypatch)
     assert Exam.objects.get().seconds_spent(now) == 10
 
 
+def test_the_wait_for_a_set_up_is_given_back_once(monkeypatch):
+    now = float(int(time.time()))
+    monkeypatch.setattr(WallClock, "wall", lambda _: now)
+
+    def wait(seconds):
+        nonlocal now
+        now += seconds
+
+    def spent():
+        return 2400 - work.browser.get(f"{page}timer").json()["seconds"]
+
+    def spent_after_opening(number, seconds, meanwhile=lambda: None):
+        monkeypatch.setattr(jobs, "set_up", lambda _: wait(seconds) or meanwhile() or broken_cluster())
+        work.browser.post(f"{page}tasks/{number}")
+        return spent()
+
+    monkeypatch.setattr(jobs, "set_up", lambda _: wait(30) or broken_cluster())
+    work = Assigned("exam/cka")
+    page = work.open()
+    assert spent() == 0
+    first, second_click = Cluster.objects.get().pk, ExamTask.objects.get(number=2)
+    assert spent_after_opening(2, 5, fail) == 5
+    assert spent_after_opening(2, timing.SET_UP_CREDIT_MAX + 5) == 10
+    open_task(second_click)
+    assert spent() == 10
+    assert spent_after_opening(3, 5, lambda: record_command(first, "ls", is_continuation=False)) == 15
+    with timing.stopped_for_set_up(second_click.exam_id):  # as another web process does
+        spent_after_opening(4, 10)
+    assert spent() == 15
+
+
 def test_exam_holds_its_debriefs_and_keeps_the_best_attempt(monkeypatch):
     work = Assigned("exam/cka", debriefs_open=in_hours(1), closes=in_hours(0.2), attempts=2)
     page = work.open()
-    assert Exam.objects.get().deadline == Classroom.objects.get().closes + 60
+    exam = Exam.objects.get()
+    assert exam.deadline - exam.stopped_seconds == pytest.approx(Classroom.objects.get().closes + 60, abs=0.001)
     assert "your current attempt, and wait" in work.open(after=1)
     work.browser.post(f"{page}end")
     outcomes()

@@ -78,7 +78,8 @@ def test_a_private_task_is_pinned_and_a_started_exam_is_fixed():
     work.configure("regrade")
     page = work.open()
     assert "address.txt" in work.browser.post(f"{page}tasks/1", follow=True).text
-    assert Exam.objects.get().deadline - Exam.objects.get().started == pytest.approx(45 * 60)
+    exam = Exam.objects.get()
+    assert exam.deadline - exam.stopped_seconds - exam.started == pytest.approx(45 * 60)
     assert "can no longer change" in choose(work, NAME)
 
 

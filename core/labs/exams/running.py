@@ -1,7 +1,9 @@
 """Starts an exam, and creates the cluster of a task when the learner first opens it."""
 
 import secrets
+import threading
 from contextlib import suppress
+from weakref import WeakValueDictionary
 
 from django.contrib.auth.models import User
 from django.db import transaction
@@ -12,7 +14,7 @@ from core.engine.creation.clusters import BadCluster
 from core.engine.lifecycle import suspension
 from core.labs.drills.jobs import JobFailed
 from core.labs.drills.starting import BAD_SEED, DRAWN_MAX, SEED_MAX, start_drill
-from core.labs.exams import ending, plans
+from core.labs.exams import ending, plans, timing
 from core.labs.exams.formats import Format
 from core.labs.loading.registry import UnknownLab
 from core.labs.runs.activities import assign_cluster
@@ -30,6 +32,8 @@ NOT_SET_UP = noted("this task could not be set up; try again, and if it keeps fa
 NOT_SET_UP_IN_CLASS = noted(
     "this task could not be set up; try again, and if it keeps failing, your instructor grades it"
 )
+
+_set_up_locks: WeakValueDictionary[int, threading.Lock] = WeakValueDictionary()  # by exam
 
 
 def drill_domains(edition: str = "") -> dict[str, str]:
@@ -87,13 +91,28 @@ def _has_changed(assignment: Classroom) -> bool:
 def open_task(task: ExamTask) -> LabRun:
     """Return the task's run, and suspend the clusters of the exam's other tasks. Raises BadCluster."""
     exam = task.exam
-    run = task.run or _set_up(task)
+    run = task.run or _set_up_once(task)
     if exam.student is not None:
         assign_cluster(exam.student, run.cluster)
     for other in Cluster.objects.filter(run__exam_task__exam=exam, asleep=None).exclude(pk=run.cluster_id):
         with suppress(Cluster.DoesNotExist):
             suspension.suspend(other)
     return run
+
+
+def _set_up_once(task: ExamTask) -> LabRun:
+    """Set up one task of an exam at a time, so that more requests cannot lengthen the wait that is given back."""
+    runs = LabRun.objects.filter(exam_task=task)
+    with _set_up_locks.setdefault(task.exam_id, threading.Lock()):
+        if run := runs.first():
+            return run
+        try:
+            with timing.stopped_for_set_up(task.exam_id):
+                return _set_up(task)
+        except BadCluster:
+            if run := runs.first():
+                return run
+            raise
 
 
 def _set_up(task: ExamTask) -> LabRun:
@@ -115,7 +134,5 @@ def _set_up(task: ExamTask) -> LabRun:
         Cluster.objects.filter(pk=run.cluster_id).update(owner=exam.owner)
     if is_first:
         return run
-    delete_cluster(run.cluster)  # a second click was faster, or the exam has ended
-    if other := LabRun.objects.filter(exam_task=task).first():
-        return other
+    delete_cluster(run.cluster)  # another web process was faster, or the exam has ended
     raise BadCluster(OVER)

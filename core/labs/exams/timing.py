@@ -1,22 +1,25 @@
-"""Stops the timers of exams while the server is down or the class is paused.
+"""Stops the timers of exams while the server is down or sets up a task, and while the class is paused.
 
 A process cannot record its own crash, so a thread writes a heartbeat to each running exam. A gap is added to the deadline.
 """
 
 import logging
 import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 from django.db import connections, transaction
 from django.db.models import QuerySet
 
 from core.engine.clock import WallClock
-from core.models import Exam
+from core.models import DrillEvent, Exam
 from core.models.drills import DOWNTIME_MIN
 from core.models.turns import turn
 
 logger = logging.getLogger(__name__)
 
 HEARTBEAT_EVERY = 5.0  # wall seconds
+SET_UP_CREDIT_MAX = 60.0  # wall seconds for one task
 
 
 def beat(exams: QuerySet[Exam], downtime_min: float = DOWNTIME_MIN) -> None:
@@ -28,9 +31,7 @@ def beat(exams: QuerySet[Exam], downtime_min: float = DOWNTIME_MIN) -> None:
         locked, now = list(running.select_for_update().order_by("pk")), WallClock().wall()
         for exam in locked:
             if stopped := exam.stopped_for(now, downtime_min):
-                exam.deadline += stopped
-                exam.stopped_seconds += stopped
-                exam.save(update_fields=["deadline", "stopped_seconds"])
+                _give_back(exam, stopped)
         running.update(heartbeat=now)
 
 
@@ -39,6 +40,31 @@ def set_paused(exams: QuerySet[Exam], *, is_paused: bool) -> None:
     with turn(), transaction.atomic():
         beat(exams)
         exams.filter(ended=None).update(is_paused=is_paused)
+
+
+@contextmanager
+def stopped_for_set_up(exam_id: int) -> Iterator[None]:
+    """Give back the time that the block takes, unless it raises or the learner enters a command in another task.
+
+    The wait is read from the exam's own timer, so a pause, downtime or a parallel set-up is not given back twice.
+    """
+    running = Exam.objects.filter(pk=exam_id, ended=None)
+    commands = DrillEvent.objects.filter(run__exam_task__exam=exam_id, kind=DrillEvent.Kind.COMMAND)
+    before, started, entered = running.first(), WallClock().wall(), commands.count()
+    yield
+    with turn(), transaction.atomic():
+        exam = running.select_for_update().first()
+        if before is None or exam is None or commands.count() != entered:
+            return
+        waited = exam.seconds_spent(WallClock().wall()) - before.seconds_spent(started)
+        if waited > 0:
+            _give_back(exam, min(waited, SET_UP_CREDIT_MAX))
+
+
+def _give_back(exam: Exam, seconds: float) -> None:
+    exam.deadline += seconds
+    exam.stopped_seconds += seconds
+    exam.save(update_fields=["deadline", "stopped_seconds"])
 
 
 def start_heartbeat() -> None:
