@@ -9,10 +9,11 @@ from core.engine.clock import WallClock
 from core.engine.creation import clusters
 from core.labs.drills import jobs
 from core.labs.drills.verdict import Verdict
-from core.labs.exams import ending, timing
+from core.labs.exams import early_checks, ending, timing
 from core.labs.exams.running import open_task
 from core.labs.runner.jobs import JobDied
 from core.models import Classroom, Cluster, Exam, ExamTask
+from core.models.exam_pause import is_in_locked_exam
 from core.workstation.command_log import record_command
 from tests.classroom.test_policy import Assigned, in_hours
 from tests.drills.test_exams import fail, four_tasks, outcomes
@@ -52,6 +53,20 @@ def test_overload_earns_nothing_and_other_undecided_tasks_go_to_the_instructor(m
         assert "from the list" in work.change("review", task=task, points=3)
         work.change("review", task=task, points=1)
     assert "needs review" not in work.teacher.get(f"{work.base}gradebook/").text
+    assert work.exported()[0] == "2"
+
+
+def test_a_cluster_that_can_never_be_copied_goes_to_the_instructor(monkeypatch):
+    work = Assigned("exam/cka")
+    page = work.open()
+    monkeypatch.setattr(early_checks, "snapshot_of", fail)
+    work.browser.post(f"{page}end")
+    for expected in ("open", "review"):
+        ending.end_due_exams()
+        assert outcomes()[0] == (False, expected)
+    assert not is_in_locked_exam(Cluster.objects.get().name)
+    assert work.exported() == ("0", "8", "handed in")
+    work.change("review", task=ExamTask.objects.get(number=1).pk, points=2)
     assert work.exported()[0] == "2"
 
 

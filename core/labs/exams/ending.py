@@ -26,6 +26,7 @@ logger = logging.getLogger(__name__)
 Outcome = ExamTask.Outcome
 UNDECIDED = grading.UNDECIDED
 LONGEST_WAIT = 60.0  # wall seconds; another process may have started an exam
+COPY_ATTEMPTS = 3
 
 _changed = threading.Event()
 
@@ -99,6 +100,7 @@ def _collect(exams: QuerySet[Exam]) -> None:
             continue
         except Exception:  # the next round tries again, and the other tasks must not wait for that
             logger.exception("Cannot copy the cluster of exam task %s", task_id)
+            _record_failed_copy(task_id)
     for task_id, run_id in list(tasks.filter(outcome=Outcome.WAITING).values_list("pk", "run")):
         checks.submit(run_id or -task_id, partial(grading.grade, task_id))
 
@@ -108,9 +110,8 @@ def _freeze(task_id: int) -> None:
     if (task := row.select_related("run__cluster", "exam").first()) is None:
         return
     if (run := task.run) is None or (lab := lab_of(run)).drill is None:
-        broken = Outcome.REVIEW if task.exam.student_id else Outcome.BROKEN
         with turn(), transaction.atomic():
-            row.update(outcome=broken if run or task.has_failed_set_up else Outcome.SKIPPED)
+            row.update(outcome=_broken_outcome(task) if run or task.has_failed_set_up else Outcome.SKIPPED)
             grading.announce(task.exam_id)
         return
     state = early_checks.snapshot_of(run.cluster)
@@ -119,3 +120,22 @@ def _freeze(task_id: int) -> None:
             DrillSession(run, lab).store_files()
     if run.cluster.asleep is None:
         suspension.suspend(run.cluster)  # leaves the processor to the checks
+
+
+def _record_failed_copy(task_id: int) -> None:
+    """Count the attempt beside the early verdict. After the last one, decide the task, which unlocks its exam."""
+    row = ExamTask.objects.filter(pk=task_id, outcome=Outcome.OPEN)
+    with turn(), transaction.atomic():
+        if (task := row.select_for_update().first()) is None:
+            return
+        attempts = task.early_check.get("failed_copies", 0) + 1
+        if attempts < COPY_ATTEMPTS:
+            row.update(early_check=task.early_check | {"failed_copies": attempts})
+            return
+        is_diagnosed = task.run is not None and result_of(task.run).is_diagnosed
+        row.update(outcome=_broken_outcome(task), is_diagnosed=is_diagnosed, early_check={})
+        grading.announce(task.exam_id)
+
+
+def _broken_outcome(task: ExamTask) -> str:
+    return Outcome.REVIEW if task.exam.student_id else Outcome.BROKEN
