@@ -2,7 +2,8 @@
 
 from django.db.models import QuerySet
 
-from core.models.drills import ExamTask
+from core.models.drills import Exam, ExamTask
+from core.models.homes import StudentHome
 from core.models.prepared import prepared
 
 TASK_INFIX = "-task-"  # in the name of every task's cluster
@@ -23,6 +24,13 @@ def is_in_ending_exam(cluster: str) -> bool:
 def is_in_locked_exam(cluster: str) -> bool:
     """Return whether the cluster's exam is paused or ending."""
     return is_in_paused_exam(cluster) or is_in_ending_exam(cluster)
+
+
+def is_home_locked(home_id: int, wall: float) -> bool:
+    """Return whether a student with this home directory has an exam that is paused, or is over but not copied yet."""
+    students = StudentHome.objects.filter(home=home_id).values("student")
+    exams = Exam.objects.filter(student__enrollment__in=students, tasks__outcome=ExamTask.Outcome.OPEN).distinct()
+    return any(exam.is_paused or not exam.seconds_left(wall) for exam in exams)
 
 
 @prepared

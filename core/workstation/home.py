@@ -128,6 +128,11 @@ class HomeDirectory:
                 tree.setdefault(path, inode)
         self._tree, self._revision = IndexedTree(tree), revision
 
+    def discard_changes(self) -> None:
+        """Return to the stored files."""
+        self.has_changes, self._revision = False, None
+        self.reload()
+
     def save(self) -> None:
         """Store the files that have changed."""
         if not self.has_changes:

@@ -10,11 +10,13 @@ from typing import Any
 
 from django.db import DatabaseError, close_old_connections
 
+from core.engine.clock import WallClock
 from core.kits.attachment import current_kit
 from core.kubectl.downloads import Downloads
 from core.kubectl.threads import in_thread
 from core.language import language, marked, speaking, tr
 from core.models import Cluster, Component, Home
+from core.models.exam_pause import is_home_locked
 from core.network.addresses import WEB_HOST
 from core.processes.streams.attributed import open_stream_as
 from core.workstation import network, web_hosts
@@ -35,6 +37,9 @@ from core.workstation.tty import Tty
 logger = logging.getLogger(__name__)
 
 NOT_STORED = marked("the database does not respond, so the changes to your files are not stored yet")
+READ_ONLY = marked(
+    "your home directory is read-only while your exam is paused or being collected, so your changes were discarded"
+)
 
 _workstations: dict[tuple[int, int], "Workstation"] = {}
 
@@ -73,6 +78,7 @@ class Workstation:
         self._tasks: set[asyncio.Task[None]] = set()
         self._terminals = 0  # including those that are starting
         self._not_stored, self._has_warned = tr(NOT_STORED), False
+        self._read_only = tr(READ_ONLY)
 
     @classmethod
     async def attach(cls, cluster: Cluster, login: str, home_id: int) -> tuple["Workstation", Tty]:
@@ -150,6 +156,9 @@ class Workstation:
     def _use_database(self, action: Callable[[], None]) -> str:
         close_old_connections()
         try:
+            if self._home.has_changes and is_home_locked(self._home.id, WallClock().wall()):
+                self._home.discard_changes()
+                return self._read_only
             action()
         except Home.DoesNotExist:
             self.runner.is_stopped = True

@@ -3,7 +3,8 @@
 import pytest
 from django.db import OperationalError
 
-from core.models import Home, HomeFile
+from core.classroom import assignments, courses, roster, runs
+from core.models import Exam, Home, HomeFile, StudentHome
 from core.workstation.home import HomeDirectory
 from core.workstation.limits import HOME_BYTES, HOME_FILES
 from tests.workstation.learner import learner_at
@@ -56,3 +57,22 @@ def test_changes_wait_for_the_database_and_the_shell_ends_with_its_home(monkeypa
         Home.objects.all().delete()
         assert shell.run("touch late", until="never").status == 137
         assert not HomeFile.objects.exists()
+
+
+@pytest.mark.parametrize("state", [{"is_paused": True}, {"ended": 1}, {"deadline": 1}], ids=str)
+def test_no_terminal_changes_files_while_an_exam_is_paused_or_not_copied_yet(state):
+    assignment = assignments.add(courses.create(), "exam", "cka", assignments.Schedule())
+    student = runs.student_in(assignment, roster.admit(assignment.course, "Ada"))
+    exam = Exam.objects.create(name="cka", seed=1, student=student, started=0, deadline=1e12)
+    exam.tasks.create(number=1, seed=1)
+    with learner_at(World(workers=0)) as shell:
+        StudentHome.objects.create(student=student.enrollment, home=Home.objects.get())
+        shell.run("echo early > answer")
+        Exam.objects.update(**state)
+        assert "read-only" in shell.loop.run(shell.terminal.save("answer", "late"))
+        assert "read-only" in shell.run("echo late > answer", until="discarded").out
+        shell.run("echo $((6 * 7))", until="42")
+        assert stored("/answer") == [b"early\n"]
+        exam.tasks.update(outcome="waiting")
+        shell.run("echo more >> answer; echo $((7 * 7))", until="49")
+        assert stored("/answer") == [b"early\nmore\n"]
