@@ -4,13 +4,14 @@ The record of the run's ticket has the set-up's `files`, and the id of the `home
 """
 
 from base64 import b64decode, b64encode
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from django.db import transaction
+from django.db.models import Q
 
 from core.kernel.encoding import from_bytes, to_bytes
 from core.kernel.inodes import Inode, Tree
-from core.models import Cluster, Home, LabRun, Student, StudentHome
+from core.models import Cluster, ExamTask, Home, LabRun, Student, StudentHome
 from core.models.turns import turn
 from core.workstation.home import HomeDirectory, home_of_user
 from core.workstation.image import UID
@@ -46,9 +47,26 @@ def existing_home(student: Student) -> int | None:
     return StudentHome.objects.filter(student=student.enrollment_id).values_list("home", flat=True).first()
 
 
-def provide_files(run: LabRun, home_id: int | None = None) -> None:
-    """Write the set-up's files. A student who has no home directory yet gets them with the first terminal."""
+def are_used_by_exam(paths: Collection[str], home_id: int) -> bool:
+    """Return whether a task of a running exam has put one of these paths into the home directory."""
+    if not paths:
+        return False
+    students = StudentHome.objects.filter(home=home_id).values("student")
+    tasks = ExamTask.objects.filter(Q(exam__student=None) | Q(exam__student__enrollment__in=students))
+    runs = LabRun.objects.filter(exam_task__in=tasks.filter(outcome=ExamTask.Outcome.OPEN))
+    tickets = (run.steps[TICKET] for run in runs)
+    return any(each.get("home") == home_id and each.get("files", {}).keys() & paths for each in tickets)
+
+
+def provide_files(run: LabRun, home_id: int | None = None, *, is_for_exam: bool = False) -> None:
+    """Write the set-up's files. A student who has no home directory yet gets them with the first terminal.
+
+    Only a task of a running exam replaces the files of one. `is_for_exam` marks a run that is about to become such a task.
+    """
     if (home_id := home_id or _home_of(run)) is None:
+        return
+    is_for_exam = is_for_exam or ExamTask.objects.filter(run=run, outcome=ExamTask.Outcome.OPEN).exists()
+    if not is_for_exam and are_used_by_exam(run.steps[TICKET].get("files", ()), home_id):
         return
     with turn(), transaction.atomic():
         run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps

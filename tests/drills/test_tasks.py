@@ -9,13 +9,17 @@ import pytest
 from django.core.management import call_command
 
 from core.engine.clock import ManualClock
+from core.engine.creation.clusters import BadCluster
 from core.kernel.inodes import FILE, Inode
 from core.labs.authoring import uploads
 from core.labs.drills import jobs
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.results import result_of
 from core.labs.drills.session import DrillSession
+from core.labs.drills.starting import start_drill
 from core.labs.drills.verdict import Failure, Verdict
+from core.labs.exams import plans
+from core.labs.exams.formats import DrawnTask
 from core.labs.loading.registry import DRILLS, lab_named
 from core.labs.mismatch import Mismatch
 from core.labs.runner import checks
@@ -111,6 +115,23 @@ def test_stored_files_do_not_follow_later_changes(learner, monkeypatch):
     learner.check()
     files = DrillSession(learner.run, learner.drill.lab).expectations().files
     assert {path: inode.data for path, inode in files.items()} == {"/publish": "", ANSWER: "in time"}
+
+
+def test_practice_does_not_overwrite_the_answers_of_a_running_exam(learner, client, monkeypatch):
+    monkeypatch.setattr(plans, "plan_of", lambda *_: plans.Plan([DrawnTask(NAME, "networking", SEED)], 10))
+    monkeypatch.setattr(checks, "submit", lambda *_: None)
+    practice, page = learner.run, client.post("/exams/cka-short/").url
+    client.post(f"{page}tasks/1")
+    in_exam = LabRun.objects.get(exam_task__number=1)
+    write(ANSWER, "mine")
+    with pytest.raises(BadCluster, match="your running exam"):
+        start_drill(NAME, SEED)
+    for run, expected in ((practice, "mine"), (in_exam, "")):
+        DrillSession(run, learner.drill.lab).start_over()
+        assert learner_files(in_exam)[ANSWER].data == expected
+    write(ANSWER, "mine")
+    client.post(f"{page}end")
+    assert learner_files(start_drill(NAME, SEED))[ANSWER].data == ""
 
 
 def test_class_gets_partial_credit_and_only_the_students_own_files_count(monkeypatch, settings):

@@ -4,6 +4,7 @@ import logging
 import secrets
 from dataclasses import asdict
 
+from django.contrib.auth.models import User
 from django.db import IntegrityError, transaction
 
 from core.dashboard import gallery
@@ -25,9 +26,10 @@ from core.labs.records import Record
 from core.labs.runs.class_images import with_class_images
 from core.labs.runs.result import hidden_parts
 from core.language import marked, noted, tr
-from core.models import LabRun, Student
+from core.models import LabRun, Student, maker
 from core.models.turns import turn
-from core.workstation.task_files import encode_files, existing_home, provide_files
+from core.workstation.home import home_of_user
+from core.workstation.task_files import are_used_by_exam, encode_files, existing_home, provide_files
 
 logger = logging.getLogger(__name__)
 
@@ -35,6 +37,7 @@ SEED_MAX = 999_999_999
 DRAWN_MAX = 9999  # a drawn seed is short enough to read out
 
 BAD_SEED = noted("the seed must be a whole number from 0 to {most}", most=SEED_MAX)
+USED_BY_EXAM = noted("this task would overwrite the files of your running exam; end the exam first")
 NOT_SET_UP = marked("cannot set up the drill {name!r}; its author can find the error with `manage.py drill check`")
 
 
@@ -55,7 +58,14 @@ def drill_named(name: str, seed: int = 0, edition: str = "") -> Lab:
     raise UnknownLab(tr("cannot find the drill {name!r}, or it has an error", name=name))
 
 
-def start_drill(name: str, seed: int | None = None, cluster_name: str = "", student: Student | None = None) -> LabRun:
+def start_drill(
+    name: str,
+    seed: int | None = None,
+    cluster_name: str = "",
+    student: Student | None = None,
+    *,
+    is_for_exam: bool = False,
+) -> LabRun:
     """Start a run, by default with a random seed. Its cluster stores the seed, and is named after the drill.
 
     This takes up to two seconds, so do not call it in a transaction. Raises UnknownLab, BadCluster or jobs.JobFailed.
@@ -72,14 +82,15 @@ def start_drill(name: str, seed: int | None = None, cluster_name: str = "", stud
     except jobs.JobFailed as error:
         logger.warning("cannot set up the drill %s: %s", name, error)  # a page must not show it: it may name the cause
         raise
+    home_id = existing_home(student) if student else home_of_user(User.objects.filter(pk=maker.get() or 0).first())
+    if home_id and not is_for_exam and are_used_by_exam(DrillLab(lab).files_for_learner(broken.files or {}), home_id):
+        raise BadCluster(USED_BY_EXAM)
     try:
         run = _create(lab, broken, cluster_name or lab.name, edition)
     except IntegrityError:  # another process has taken the name
         run = _create(lab, broken, cluster_name or lab.name, edition)
-    if student is None:
-        provide_files(run)
-    elif home_id := existing_home(student):  # the student does not own the cluster yet
-        provide_files(run, home_id)
+    if home_id:
+        provide_files(run, home_id, is_for_exam=is_for_exam)
     forks.activate(run.cluster, Continued("drill", run.cluster.name))
     return run
 

@@ -121,7 +121,7 @@ def _set_up(task: ExamTask) -> LabRun:
         raise BadCluster(OVER)
     name = f"{exam.prefix or f'exam-{exam.pk}'}{TASK_INFIX}{task.number}"
     try:
-        run = start_drill(task.drill, task.seed, name, exam.student)
+        run = start_drill(task.drill, task.seed, name, exam.student, is_for_exam=True)
     except (JobFailed, UnknownLab, BadCluster):
         with turn():
             row.update(has_failed_set_up=True)
