@@ -5,7 +5,7 @@ import pytest
 from core.labs.drills.delays import long_delays
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.setup import set_up
-from core.labs.drills.verdict import Check
+from core.labs.drills.verdict import NOT_READY, Check
 from core.labs.loading.loader import read_lab
 from core.labs.parsing.fields import BadLab
 from core.labs.runner.virtual_cluster import START
@@ -68,6 +68,15 @@ def test_each_goal_is_judged_alone_and_a_broken_guard_rail_earns_nothing(tmp_pat
     assert (partial.met[:3], partial.earned, partial.maximum) == ((True, True, False), 3, 8)
     assert partial.failures[-1][:2] == (6, "replaced")
     assert (deleted.stage, deleted.earned) == ("rails", 0)
+
+
+def test_a_stuck_rollout_keeps_the_credit_for_met_goals_but_not_full_points(tmp_path):
+    goals = "wants: [{run: kubectl get cm a, points: 2, say: a}, {script: '> kubectl get cm b', points: 2, say: b}]"
+    stuck = """kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeSelector":{"no":"node"}}}}}'"""
+    work = f"{stuck}; kubectl create configmap a"
+    one, both = verdicts(drill_in(tmp_path, "task", goals), work, f"{work}; kubectl create configmap b")
+    assert one[:5] == ("now", (NOT_READY, "b"), (True, False), 2, 4)
+    assert both[:5] == ("now", (NOT_READY,), (True, True), 3, 4)
 
 
 @pytest.mark.parametrize("field", ["points: 0", "needs: 2", "needs: [x]"])

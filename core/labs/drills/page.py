@@ -113,6 +113,7 @@ def _repair(session: DrillSession) -> dict[str, Any]:
     return {
         "text": html(say(session.drill.repair.text), _pictures(session)),
         "has_passed": stage == PASSED,
+        "has_met_goals": any(session.record(Repair.kind).met),
         "is_unknown": stage == NOT_EVALUATED,
         "stage": retold(STAGES.get(stage, "")),
         "problems": [(html(say(each) if each in own else retold(each)), mismatches.get(each)) for each in problems],

@@ -94,6 +94,7 @@ class Check:
         self.mismatches: dict[int, Mismatch | None] = {}
         self.stage = ""
         self.regressions: list[Setting] = []
+        self.workload_problems: dict[str, str] = {}  # of a task, with the stage at which each was first seen
 
     def run(self) -> Verdict:
         """Run the stages while points can be earned. Each drops the goals that fail, and returns the other problems."""
@@ -117,13 +118,26 @@ class Check:
 
     def _verdict(self, problems: list[str]) -> Verdict:
         wants, maximum = self.criteria.wants, self.criteria.maximum
-        sentences = dict.fromkeys([*problems, *(wants[index].say for index in sorted(self.failures))])
+        sentences = dict.fromkeys(
+            [*problems, *self.workload_problems, *(wants[index].say for index in sorted(self.failures))]
+        )
         failures = tuple(Failure(index, stage, self.mismatches.get(index)) for index, stage in self.failures.items())
         if problems or self._is_lost():
             return Verdict(self.stage, tuple(sentences), (False,) * len(wants), 0, maximum, failures)
         met = tuple(index in self.goals for index in range(len(wants)))
         earned = maximum - sum(wants[index].points for index in self.failures)
-        return Verdict(next(iter(self.failures.values()), ""), tuple(sentences), met, earned, maximum, failures)
+        if self.workload_problems:
+            earned = min(earned, maximum - 1)
+        stage = next(iter([*self.failures.values(), *self.workload_problems.values()]), "")
+        return Verdict(stage, tuple(sentences), met, earned, maximum, failures)
+
+    def _report_workloads(self, problems: list[str]) -> list[str]:
+        """Return the problems that end the check. In a task, a broken workload only rules out full points."""
+        if not self.criteria.has_partial_credit:
+            return problems
+        for problem in problems:
+            self.workload_problems.setdefault(problem, self.stage)
+        return []
 
     def _fail(self, indexes: list[int]) -> None:
         """Drop goals, and those that need them."""
@@ -172,10 +186,11 @@ class Check:
         while True:
             self.cluster.run(wait)
             is_ready = self._is_ready()
-            left = deadline + (0 if is_ready else BACK_OFF) - self.cluster.now()
+            may_recover = not is_ready and NOT_READY not in self.workload_problems
+            left = deadline + (BACK_OFF if may_recover else 0) - self.cluster.now()
             if left < 1:
                 self._fail(list(self._unmet(pending)))
-                return [] if is_ready else [NOT_READY]
+                return self._report_workloads([] if is_ready else [NOT_READY])
             if is_ready:
                 if (first := next(self._unmet(pending), None)) is None:
                     return []
@@ -194,6 +209,7 @@ class Check:
             self._fail(list(self._unmet([index for index, goal in self.goals.items() if goal.that or runs_commands])))
             if has_restarted or self._has_lost_pods(before):
                 problems.append(RESTARTS)
+            problems = self._report_workloads(problems)
             if problems or self._is_lost():
                 return problems
         return []
