@@ -13,7 +13,7 @@ from core.labs.authoring import uploads
 from core.labs.drills import jobs
 from core.labs.exams import early_checks, ending, plans
 from core.labs.exams.formats import FORMATS
-from core.labs.loading.registry import DRILLS, lab_named
+from core.labs.loading.registry import DRILLS, drill_catalog, lab_named
 from core.labs.runner.jobs import JobStalled
 from core.models import Classroom, Enrollment, Exam, ExamTask
 from core.workstation.home import HomeDirectory, home_of_student
@@ -81,6 +81,19 @@ def test_a_private_task_is_pinned_and_a_started_exam_is_fixed():
     exam = Exam.objects.get()
     assert exam.deadline - exam.stopped_seconds - exam.started == pytest.approx(45 * 60)
     assert "can no longer change" in choose(work, NAME)
+
+
+def test_a_task_that_needs_a_button_or_a_missing_program_cannot_be_chosen(settings):
+    settings.HELM = ""
+    work, labs = Assigned("exam/cka"), drill_catalog().labs
+    needs_button = next(name for name, lab in labs.items() if lab.drill.scripts.terminal_repair is None)
+    for name, why in (
+        (needs_button, "its repair needs a fault button"),
+        ("install-a-helm-chart", "this task requires Helm"),
+    ):
+        assert f"{name}: {why}".lower() in choose(work, TASK, name).lower()
+        assert not Classroom.objects.get().exam_tasks
+        assert name not in {each.name for each in plans.candidates()}
 
 
 def test_uploads_and_homework_join_no_draw():
