@@ -6,6 +6,7 @@ import pytest
 
 from core.kube.objects import key_of
 from core.kube.users import USERS
+from core.labs.drills.baseline import regressions, settings_of
 from core.labs.drills.guard_rails import GuardRails, sentence
 from core.runtime.descriptions.configmaps import CLASS, LAB, shared_configmaps
 
@@ -97,3 +98,31 @@ def test_descriptions_are_fixed_only_in_a_drill_with_users():
     assert violations_among(loaded, loaded + fast) == changed
     assert violations_among(OBJECTS + slow, OBJECTS + fast) == []
     assert violations_among(loaded, loaded + shared_configmaps(CLASS, {"nginx": "workers = 2"})) == []
+
+
+def broken_rails(before, after):
+    """Each argument has the objects of a cluster, by resource."""
+    baseline = settings_of(lambda resource: before.get(resource, []), OBJECTS)
+    current = settings_of(lambda resource: after.get(resource, []), OBJECTS)
+    return [each.rail for each in regressions(baseline, current)]
+
+
+@pytest.mark.parametrize(
+    ("mount", "path", "rails"),
+    [
+        ({"mountPath": "/app"}, "/app/run.sh", ["delays"]),
+        ({"mountPath": "/start", "subPath": "run.sh"}, "/start", ["delays"]),
+        ({"mountPath": "/app"}, "/app/other.sh", []),
+    ],
+)
+def test_a_sleep_in_a_script_from_a_configmap_is_a_delay(mount, path, rails):
+    container = {"command": ["sh", path], "volumeMounts": [{"name": "scripts", **mount}]}
+    spec = {"containers": [container], "volumes": [{"name": "scripts", "configMap": {"name": "app"}}]}
+    before, after = (
+        {
+            "deployments.apps": [OBJECTS[0] | {"spec": {"template": {"spec": spec}}}],
+            "configmaps": [{"metadata": {"name": "app"}, "data": {"run.sh": script}}],
+        }
+        for script in ("work", "# wait a while\nsleep 3600; work")
+    )
+    assert broken_rails(before, after) == rails

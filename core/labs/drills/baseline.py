@@ -77,7 +77,9 @@ def _delays(objects: ListObjects, originals: Sequence[Obj]) -> Iterator[Setting]
     guarded = {key_of(obj) for obj in originals if obj["kind"] in TEMPLATED}
     for kind in TEMPLATED:
         for obj in (each for each in objects(f"{kind.lower()}s.apps") if key_of(each) in guarded):
-            delays = long_delays(pod_spec(obj | {"kind": kind}))
+            nearby = (each for each in objects("configmaps") if key_of(each).namespace == key_of(obj).namespace)
+            configmaps = {key_of(each).name: each.get("data") or {} for each in nearby}
+            delays = long_delays(pod_spec(obj | {"kind": kind}), configmaps)
             yield from (Setting("delays", kind, key_of(obj).name, each) for each in delays)
 
 
