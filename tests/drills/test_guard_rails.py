@@ -126,3 +126,16 @@ def test_a_sleep_in_a_script_from_a_configmap_is_a_delay(mount, path, rails):
         for script in ("work", "# wait a while\nsleep 3600; work")
     )
     assert broken_rails(before, after) == rails
+
+
+def test_capacity_counts_the_ready_nodes_whatever_their_names():
+    def nodes(**statuses):
+        conditions = {name: [{"type": "Ready", "status": status}] for name, status in statuses.items()}
+        return {
+            "nodes": [{"metadata": {"name": name}, "status": {"conditions": conditions[name]}} for name in statuses]
+        }
+
+    before = nodes(a="True", b="True")
+    assert broken_rails(before, nodes(a="True")) == ["capacity"]
+    assert broken_rails(before, nodes(a="True", b="Unknown")) == ["capacity"]
+    assert broken_rails(before, nodes(a="True", c="True", d="True")) == []
