@@ -22,17 +22,21 @@ from core.management.commands.lab import folder_of
 
 
 class Command(ClusterCommand):
-    help = "List and start failure drills, and prove that a drill works."
+    help = "List and start failure drills and hands-on tasks, and prove that they work."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="ACTION")
-        listing = verbs.add_parser("list", help="List the drills with their domain and difficulty.")
-        listing.add_argument("--json", action="store_true", help="print an array with one entry for each drill")
-        start = verbs.add_parser("start", help="Create a broken cluster, and print its ticket.")
-        start.add_argument("name", metavar="NAME", help="name of a drill")
+        listing = verbs.add_parser("list", help="List the drills and tasks with their domain and difficulty.")
+        listing.add_argument("--json", action="store_true", help="print an array with one entry for each drill or task")
+        start = verbs.add_parser("start", help="Create the cluster of a drill or task, and print its ticket.")
+        start.add_argument("name", metavar="NAME", help="name of a drill or task")
         start.add_argument("--seed", type=int, metavar="N", help="the variant (default: a random one)")
-        check = verbs.add_parser("check", help="Prove that drills fail untouched, and that only real repairs pass.")
-        check.add_argument("folders", nargs="+", metavar="FOLDER", help="folder or name of a drill or a game day")
+        check = verbs.add_parser(
+            "check", help="Prove that drills and tasks fail untouched, and that only real solutions pass."
+        )
+        check.add_argument(
+            "folders", nargs="+", metavar="FOLDER", help="folder or name of a drill, a task or a game day"
+        )
         check.add_argument(
             "--seed",
             type=int,
