@@ -2,6 +2,7 @@
 
 import csv
 import io
+from dataclasses import replace
 from math import inf
 
 import pytest
@@ -11,9 +12,10 @@ from core.engine.clock import ManualClock
 from core.kernel.inodes import FILE, Inode
 from core.labs.authoring import uploads
 from core.labs.drills import jobs
+from core.labs.drills.script import read_scripts
 from core.labs.exams import early_checks, ending, plans
 from core.labs.exams.formats import FORMATS
-from core.labs.loading.registry import DRILLS, drill_catalog, lab_named
+from core.labs.loading.registry import DRILLS, lab_named
 from core.labs.runner.jobs import JobStalled
 from core.models import Classroom, Enrollment, Exam, ExamTask
 from core.workstation.home import HomeDirectory, home_of_student
@@ -28,6 +30,7 @@ __all__ = ["shared"]
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
 
 TASK = "publish-a-web-server"
+BUTTON_REPAIR = "== repair: button\n> kill node/worker-1\n"
 
 
 def choose(work, *names, minutes=""):
@@ -35,9 +38,9 @@ def choose(work, *names, minutes=""):
     return work.teacher.post(url, {"task": names, "minutes": minutes}, follow=True).text
 
 
-def upload_task(browser):
+def upload_task(browser, changes=None):
     files = {f"unseen/{path.name}": path.read_text() for path in next(DRILLS.glob(f"*{TASK}")).iterdir()}
-    assert upload(browser, files).status_code == 302
+    assert upload(browser, files | (changes or {})).status_code == 302
 
 
 def write_answer(text):
@@ -85,15 +88,22 @@ def test_a_private_task_is_pinned_and_a_started_exam_is_fixed():
 
 def test_a_task_that_needs_a_button_or_a_missing_program_cannot_be_chosen(settings):
     settings.HELM = ""
-    work, labs = Assigned("exam/cka"), drill_catalog().labs
-    needs_button = next(name for name, lab in labs.items() if lab.drill.scripts.terminal_repair is None)
+    work = Assigned("exam/cka")
+    upload_task(work.teacher, {"unseen/scripts.txt": BUTTON_REPAIR})
     for name, why in (
-        (needs_button, "its repair needs a fault button"),
+        ("unseen", "its repair needs a fault button"),
         ("install-a-helm-chart", "this task requires Helm"),
     ):
         assert f"{name}: {why}".lower() in choose(work, TASK, name).lower()
         assert not Classroom.objects.get().exam_tasks
         assert name not in {each.name for each in plans.candidates()}
+
+
+def test_a_drill_is_unsuitable_if_any_of_its_causes_needs_a_button():
+    lab, text = lab_named(NAME), f"== cause: a\n== repair: terminal\n> ls\n== cause: b\n{BUTTON_REPAIR}"
+    variants = [replace(lab.drill, scripts=read_scripts(text, seed)) for seed in range(8)]
+    assert {each.scripts.cause for each in variants} == {"a", "b"}
+    assert {plans.why_unsuitable(replace(lab, drill=each)) for each in variants} == {plans.NEEDS_BUTTON}
 
 
 def test_uploads_and_homework_join_no_draw():

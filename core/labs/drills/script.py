@@ -42,6 +42,7 @@ class DrillScripts:
     shortcuts: tuple[Script, ...]
     causes: tuple[str, ...] = ()
     cause: str = ""
+    needs_button: bool = False  # for some cause, which may not be the selected one
 
     @property
     def is_first_cause(self) -> bool:
@@ -65,12 +66,14 @@ def read_scripts(text: str, seed: int = 0) -> DrillScripts:
     causes = tuple(owner for owner, kind in sections if kind == "cause")
     cause = select_cause(causes, seed)
 
-    def scripts_of(kind: str) -> tuple[Script, ...]:
+    def scripts_of(kind: str, cause: str = cause) -> tuple[Script, ...]:
         return tuple(script for owner in dict.fromkeys((cause, "")) for script in sections.get((owner, kind), ()))
 
     setup, symptom, fault = (next(iter(scripts_of(kind)), Script(SCRIPTS)) for kind in ("setup", "symptom", "cause"))
     setup = replace(setup, commands=fault.commands + setup.commands)
-    return DrillScripts(setup, symptom, scripts_of("repair"), scripts_of("shortcut"), causes, cause)
+    repairs = (scripts_of("repair", each) for each in causes or ("",))
+    needs_button = any(each and not any(map(_runs_in_terminal, each)) for each in repairs)
+    return DrillScripts(setup, symptom, scripts_of("repair"), scripts_of("shortcut"), causes, cause, needs_button)
 
 
 def _read_sections(text: str) -> dict[tuple[str, str], list[Script]]:

@@ -31,7 +31,7 @@ class Plan:
 def why_unsuitable(lab: Lab) -> str:
     """Return why an exam cannot use a drill, or an empty string. Show it with `retold`."""
     card = DrillLab(lab).card
-    if card.scripts.repairs and card.scripts.terminal_repair is None:
+    if card.scripts.needs_button:
         return NEEDS_BUTTON
     return card.installation_advice
 
