@@ -75,6 +75,7 @@ def work(page, commands):
     expect(page).to_have_title("Task 1 · cluster-viz")
     expect(page.locator("#clock")).to_be_hidden()
     values = re.search(TICKET, page.locator("#ticket").inner_text()).groupdict()
+    assert not is_ticket_clipped(page)
     screen = page.locator("#shell .screen:visible .xterm-rows")
     expect(screen).to_contain_text("$")
     page.locator("#shell .screen:visible").click()
@@ -83,6 +84,15 @@ def work(page, commands):
     expect(screen).to_contain_text("status=0")
     press(page, "Exam")
     page.wait_for_url("**/exams/*/")
+
+
+def is_ticket_clipped(page):
+    """A low window stands in for a long specification."""
+    size = page.viewport_size
+    page.set_viewport_size(size | {"height": 400})
+    is_clipped = page.locator("#ticket").evaluate("ticket => ticket.scrollHeight > ticket.clientHeight")
+    page.set_viewport_size(size)
+    return is_clipped
 
 
 def seconds_left(page):
