@@ -107,6 +107,24 @@ def test_apt_offers_only_the_configured_minor_version_and_respects_holds():
     assert "control plane version >= 1.38.0" in refused(world, FIRST, "kubeadm upgrade apply -y v1.39.0")
 
 
+def test_apt_lists_the_installed_and_the_available_versions():
+    world = World(layout="kubeadm", members=1, workers=1)
+    install(world, FIRST, "kubeadm", "1.38.1")
+    policy = run(world, FIRST, "apt-cache policy kubeadm")
+    assert "  Installed: 1.38.1-1.1\n  Candidate: 1.38.2-1.1\n" in policy
+    assert " *** 1.38.1-1.1 500" in policy
+    assert " *** 1.37.0-1.1 100" in run(world, FIRST, "apt-cache policy kubelet")
+    offered = run(world, FIRST, "apt-cache madison kubeadm | awk '{print $3}'")
+    assert run(world, FIRST, "apt list -a kubeadm | awk '/amd64/ {print $2}'") == offered
+    run(world, FIRST, "apt install -y --only-upgrade --allow-change-held-packages kubeadm kubectl")
+    assert run(world, FIRST, "apt list --upgradable").splitlines()[1:] == [
+        "kubelet/unknown 1.38.2-1.1 amd64 [upgradable from: 1.37.0-1.1]"
+    ]
+    assert "1.37.0-1.1 amd64 [installed,upgradable to: 1.38.2-1.1]" in run(
+        world, FIRST, "apt list --installed 'kubel*'"
+    )
+
+
 def test_reset_and_join_a_worker():
     world = World(layout="kubeadm", members=1, workers=1)
     join = run(world, FIRST, "kubeadm token create --print-join-command").strip()

@@ -10,13 +10,20 @@ from core.kernel.encoding import to_text
 from core.kubeadm import packages, paths, versions
 from core.kubeadm.packages import Package, package_version, repository
 from core.kubeadm.versions import Version
-from core.programs.kubeadm import node
+from core.programs.kubeadm import apt_versions, node
 from core.programs.kubeadm.node import KubeadmError
 from core.programs.options import Options, parse
 
 FAILED = 100
 SOURCE = re.compile(r"^deb (?:\[[^\]\n]*\] +)?https://pkgs\.k8s\.io/core:/stable:/(v[0-9.]+)/deb/? ", re.MULTILINE)
-LONG_OPTIONS = {"yes": "y", "assume-yes": "y", "allow-change-held-packages": "held", "allow-downgrades": "downgrades"}
+LONG_OPTIONS = {
+    "yes": "y",
+    "assume-yes": "y",
+    "allow-change-held-packages": "held",
+    "allow-downgrades": "downgrades",
+    "only-upgrade": "only-upgrade",
+}
+LIST_OPTIONS = {"all-versions": "a", "installed": "installed", "upgradable": "upgradable"}
 READING = ("Reading package lists... Done", "Building dependency tree... Done", "Reading state information... Done")
 NO_PACKAGES = "APT is simulated only for kubeadm, kubelet and kubectl, in a cluster that has the kubeadm layout"
 
@@ -43,9 +50,14 @@ def _program(main: Callable[[System, Installed], None]) -> Callable[[System], in
 
 @_program
 def apt_get(system: System, installed: Installed) -> None:
-    """Read the package lists, or install other versions."""
-    options = parse(system, "y", LONG_OPTIONS, status=FAILED)
-    if _command(system, options, "update", "install") == "update":
+    """Read the package lists, show them, or install other versions."""
+    options = parse(system, "ya", LONG_OPTIONS | LIST_OPTIONS, status=FAILED)
+    command = _command(system, options, "update", "install", *(["list"] if system.name == "apt" else []))
+    if command == "list":
+        node.say(system, *apt_versions.listing(installed, _offered(system), options))
+    elif any(option in options for option in LIST_OPTIONS.values()):
+        raise KubeadmError("Command line option is not understood in combination with the other options")
+    elif command == "update":
         _update(system)
     else:
         _install(system, installed, options)
@@ -55,12 +67,12 @@ def apt_get(system: System, installed: Installed) -> None:
 def apt_cache(system: System, installed: Installed) -> None:
     """List the versions of packages, newest first."""
     options = parse(system, "", status=FAILED)
-    _command(system, options, "madison")
+    command = _command(system, options, "madison", "policy")
     for name in _known(system, options.operands[1:]):
-        rows = (
-            f"{name:>10} | {package_version(each)} | {repository(each.series)}  Packages" for each in _offered(system)
-        )
-        node.say(system, *rows)
+        if command == "policy":
+            node.say(system, *apt_versions.policy(name, installed.get(name), _offered(system)))
+        else:
+            node.say(system, *apt_versions.madison(name, _offered(system)))
 
 
 @_program
@@ -112,6 +124,8 @@ def _install(system: System, installed: Installed, options: Options) -> None:
             raise KubeadmError(f"Version '{to_text(pattern)}' for '{name}' was not found")
         if found in current:
             node.say(system, f"{name} is already the newest version ({package_version(found)}).")
+        elif not current and "only-upgrade" in options:
+            node.say(system, f"Skipping {name}, it is not installed and only upgrades are requested.")
         else:
             changes[name] = found
     if not _is_approved(system, installed, changes, options):
