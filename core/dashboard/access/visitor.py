@@ -82,7 +82,7 @@ class Visitor:
         return MAY[self.role(name)]
 
     def reviewed(self, name: str) -> Student | None:
-        """Return the student who works in the cluster `name`, if the visitor is somebody else."""
+        """Return the student who works in the cluster `name`, unless that is the visitor."""
         return None if self.enrollment or self.student or self.link else staff.student_with(name)
 
     def is_read_only(self, name: str) -> bool:
