@@ -70,7 +70,7 @@ class Instance:
         self.kills: dict[str, Kill] = {}
         self.killed = 0
         self._due = dict.fromkeys(ROLES, inf)  # wall times
-        self._shares_commit = itertools.cycle((True, True, False))
+        self.shares_commit = itertools.cycle((True, True, False))
         self._owners = itertools.count()
 
     @property
@@ -115,7 +115,7 @@ class Instance:
             with ExitStack() as stack:
                 if role in self.kills:
                     stack.enter_context(connection.execute_wrapper(self.kills[role]))
-                if role in self.drivers and next(self._shares_commit):
+                if role in self.drivers and next(self.shares_commit):
                     stack.enter_context(_sharing_one_commit())
                 self._drive(role)
         except Fenced:
