@@ -13,12 +13,10 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from functools import partial
-from ipaddress import IPv4Address
-from urllib.parse import urlsplit
 
 from bench.sockets import Sockets
 from bench.student import Student
-from bench.visitor import Browser
+from bench.visitor import Browser, joining_address
 from tests.machine import eventually
 
 STUDENTS = int(os.environ.get("STUDENTS") or 40)
@@ -26,7 +24,6 @@ SECONDS = float(os.environ.get("WORK_SECONDS") or 30)
 LAB = "why-three"
 CLASS_SIZE = 200  # the largest class; more students join a second one
 CONSOLE_EVERY = 1.0  # hx-trigger of templates/classroom/console.html
-JOIN_EVERY = 1.05  # seconds; an instance accepts 60 joins a minute from one address
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,17 +83,14 @@ class Lesson:
 def lesson(url: str, count: int = STUDENTS) -> Iterator[Lesson]:
     """Open a class that `count` students join one after the other, and wait for their nodes. Delete it at the end."""
     instructor, consoles, students = Browser(url), [], []
-    is_local = urlsplit(url).hostname == "127.0.0.1" and sys.platform == "linux"  # where 127.0.0.0/8 is all loopback
     instructor.look("/class/")
     with ExitStack() as stack:
         for number in range(count):
             if number % CLASS_SIZE == 0:
                 consoles.append(instructor.press("/class/", lab=LAB))
                 stack.callback(instructor.press, f"{consoles[-1]}do/delete")
-            source = str(IPv4Address("127.0.0.2") + number) if is_local else None
+            source = joining_address(url, number)
             students.append(Student(url, consoles[-1].split("/")[2], f"student {number}", source))
-            if not is_local:
-                time.sleep(max(0.0, JOIN_EVERY - students[-1].join_seconds))
         sockets = stack.enter_context(Sockets())
         for student in students:
             student.open_lab_page(sockets)

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from subprocess import check_output
 from typing import Any
 
-from bench.visitor import Browser
+from bench.visitor import Browser, joining_address
 from tests.machine import Machine
 
 STUDENTS = int(os.environ.get("EXAM_STUDENTS", "100"))
@@ -22,8 +22,8 @@ WAIT_MAX = 3600.0
 class Student:
     """Has joined, and is on the exam's page."""
 
-    def __init__(self, url: str, code: str, seat: dict[str, Any]) -> None:
-        self.browser, self.page, self.cluster = Browser(url), f"/exams/{seat['exam']}/", seat["cluster"]
+    def __init__(self, browser: Browser, code: str, seat: dict[str, Any]) -> None:
+        self.browser, self.page, self.cluster = browser, f"/exams/{seat['exam']}/", seat["cluster"]
         self.browser.look("/join/")
         self.browser.press("/join/", code=code, name=seat["name"], word=seat["word"])
         self.browser.look(self.page)
@@ -46,7 +46,8 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
     command = [*machine.command, "shell", "-c", f"from bench.exam_class import fill; fill({STUDENTS}, {UNCHECKED})"]
     filled = json.loads(check_output(command, cwd=machine.cwd, env=machine.environment).splitlines()[-1])
     url = f"http://127.0.0.1:{machine.port}"
-    students = [Student(url, filled["code"], seat) for seat in filled["seats"]]
+    browsers = (Browser(url, joining_address(url, number)) for number in range(STUDENTS))
+    students = [Student(browser, filled["code"], seat) for browser, seat in zip(browsers, filled["seats"], strict=True)]
     for student in students:
         student.resume()
     began = time.monotonic()

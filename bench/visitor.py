@@ -1,8 +1,11 @@
 """The HTTP requests of one person's browser."""
 
+import sys
 import time
 from http import HTTPStatus
+from ipaddress import IPv4Address
 from typing import Any
+from urllib.parse import urlsplit
 
 import requests
 from requests.adapters import HTTPAdapter
@@ -10,6 +13,15 @@ from requests.adapters import HTTPAdapter
 from bench.connection import Connection
 
 WAIT_MAX = 120  # seconds on the waiting page
+JOIN_EVERY = 1.05  # seconds; an instance accepts 60 joins a minute from one address
+
+
+def joining_address(url: str, number: int) -> str | None:
+    """Return a student's own local address. If students must share one, wait until another join is allowed."""
+    if urlsplit(url).hostname == "127.0.0.1" and sys.platform == "linux":  # where 127.0.0.0/8 is all loopback
+        return str(IPv4Address("127.0.0.2") + number)
+    time.sleep(JOIN_EVERY)
+    return None
 
 
 class SourceAddress(HTTPAdapter):
