@@ -13,7 +13,7 @@ from typing import Any
 
 from django.db.backends.sqlite3 import base
 
-from cluster_viz.sqlite.turns import turn_at
+from cluster_viz.sqlite.turns import turn_at, yield_to_writers
 
 LOG_BYTES = 32 << 20  # at most, between two checkpoints
 READ = re.compile(r"[\s(]*(SELECT|EXPLAIN|PRAGMA (?!wal_checkpoint|incremental_vacuum|optimize))", re.IGNORECASE)
@@ -34,7 +34,10 @@ class Cursor(base.SQLiteCursorWrapper):
     def execute(self, query: str, params: Any = None) -> Any:  # type: ignore[override,unused-ignore]
         """Run one statement. A write with RETURNING commits after its last row, so its rows are read within the turn."""
         self.returned = None
-        if self.connection.in_transaction or READ.match(query):
+        if self.connection.in_transaction:
+            return super().execute(query, params)
+        if READ.match(query):
+            yield_to_writers()
             return super().execute(query, params)
         with self.db.turn():
             super().execute(query, params)

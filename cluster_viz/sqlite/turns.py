@@ -19,6 +19,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from time import monotonic
 
 TOGETHER = 0.25  # wall seconds for which the threads of a process hand a turn on among themselves
+PRIORITY = 0.02  # wall seconds from the start of a write, for which the other threads of its process postpone queries
 
 
 class Line:
@@ -30,6 +31,8 @@ class Line:
         self._waiting: set[int] = set()
         self._writer: int | None = None
         self._until: float | None = None  # None: it is not this process's turn
+        self._has_no_writer = threading.Event()
+        self._priority_until = 0.0
 
     @contextmanager
     def turn(self) -> Iterator[None]:
@@ -42,6 +45,8 @@ class Line:
         with self._threads:
             self._waiting.remove(me)
             self._until = self._until or self._queue()
+            self._has_no_writer.clear()
+            self._priority_until = monotonic() + PRIORITY
             self._writer = me
             try:
                 yield
@@ -50,6 +55,12 @@ class Line:
                 if not self._waiting or monotonic() > self._until:
                     self._until = None
                     fcntl.flock(self._turn, fcntl.LOCK_UN)
+                self._has_no_writer.set()
+
+    def yield_to_writer(self) -> None:
+        """Wait for another thread's short write. The wait is limited, because that thread may need a lock of this one."""
+        if self._writer not in (None, threading.get_ident()) and (left := self._priority_until - monotonic()) > 0:
+            self._has_no_writer.wait(left)
 
     def close(self) -> None:
         """Close this process's descriptors of the lock files."""
@@ -78,6 +89,12 @@ def turn_at(path: str) -> AbstractContextManager[None]:
             return nullcontext()
         raise
     return line.turn()
+
+
+def yield_to_writers() -> None:
+    """Call this before a query. A writer that competes for the interpreter lock keeps all other processes waiting."""
+    for line in tuple(_lines.values()):
+        line.yield_to_writer()
 
 
 def _forget_lines() -> None:
