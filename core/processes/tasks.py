@@ -12,7 +12,7 @@ from math import inf
 from typing import Any
 
 from celery.signals import worker_init
-from django.db import close_old_connections
+from django.db import close_old_connections, connection
 from django.db.models import F, QuerySet
 
 from cluster_viz.broker import SEND_SCORES, SWEEP, SWEEP_EVERY
@@ -26,7 +26,7 @@ from core.models.group_commit import GroupCommit
 from core.models.prepared import prepared
 from core.models.refusals import NotWritable, Said
 from core.processes.driver_cache import driver_of, drivers, let_go, relays, shares, standing_of, unfinished
-from core.processes.placement import DRIVE_TASK
+from core.processes.placement import DRIVE_TASK, TAKEN_MAX
 from core.processes.request_totals import start_sharing
 from core.processes.role_backoff import RoleBackoffs
 from core.processes.role_states import note, notes, owner
@@ -75,6 +75,8 @@ def drive_all(role: str, woken: dict[int, list[Frame] | None]) -> None:
     close_old_connections()
     order = sorted(woken, key=lambda cluster_id: ((cluster_id, role) in unfinished, not woken[cluster_id]))
     try:
+        if len(order) >= TAKEN_MAX and connection.vendor == "sqlite":
+            prepare_all(role, [cluster_id for cluster_id in order if woken[cluster_id] == []])
         with GroupCommit() as group:
             for cluster_id in order:
                 key, frames = (cluster_id, role), woken[cluster_id]
@@ -92,6 +94,15 @@ def drive_all(role: str, woken: dict[int, list[Frame] | None]) -> None:
         said.refused(error)
     finally:
         line().end()
+
+
+def prepare_all(role: str, cluster_ids: list[int]) -> None:
+    """Start the slices of a worker that is behind without SQLite's write lock, so that another worker can have it."""
+    for cluster_id in cluster_ids:
+        key = (cluster_id, role)
+        with watchdog.watching(), handling_errors(cluster_id, role, []):
+            if not relays.get(key) and not shares.delay(key, time.monotonic()) and can_share_commit(key):
+                drivers[key].prepare(drivers[key].host.cluster.limits.slice)
 
 
 def drive_slice(cluster_id: int, role: str, frames: list[Frame] | None, group: GroupCommit) -> None:

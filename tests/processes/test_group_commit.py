@@ -12,6 +12,7 @@ from bench.manifests import config_map, deployment
 from core.engine.history import retention
 from core.engine.loop.host import Host
 from core.engine.roles import CONTROL_PLANE
+from core.faults import act
 from core.journal import on_commit
 from core.kube.requests import ADMIN, Request
 from core.models import Cluster, ClusterObject, Failure, group_commit
@@ -110,6 +111,31 @@ def test_a_cluster_that_has_used_its_share_waits(ids):
     driver_cache.shares.charge((ids[0], CONTROL_PLANE), 100, time.monotonic())
     drive(ids)
     assert pods(ids) == [0, 2, 2]
+
+
+def test_a_worker_that_is_behind_starts_reconciling_before_it_takes_the_write_lock(ids, monkeypatch):
+    pending = []
+
+    def begin(begin=group_commit.begin):
+        pending.append([bool(driver_cache.drivers[pk, CONTROL_PLANE].reconciles.pending) for pk in ids[1:]])
+        begin()
+
+    monkeypatch.setattr(tasks, "TAKEN_MAX", len(ids))
+    monkeypatch.setattr(group_commit, "begin", begin)
+    drive(ids)
+    assert pending[0] == [connection.vendor == "sqlite"] * 2
+    assert pods(ids) == [2, 2, 2]
+
+
+def test_a_cluster_that_is_paused_or_loses_its_controllers_after_that_start_writes_nothing(ids):
+    tasks.prepare_all(CONTROL_PLANE, ids)
+    Cluster.objects.filter(pk=ids[0]).update(paused=True)
+    act(Cluster.read(ids[1]), "kill", "controller-manager", now=lambda _: START)
+    drive(ids)
+    assert [each.cluster_id for each in ClusterObject.objects.filter(resource="replicasets.apps")] == [ids[2]]
+    Cluster.objects.update(paused=False)
+    drive(ids)
+    assert pods(ids) == [2, 0, 2]
 
 
 def test_a_member_cannot_continue_after_a_silent_rollback():

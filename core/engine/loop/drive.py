@@ -117,6 +117,15 @@ class Driver:
         done.next_due = self.next_due()
         return done
 
+    def prepare(self, budget: float) -> None:
+        """Do the part of the next round that needs no transaction. The next `drive` sends its requests."""
+        host = self.host
+        deadline = self._timer() + budget
+        host.refresh()
+        self._run_processes(deadline)
+        host.agenda.advance(host.now())
+        self._start_ready(self._round_size, Driven())
+
     def next_due(self) -> float | None:
         """Return the virtual time at which a control loop or a process has to run next."""
         return min(filter(None, (self.host.agenda.next_due(), self._processes_due())), default=None)
