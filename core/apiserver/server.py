@@ -59,6 +59,7 @@ BROKEN = (
     " UNION ALL SELECT 1 FROM core_component WHERE cluster_id = %s AND target BETWEEN 'apiserver' AND 'apiserverz'"
     f" AND CAST(settings AS TEXT) LIKE '%%{ETCD_MEMBER}%%' LIMIT 1"
 )
+NEWEST_IF_HEALTHY = f"SELECT revision FROM core_cluster WHERE id = %s AND NOT EXISTS ({BROKEN})"
 RETRIES = 5  # of a request that stated no precondition and met a change it could not see
 
 
@@ -234,11 +235,12 @@ class ApiServer:
 
     def read(self, request: Request) -> Obj | ApiError:
         """Answer a get or list from the watch cache, without the cluster's lock. Objects are shared: do not mutate."""
-        if request.wants_newest and not self._is_confirmed():
+        newest = self._newest_if_healthy()
+        if newest is None and request.wants_newest and not self._is_confirmed():
             return StoreTimeout(is_untouched=True)  # a try, of which whoever gives up tells
         trace = Trace(request, self.stopwatch)
         answer: Obj | ApiError
-        self.cache.catch_up()
+        self.cache.catch_up(newest)
         configuration = self.configuration.current()
         with self.cache.lock:
             glance = Glance(
@@ -270,6 +272,13 @@ class ApiServer:
         self.audit.add(trace, answer)
         self.counts.add(trace.request, answer)
         self.asides.add(trace)
+
+    def _newest_if_healthy(self) -> int | None:
+        """Return the cluster's revision, or None if it `is_broken` or gone."""
+        with prepared_cursor() as cursor:
+            cursor.execute(NEWEST_IF_HEALTHY, [self.cluster_id] * 4)
+            row = cursor.fetchone()
+        return row[0] if row else None
 
     def _is_confirmed(self) -> bool:
         """Whether a read now is linearizable. While nothing is broken that is certain; otherwise the quorum is asked."""

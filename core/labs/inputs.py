@@ -2,15 +2,14 @@
 
 from dataclasses import dataclass, field
 
-from django.db.models import QuerySet
-
-from core.journal.reading import of_kinds
 from core.labs import attribution
 from core.labs.expressions import Expression, stored_name
 from core.labs.query_filters import only
-from core.models import Cluster, Revision
-from core.models.prepared import prepared
+from core.models import Cluster
+from core.models.prepared import prepared_cursor
 
+LATER_WRITE = "SELECT MIN(revision) FROM core_revision WHERE cluster_id = %s AND revision > %s AND resource = %s"
+LATER_ENTRY = "SELECT MIN(seq) FROM core_journalentry WHERE cluster_id = %s AND seq > %s AND kind = %s"
 TRACKED = frozenset({"objects", "history", "journal", "began", "answers"})
 """The variables that change only with a write, a journal entry, a reset or the lab run."""
 
@@ -45,15 +44,21 @@ class Inputs:
     def have_changed(self, cluster: Cluster, revision: int, seq: int) -> bool:
         """Whether an input that is not volatile may have changed between this position and that of the row `cluster`."""
         has_writes, has_entries = cluster.revision != revision, cluster.journal_seq != seq
+        writes = [(LATER_WRITE, revision, resource) for resource in self.resources if has_writes]
+        entries = [(LATER_ENTRY, seq, kind) for kind in self.kinds if has_entries]
         return (
-            (has_writes and any(_first_write(cluster.pk, revision, resource) for resource in self.resources))
-            or (has_entries and bool(of_kinds(cluster.pk, seq, self.kinds)))
+            _any_exists(cluster.pk, writes + entries)
             or (self.has_actions and (has_writes or has_entries) and attribution.has_acted(cluster, revision, seq))
             or (self.has_instructor and has_writes and attribution.has_client_write(cluster, revision))
         )
 
 
-@prepared
-def _first_write(cluster_id: int, after: int, resource: str) -> QuerySet[Revision, tuple[int | None]]:
-    later = Revision.objects.filter(cluster_id=cluster_id, revision__gt=after, resource=resource)
-    return later.order_by("revision").values_list("revision")[:1]
+def _any_exists(cluster_id: int, queries: list[tuple[str, int, str]]) -> bool:
+    """Return whether any query finds a row, in one round trip. Each has its SQL, a position and a name."""
+    if not queries:
+        return False
+    condition = " OR ".join(f"({sql}) IS NOT NULL" for sql, _, _ in queries)
+    parameters: list[int | str] = [value for _, after, name in queries for value in (cluster_id, after, name)]
+    with prepared_cursor() as cursor:
+        cursor.execute(f"SELECT {condition}", parameters)
+        return bool(cursor.fetchone()[0])

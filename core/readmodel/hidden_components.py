@@ -8,15 +8,16 @@ therefore has the same information as an operator. A drill hides more (`secrecy.
 """
 
 from collections.abc import Collection, Mapping
+from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import FilteredRelation, Q, QuerySet
 
 from core.cost.bill import Cost
 from core.engine.analysis.costs import cost_of
 from core.engine.lifecycle.status import Status, cluster_status, etcd_status
 from core.journal.events import ComponentTurned, Intervened
 from core.journal.happening import Happening
-from core.models import Cluster, LabRun, Programme, State
+from core.models import Cluster, State
 from core.models.prepared import prepared
 from core.readmodel.secrecy import EXPLANATIONS, INTERNALS, hidden_etcd, is_disclosed, without_internals
 
@@ -25,13 +26,14 @@ NODE = "node/"
 
 def hidden_in(cluster_id: int) -> dict[str, str]:
     """Map each hidden component to the reason why it cannot be opened. The reason is empty in a blind drill."""
-    fog = next((fog for (fog,) in _fog(cluster_id)), {})
-    return dict.fromkeys(Programme.hidden(cluster_id), "") | fog
+    by_drill, by_lab = next(iter(_hidden(cluster_id)), (None, None))
+    return dict.fromkeys(by_drill or (), "") | (by_lab or {})
 
 
 @prepared
-def _fog(cluster_id: int) -> QuerySet[LabRun, tuple[dict[str, str]]]:
-    return LabRun.objects.filter(cluster_id=cluster_id).values_list("fog")
+def _hidden(cluster_id: int) -> QuerySet[Cluster, Any]:
+    running = FilteredRelation("programmes", condition=Q(programmes__ended=None))
+    return Cluster.objects.filter(pk=cluster_id).alias(running=running).values_list("running__hides", "run__fog")
 
 
 def status_shown(cluster: Cluster, *, nodes: bool = True) -> Status:
