@@ -16,11 +16,11 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
-from math import inf
+from math import ceil, inf
 from typing import Any, TypeVar
 
 import orjson
-from django.db import close_old_connections
+from django.db import close_old_connections, connection
 
 from core.apiserver.server import ApiServer
 from core.dashboard.feed import pacing
@@ -38,10 +38,11 @@ logger = logging.getLogger(__name__)
 TICK_SECONDS = 1.0  # without news, after which a socket gets a tick (see static/js/pulse.js)
 CHECK_SECONDS = 0.25  # between two checks for ticks and polls that are due
 QUEUE_MAX = 64  # batches: three seconds at the highest rate
+POSTGRESQL_THREADS = 4  # for one round, because a thread mostly waits for the server
 
 RESET, GONE, TICK = '{"t":"reset"}', '{"t":"gone"}', '{"t":"tick"}'
 
-_threads = ThreadPoolExecutor(2, thread_name_prefix="feed")
+_threads = ThreadPoolExecutor(2 if connection.vendor == "sqlite" else POSTGRESQL_THREADS + 1, thread_name_prefix="feed")
 _writer = ThreadPoolExecutor(1, thread_name_prefix="scribe")
 T = TypeVar("T")
 
@@ -184,7 +185,7 @@ class Dispatcher:
             slowdown, cost, has_sent = pacing.slowdown(len(active)), 0.0, False
             if due := [broadcast for broadcast in active if broadcast.claim_read(slowdown)]:
                 try:
-                    costs, has_sent = await in_thread(partial(self._read_round, due, slowdown, detail))
+                    costs, has_sent = await self._read_round(due, slowdown, detail)
                     cost, delays = pacing.share_costs(costs, len(active))
                     for broadcast, delay in zip(due, delays, strict=True):
                         broadcast.read_after = began + delay
@@ -196,12 +197,21 @@ class Dispatcher:
             detail = pacing.detail_after(cost, len(active))
             await asyncio.sleep(began + pacing.interval(cost, len(active), has_sent=has_sent) - time.monotonic())
 
-    def _read_round(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[list[float], bool]:
+    async def _read_round(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[list[float], bool]:
+        """Divide the broadcasts among the threads. Return the CPU seconds of each batch, and whether any was sent."""
+        size = len(due) if connection.vendor == "sqlite" else ceil(len(due) / POSTGRESQL_THREADS)
+        parts = [due[first : first + size] for first in range(0, len(due), size)]
+        results = await asyncio.gather(*(in_thread(partial(self._read_part, part, slowdown, detail)) for part in parts))
+        return [cost for costs, _ in results for cost in costs], any(has_sent for _, has_sent in results)
+
+    def _read_part(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[list[float], bool]:
         """Send each batch as soon as it is read. Return the CPU seconds of each, and whether any was sent."""
         costs, has_sent = [], False
+        round_began = time.monotonic()
         for broadcast in due:
             began = time.thread_time()
-            if (text := broadcast.read(slowdown, detail)) is not None:
+            text = broadcast.read(pacing.slowdown_after(time.monotonic() - round_began, slowdown), detail)
+            if text is not None:
                 has_sent = True
                 with suppress(RuntimeError):  # the loop has ended
                     self.loop.call_soon_threadsafe(broadcast.send, text)

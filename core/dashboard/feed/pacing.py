@@ -13,11 +13,17 @@ OVERLOAD_SHARE = 0.12
 CLASS_SIZE, CLASS_INTERVAL = 40, 0.5  # broadcasts, and their longest interval; it grows in proportion for more
 EXPENSIVE = INTERVAL_MIN * SHARE_OF_FEW  # CPU seconds of one batch that would delay the next round
 WRITE_INTERVAL_MIN, WRITE_SHARE = 0.25, 0.04
+LATE_AFTER, LATE_SLOWDOWN = 0.25, 3  # wall seconds of a round; the factor for the polls in the rest of it
 
 
 def slowdown(broadcasts: int) -> float:
     """Return how many times less often each broadcast polls, so that all together poll no more than `FEW` would."""
     return max(1, broadcasts / FEW)
+
+
+def slowdown_after(seconds: float, usual: float) -> float:
+    """Return the slowdown for a batch that is read `seconds` into its round. A poll takes more queries than a batch."""
+    return usual * LATE_SLOWDOWN if seconds > LATE_AFTER else usual
 
 
 def interval(cost: float, broadcasts: int, *, has_sent: bool = True) -> float:
