@@ -9,12 +9,16 @@ import warnings
 from celery.apps.worker import Worker
 from celery.exceptions import SecurityWarning
 from celery.signals import worker_shutting_down
+from django.db import connection
 
 from cluster_viz.celery import app
 from core.engine import memory
 from core.processes.heartbeats import send_heartbeats
 from core.processes.lifetime import death_signal
 from core.processes.placement import HEARTBEAT_EVERY, own_queue
+from core.processes.priority import lower_priority
+
+POSTGRESQL_NICE = 3
 
 
 class RoleWorker(Worker):
@@ -26,6 +30,8 @@ class RoleWorker(Worker):
 
 def run_worker(role: str) -> None:
     """A Celery worker of one process (`--pool solo`): a cluster's caches live in one place."""
+    if connection.vendor == "postgresql":  # with SQLite, every writer would wait for a preempted worker
+        lower_priority(POSTGRESQL_NICE)  # a client's request makes many round trips, and each would wait for a core
     stopping = threading.Event()
     heartbeats = threading.Thread(
         target=send_heartbeats, args=(role, death_signal(), stopping), name="broker", daemon=True
