@@ -4,6 +4,7 @@ import pytest
 
 from core.dashboard.feed.nodes import NodeReader
 from core.engine.lifecycle.servers import server_of
+from core.engine.nodes import kubelets
 from core.faults import act
 from core.models import LabRun
 from tests.builders import make_service
@@ -26,3 +27,17 @@ def test_node_that_is_cut_off_has_no_rules_for_a_new_service_which_fog_does_not_
     assert (proxies()["worker-1"], proxies()["worker-2"]) == (before, before + 1)
     LabRun.objects.create(cluster=world.cluster, fog={"kube-proxy/worker-1": "not yet"})
     assert proxies() == {}
+
+
+def test_large_nodes_have_the_same_usage_without_loading_their_containers(monkeypatch):
+    world = working_world("lab")
+    world.run(30)
+    act(world.cluster, "kill", "kubelet/worker-1", now=lambda _: world.now)
+    reader, nodes = kubelets.Kubelets(world.cluster.pk, world.clock.now), ["worker-1", "worker-2"]
+    loaded = reader.totals(nodes)
+    monkeypatch.setattr(kubelets, "LOADED_MAX", 0)
+    monkeypatch.setattr(kubelets, "load_disk", lambda *_: pytest.fail("loaded"))
+    sampled = reader.totals(nodes)
+    assert list(sampled) == list(loaded) == ["worker-2"]
+    assert sampled["worker-2"].cpu_millis == pytest.approx(loaded["worker-2"].cpu_millis, rel=0.1)
+    assert sampled["worker-2"].memory_bytes == pytest.approx(loaded["worker-2"].memory_bytes, rel=0.05)

@@ -15,7 +15,7 @@ from core.kube.requests import Request
 from core.models import Cluster
 
 CHEAP_STEPS = 100_000  # of a batch, past which it is expensive
-SHARE = 0.2  # of a core, for an expensive evaluation
+SHARE = 0.1  # of a core, for an expensive evaluation
 QUEUED_MAX = 4  # batches of one cluster; the requests of another one get status 429
 
 Evaluated = tuple[int, list[EvaluationWait]]

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping
 from typing import Protocol
 
-from core.kube.consumption import NodeUse
+from core.kube.consumption import NodeUse, Used
 from core.kube.objects import Obj
 from core.kube.podlogs import LogOptions, LogPiece
 
@@ -25,6 +25,9 @@ class Kubelets(Protocol):
 
     def uses(self, nodes: Iterable[str]) -> Mapping[str, NodeUse]:
         """What is used on those of the nodes that answer."""
+
+    def totals(self, nodes: Iterable[str]) -> Mapping[str, Used]:
+        """Return `uses` for whole nodes, at a limited cost. The figures can be some seconds old."""
 
     def has_metrics_server(self) -> bool:
         """Whether the cluster has the add-on that serves `metrics.k8s.io`."""

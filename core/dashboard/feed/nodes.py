@@ -43,10 +43,10 @@ class NodeReader:
         """Node → the shares of its processors and of its memory, in whole percents so that a flicker is no news. Whose
         kubelet does not answer is left out."""
         shares = {}
-        for name, use in (self.server.kubelets.uses(nodes) if self.server.kubelets else {}).items():
+        for name, used in (self.server.kubelets.totals(nodes) if self.server.kubelets else {}).items():
             room = (nodes[name].get("status") or {}).get("allocatable") or {}
             cpu, memory = milli(room.get("cpu", 0)) or 1, whole(room.get("memory", 0)) or 1
-            shares[name] = [round(use.whole.cpu_millis / cpu, 2), round(use.whole.memory_bytes / memory, 2)]
+            shares[name] = [round(used.cpu_millis / cpu, 2), round(used.memory_bytes / memory, 2)]
         return shares
 
     def _proxies(self, nodes: dict[str, Obj]) -> dict[str, int]:

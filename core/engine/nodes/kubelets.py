@@ -5,8 +5,10 @@ caller gets the error message of Go's dialer.
 """
 
 from collections.abc import Callable, Iterable, Iterator
+from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import QuerySet, Sum, TextField
+from django.db.models.functions import Cast, Length
 
 from core.apiserver.availability import serving_settings
 from core.apiserver.store.kubelets import Find
@@ -15,8 +17,9 @@ from core.engine.nodes.disks import load_container, load_disk
 from core.engine.nodes.image_store import ImageStore
 from core.engine.nodes.image_warnings import image_warnings
 from core.engine.nodes.volume_contents import volumes_beside
+from core.journal.usage import usage_between
 from core.kube.addons import METRICS_SERVER
-from core.kube.consumption import NodeUse
+from core.kube.consumption import NodeUse, Used
 from core.kube.controlplane import REJECTED_BY_KUBELETS
 from core.kube.errors import ApiError, Unauthorized
 from core.kube.objects import Obj
@@ -26,13 +29,15 @@ from core.kube.storage import CLAIMS, DISK_DRIVER, VOLUMES, claims_of, driver_of
 from core.kubelet.metrics import Scrape, page
 from core.kubelet.node import internal_ip
 from core.kubelet.serving import PORT, container_id, read_log
+from core.kubelet.stats import MIB, NEVER
 from core.kubelet.summary import Claimed, summary, use_of
-from core.models import Cluster, Component, Fault, State
+from core.models import Cluster, Component, Container, Fault, State
 from core.models.prepared import prepared
 
 UNREACHABLE = 'Get "https://{address}/{path}": dial tcp {address}: {why}'
 NO_CREDENTIALS = "the server has asked for the client to provide credentials ( pods/log {pod})"
 NO_HOST, REFUSED, TIMEOUT = "connect: no route to host", "connect: connection refused", "i/o timeout"
+LOADED_MAX = 256 << 10  # characters in the stored containers of a node: about 60 usual ones, or one fork bomb
 
 
 class Kubelets:
@@ -91,6 +96,20 @@ class Kubelets:
         disks = [load_disk(self.cluster_id, node, "containers", "notes") for node in nodes if not self.obstacle(node)]
         return {disk.node: use_of(disk, volumes_beside(self.cluster_id, disk), now) for disk in disks}
 
+    def totals(self, nodes: Iterable[str]) -> dict[str, Used]:
+        """Return `uses` for whole nodes. A node whose containers take long to load has the figures of its last sample."""
+        names = set(nodes)
+        if not names:
+            return {}
+        large = names & {node for node, size in _stored_sizes(self.cluster_id) if size > LOADED_MAX}
+        samples = (entry.event for entry in (usage_between(self.cluster_id, NEVER, NEVER) if large else ()))
+        sampled = {
+            sample.node: Used(sample.cpu, sample.memory * MIB)
+            for sample in samples
+            if sample.node in large and not self.obstacle(sample.node)
+        }
+        return sampled | {node: use.whole for node, use in self.uses(names - large).items()}
+
     def has_metrics_server(self) -> bool:
         """Whether the cluster has the add-on that serves `metrics.k8s.io`."""
         return METRICS_SERVER not in Cluster.read(self.cluster_id).missing_addons
@@ -127,6 +146,12 @@ class Kubelets:
             return REFUSED
         is_cut_off = node in Fault.links(self.cluster_id).unreachable_nodes()
         return TIMEOUT if is_cut_off or State.PAUSED in states.values() else ""
+
+
+@prepared
+def _stored_sizes(cluster_id: int) -> QuerySet[Container, Any]:
+    by_node = Container.objects.filter(cluster_id=cluster_id).values("node")
+    return by_node.annotate(size=Sum(Length(Cast("data", TextField())))).values_list("node", "size")
 
 
 @prepared
