@@ -74,11 +74,13 @@ def drive_all(role: str, woken: dict[int, list[Frame] | None]) -> None:
     """Drive the clusters with their frames. Those with input go first, and those that used up their last slice go last."""
     close_old_connections()
     order = sorted(woken, key=lambda cluster_id: ((cluster_id, role) in unfinished, not woken[cluster_id]))
+    is_behind = len(order) >= TAKEN_MAX and connection.vendor == "sqlite"
+    to_prepare = [cluster_id for cluster_id in order if is_behind and woken[cluster_id] == []]
     try:
-        if len(order) >= TAKEN_MAX and connection.vendor == "sqlite":
-            prepare_all(role, [cluster_id for cluster_id in order if woken[cluster_id] == []])
         with GroupCommit() as group:
             for cluster_id in order:
+                if cluster_id in to_prepare[:1]:
+                    prepare_all(role, to_prepare)
                 key, frames = (cluster_id, role), woken[cluster_id]
                 if frames == [] and (delay := shares.delay(key, time.monotonic())):
                     timers.set(key, delay)
@@ -97,7 +99,7 @@ def drive_all(role: str, woken: dict[int, list[Frame] | None]) -> None:
 
 
 def prepare_all(role: str, cluster_ids: list[int]) -> None:
-    """Start the slices of a worker that is behind without SQLite's write lock, so that another worker can have it."""
+    """Start the slices before the group takes SQLite's write lock. A timer that writes commits by itself."""
     for cluster_id in cluster_ids:
         key = (cluster_id, role)
         with watchdog.watching(), handling_errors(cluster_id, role, []):

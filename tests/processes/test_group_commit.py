@@ -129,6 +129,7 @@ def test_a_worker_that_is_behind_starts_reconciling_before_it_takes_the_write_lo
 
 def test_a_cluster_that_is_paused_or_loses_its_controllers_after_that_start_writes_nothing(ids):
     tasks.prepare_all(CONTROL_PLANE, ids)
+    assert all(driver_cache.drivers[pk, CONTROL_PLANE].reconciles.pending for pk in ids)
     Cluster.objects.filter(pk=ids[0]).update(paused=True)
     act(Cluster.read(ids[1]), "kill", "controller-manager", now=lambda _: START)
     drive(ids)

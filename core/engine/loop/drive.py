@@ -68,6 +68,7 @@ class Driver:
         self.reconciles = Reconciles(host.units, host.failures, host.notes)
         self.node_links = NodeLinks(host, self.reconciles)
         self._is_inline = isinstance(host.clock, ManualClock)
+        self._prepared_seconds = 0.0
         self._saved_at = -inf  # wall time of the last transaction
         self._driven_at = -inf  # virtual time at which the last drive ended
         self._detail_due: float | None = None  # virtual time at which unsaved detail gets a transaction of its own
@@ -79,7 +80,8 @@ class Driver:
         steps    stop after this many reconciles that changed something
         """
         host, done = self.host, Driven()
-        deadline = None if budget is None else self._timer() + budget
+        deadline = None if budget is None else self._timer() + budget - self._prepared_seconds
+        self._prepared_seconds = 0.0
         host.tasks.kernel.load.count_at = int(until * SECOND) if until is not None and until < inf else 0
         while True:
             group_commit.commit_if_due()
@@ -118,13 +120,14 @@ class Driver:
         return done
 
     def prepare(self, budget: float) -> None:
-        """Do the part of the next round that needs no transaction. The next `drive` sends its requests."""
+        """Start the next round, up to its batch of requests. The next `drive` sends that, with the rest of its budget."""
         host = self.host
-        deadline = self._timer() + budget
+        began = self._timer()
         host.refresh()
-        self._run_processes(deadline)
+        self._run_processes(began + budget)
         host.agenda.advance(host.now())
         self._start_ready(self._round_size, Driven())
+        self._prepared_seconds = self._timer() - began
 
     def next_due(self) -> float | None:
         """Return the virtual time at which a control loop or a process has to run next."""
