@@ -36,6 +36,7 @@ class NodeLinks:
 
     def send(self, waiting: list[Reconcile]) -> list[Reconcile]:
         """Return those whose requests reach the API server now. The others become pending again when theirs do."""
+        waiting = [one for one in waiting if not self._hold_if_paused(one)]
         if not self.host.links:
             return waiting
         return [one for one in waiting if one.response is not None or not self._delay(one)]
@@ -47,6 +48,13 @@ class NodeLinks:
             self.reconciles.go_on(one, answers)
         else:
             self._at(trip[0], one, partial(self.reconciles.go_on, one, _timeouts(one) if trip[1] else answers))
+
+    def _hold_if_paused(self, one: Reconcile) -> bool:
+        """Any component can be paused or cut off after a reconciliation has started. Its key stays in progress."""
+        if self.host.units.is_served(one.loop):
+            return False
+        self._at(self.host.agenda.now + PAUSED_RETRY, one, lambda: self.reconciles.pending.append(one))
+        return True
 
     def _delay(self, one: Reconcile) -> bool:
         node, now = one.loop.id.node, self.host.agenda.now

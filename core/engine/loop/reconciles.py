@@ -7,7 +7,7 @@ unavailable, keys are retried every second, so that recovery does not wait for l
 from collections.abc import Coroutine
 from dataclasses import dataclass
 
-from core.client import Call, LoopId, Reconciler, Result, again
+from core.client import Call, LoopId, Phase, Reconciler, Result, again
 from core.engine.loop.failures import Failures, words
 from core.engine.loop.units import Units
 from core.engine.notes import Notes
@@ -54,10 +54,9 @@ class Reconciles:
         self._resume(Reconcile(loop, key, cause, loop.reconcile(key), began=loop.now), None)
 
     def take(self) -> list[Reconcile]:
-        """All that stand at an `await`, for a batch that is made now: `go_on` with each afterwards. What a process
-        wanted that was killed since then is not done."""
+        """Return those that await a response, unless their loop has ended. Call `go_on` with each response."""
         taken, self.pending = self.pending, []
-        return [one for one in taken if self.units.is_served(one.loop) or one.coroutine.close()]
+        return [one for one in taken if one.loop.phase is Phase.RUNNING or one.coroutine.close()]
 
     def go_on(self, one: Reconcile, answers: list[Obj | ApiError]) -> None:
         """Its requests were answered."""
