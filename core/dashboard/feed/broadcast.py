@@ -201,7 +201,9 @@ class Dispatcher:
         """Divide the broadcasts among the threads. Return the CPU seconds of each batch, and whether any was sent."""
         size = len(due) if connection.vendor == "sqlite" else ceil(len(due) / POSTGRESQL_THREADS)
         parts = [due[first : first + size] for first in range(0, len(due), size)]
-        results = await asyncio.gather(*(in_thread(partial(self._read_part, part, slowdown, detail)) for part in parts))
+        reads = [asyncio.create_task(in_thread(partial(self._read_part, part, slowdown, detail))) for part in parts]
+        await asyncio.gather(*reads, return_exceptions=True)  # so that no part overlaps with the next round
+        results = [read.result() for read in reads]
         return [cost for costs, _ in results for cost in costs], any(has_sent for _, has_sent in results)
 
     def _read_part(self, due: Sequence[Broadcast], slowdown: float, detail: Detail) -> tuple[list[float], bool]:

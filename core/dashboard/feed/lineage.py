@@ -5,6 +5,7 @@ ReplicaSet's that of its Deployment, and that one has an author. So the story ca
 shop" and fold under it what came of it. What follows from nobody's write (a node's death, a clock) has no beginning here.
 """
 
+import threading
 from collections import OrderedDict
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple, TypeVar
@@ -59,11 +60,17 @@ class Lineage:
 
     def __init__(self) -> None:
         self.revision = 0
+        self._lock = threading.Lock()  # the feeds of several languages can be read at once
         self._of_revision: OrderedDict[int, int] = OrderedDict()
         self._of_thing: OrderedDict[str, int] = OrderedDict()
 
     def follow(self, links: Iterable[Link]) -> None:
         """Take in changes, oldest first; those it has already are passed over."""
+        unread = list(links)  # before the lock, because this can query
+        with self._lock:
+            self._follow(unread)
+
+    def _follow(self, links: Iterable[Link]) -> None:
         for link in links:
             if link.revision <= self.revision:
                 continue
