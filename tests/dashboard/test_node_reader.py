@@ -35,7 +35,7 @@ def test_large_nodes_have_the_same_usage_without_loading_their_containers(monkey
     act(world.cluster, "kill", "kubelet/worker-1", now=lambda _: world.now)
     reader, nodes = kubelets.Kubelets(world.cluster.pk, world.clock.now), ["worker-1", "worker-2"]
     loaded = reader.totals(nodes)
-    monkeypatch.setattr(kubelets, "LOADED_MAX", 0)
+    monkeypatch.setattr(kubelets, "LOADED_MAX", 500)
     monkeypatch.setattr(kubelets, "load_disk", lambda *_: pytest.fail("loaded"))
     sampled = reader.totals(nodes)
     assert list(sampled) == list(loaded) == ["worker-2"]

@@ -17,7 +17,8 @@ from core.engine.nodes.disks import load_container, load_disk
 from core.engine.nodes.image_store import ImageStore
 from core.engine.nodes.image_warnings import image_warnings
 from core.engine.nodes.volume_contents import volumes_beside
-from core.journal.usage import usage_between
+from core.journal.events import UsageSampled
+from core.journal.reading import newest
 from core.kube.addons import METRICS_SERVER
 from core.kube.consumption import NodeUse, Used
 from core.kube.controlplane import REJECTED_BY_KUBELETS
@@ -29,7 +30,7 @@ from core.kube.storage import CLAIMS, DISK_DRIVER, VOLUMES, claims_of, driver_of
 from core.kubelet.metrics import Scrape, page
 from core.kubelet.node import internal_ip
 from core.kubelet.serving import PORT, container_id, read_log
-from core.kubelet.stats import MIB, NEVER
+from core.kubelet.stats import MIB
 from core.kubelet.summary import Claimed, summary, use_of
 from core.models import Cluster, Component, Container, Fault, State
 from core.models.prepared import prepared
@@ -102,11 +103,11 @@ class Kubelets:
         if not names:
             return {}
         large = names & {node for node, size in _stored_sizes(self.cluster_id) if size > LOADED_MAX}
-        samples = (entry.event for entry in (usage_between(self.cluster_id, NEVER, NEVER) if large else ()))
         sampled = {
-            sample.node: Used(sample.cpu, sample.memory * MIB)
-            for sample in samples
-            if sample.node in large and not self.obstacle(sample.node)
+            node: Used(entry.event.cpu, entry.event.memory * MIB)
+            for node in large
+            if not self.obstacle(node)
+            for entry in newest(self.cluster_id, [UsageSampled], 1, node=node)
         }
         return sampled | {node: use.whole for node, use in self.uses(names - large).items()}
 
