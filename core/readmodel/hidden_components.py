@@ -33,7 +33,8 @@ def hidden_in(cluster_id: int) -> dict[str, str]:
 @prepared
 def _hidden(cluster_id: int) -> QuerySet[Cluster, Any]:
     running = FilteredRelation("programmes", condition=Q(programmes__ended=None))
-    return Cluster.objects.filter(pk=cluster_id).alias(running=running).values_list("running__hides", "run__fog")
+    rows = Cluster.objects.filter(pk=cluster_id).alias(running=running).order_by("running__id")
+    return rows.values_list("running__hides", "run__fog")
 
 
 def status_shown(cluster: Cluster, *, nodes: bool = True) -> Status:
