@@ -6,7 +6,7 @@ from core.dashboard.feed.nodes import NodeReader
 from core.engine.lifecycle.servers import server_of
 from core.engine.nodes import kubelets
 from core.faults import act
-from core.models import LabRun
+from core.models import Cluster, LabRun
 from tests.builders import make_service
 from tests.dashboard.demo import working_world
 
@@ -41,3 +41,15 @@ def test_large_nodes_have_the_same_usage_without_loading_their_containers(monkey
     assert list(sampled) == list(loaded) == ["worker-2"]
     assert sampled["worker-2"].cpu_millis == pytest.approx(loaded["worker-2"].cpu_millis, rel=0.1)
     assert sampled["worker-2"].memory_bytes == pytest.approx(loaded["worker-2"].memory_bytes, rel=0.05)
+
+
+def test_a_paused_clusters_large_nodes_are_loaded_once_instead_of_sampled(monkeypatch):
+    world = working_world("lab")
+    Cluster.objects.update(paused=True)
+    reader = kubelets.Kubelets(world.cluster.pk, world.clock.now)
+    exact = {"worker-1": reader.uses(["worker-1"])["worker-1"].whole}
+    monkeypatch.setattr(kubelets, "LOADED_MAX", 500)
+    monkeypatch.setattr(kubelets, "newest", lambda *_, **__: pytest.fail("sampled"))
+    assert reader.totals(exact) == exact
+    monkeypatch.setattr(kubelets, "load_disk", lambda *_: pytest.fail("loaded again"))
+    assert reader.totals(exact) == exact

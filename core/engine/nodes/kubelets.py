@@ -47,6 +47,7 @@ class Kubelets:
     def __init__(self, cluster_id: int, now: Callable[[Cluster], float]) -> None:
         self.cluster_id = cluster_id
         self.now = now
+        self._paused_totals: tuple[object, dict[str, Used]] = None, {}
 
     def image_warnings(
         self, resource: str, new: Obj, old: Obj | None, find: Callable[[str, str, str], Obj | None]
@@ -103,13 +104,25 @@ class Kubelets:
         if not names:
             return {}
         large = names & {node for node, size in _stored_sizes(self.cluster_id) if size > LOADED_MAX}
-        sampled = {
+        return self._loaded_totals(names - large) | (self._large_totals(large) if large else {})
+
+    def _loaded_totals(self, nodes: set[str]) -> dict[str, Used]:
+        return {node: use.whole for node, use in self.uses(nodes).items()}
+
+    def _large_totals(self, nodes: set[str]) -> dict[str, Used]:
+        """No sample is taken while the clock is paused, so the containers are then loaded, once."""
+        cluster = Cluster.read(self.cluster_id)
+        if cluster.stands:
+            key = (self.now(cluster), cluster.topology, nodes)
+            if self._paused_totals[0] != key:
+                self._paused_totals = key, self._loaded_totals(nodes)
+            return self._paused_totals[1]
+        return {
             node: Used(entry.event.cpu, entry.event.memory * MIB)
-            for node in large
+            for node in nodes
             if not self.obstacle(node)
             for entry in newest(self.cluster_id, [UsageSampled], 1, node=node)
         }
-        return sampled | {node: use.whole for node, use in self.uses(names - large).items()}
 
     def has_metrics_server(self) -> bool:
         """Whether the cluster has the add-on that serves `metrics.k8s.io`."""
