@@ -72,6 +72,10 @@ def start(machine: Machine, lab: Lab, skipped: int) -> str:
         nodes = lab.beginning.workers + (lab.beginning.members if lab.beginning.layout == "kubeadm" else 0)
         eventually(lambda: ready_nodes(cluster) == nodes, every=0.3)
         eventually(lambda: len(cluster.ready_pods()) >= replicas, every=0.3)
+        if lab.steps[skipped].presentation.level == "traffic":  # the map is empty until requests have been counted
+            eventually(
+                lambda: session.get(f"{home}/clusters/{cluster.name}/snapshot.json").json()["traffic"], every=0.3
+            )
         requests.post(f"{home}/api/clusters/{cluster.name}/clock/pause", json={}, timeout=30).raise_for_status()
         for _ in range(skipped):
             session.post(f"{home}{path}do/on", allow_redirects=False).raise_for_status()
