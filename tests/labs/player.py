@@ -65,8 +65,9 @@ class Player:
     def look(self) -> Seen:
         cluster = self.cluster
         status = cluster.status()
-        options = {"resourceVersion": "0"} if any(member["fsync"] for member in status["etcd"]["members"]) else {}
-        services = cluster.get("/api/v1/namespaces/default/services", **options)["items"]  # slow disks cause elections
+        has_slow_disk = any(member["fsync"] for member in status["etcd"]["members"])  # which causes elections
+        options = {"resourceVersion": "0"} if has_slow_disk or not status["etcd"]["quorum"] else {}
+        services = cluster.get("/api/v1/namespaces/default/services", **options)["items"]
         return Seen(status, [pod["metadata"]["name"] for pod in cluster.pods("default", **options)], services)
 
     def begin(self, words: list[str], given: list[str], expected: list[str]) -> None:
