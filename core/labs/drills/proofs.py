@@ -49,7 +49,7 @@ def prove(folder: Path, seed: int) -> Iterator[Note]:
         drill = DrillLab(lab)
         yield from (Note(str(problem)) for problem in (*lab.translations.problems, *_omissions(drill)))
         broken = set_up_drill(lab.beginning, drill.scripts, seed, START)
-        expectations = _cached_expectations(drill, broken)
+        expectations = cached_expectations(drill, broken)
         broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
         yield Note("\n".join(["== setup", *broken.transcript]), False)
         yield from _trials(drill, broken, expectations)
@@ -98,7 +98,7 @@ def _trials(drill: DrillLab, broken: BrokenCluster, expectations: Expectations) 
         yield from _weakenings(drill, broken)
 
 
-def _cached_expectations(drill: DrillLab, broken: BrokenCluster) -> Expectations:
+def cached_expectations(drill: DrillLab, broken: BrokenCluster) -> Expectations:
     """Return expectations that replay the reference repairs once, and not for each check."""
     found = drill.expectations(broken.state.time, broken.baseline, broken)
     return replace(found, own_overrides=cache(found.own_overrides), exemptions=cache(found.exemptions))
