@@ -6,6 +6,7 @@
     worked_repair, path_output      the commands and the output that a debrief shows
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
     access/                         the goals that compare connections and permissions
+    changes/                        the objects and fields that a solution may change
     goal_tester, reasons            testing one goal, and saying why it is not met
     random_values, tampering/       what keeps a learner from predicting or deceiving a check
     home_files                      the workstation's files that a set-up provides and a check reads

@@ -22,6 +22,8 @@ PROTECTIONS = ("admission", "capacity")
 """A repair must keep the settings of these guard rails, and must not add those of the others."""
 ACCESS = "access"
 """Not a guard rail: the detail of this setting is the snapshot that access goals compare with."""
+VERSIONS = "versions"
+"""Not a guard rail either: its detail has the objects that `changes` compares with."""
 ENFORCE = "pod-security.kubernetes.io/enforce"
 LEVELS = {"baseline": ("baseline",), "restricted": ("baseline", "restricted")}
 CONDITIONS = ("not-ready", "unreachable", "memory-pressure", "disk-pressure", "pid-pressure", "network-unavailable")

@@ -5,7 +5,7 @@ from functools import partial
 from typing import cast
 
 from core.kernel.inodes import Tree
-from core.labs.drills.baseline import ACCESS, Setting
+from core.labs.drills.baseline import ACCESS, VERSIONS, Setting
 from core.labs.drills.drill import Drill
 from core.labs.drills.exemptions import ReferenceRepairs
 from core.labs.drills.home_files import mentioned_files
@@ -51,9 +51,9 @@ class DrillLab:
 
     def baseline_to_store(self, baseline: frozenset[Setting] | None) -> list[list[str]]:
         """Return the settings that the checks of a run read."""
-        compares_access = any(each.access for each in self.repair.criteria.conditions)
-        has_rails = not self.card.is_task
-        return sorted(list(each) for each in baseline or () if (compares_access if each.rail == ACCESS else has_rails))
+        criteria = self.repair.criteria
+        is_read = {ACCESS: any(each.access for each in criteria.conditions), VERSIONS: criteria.changes is not None}
+        return sorted(list(each) for each in baseline or () if is_read.get(each.rail, not self.card.is_task))
 
     def expectations(
         self, opened: float, baseline: frozenset[Setting] | None = None, broken: BrokenCluster | None = None
@@ -63,6 +63,8 @@ class DrillLab:
         expectations = Expectations(self.repair.criteria, self.lab.beginning.objects, self.card.namespace, opened)
         expectations = replace(expectations, own_overrides=repairs.own_overrides, uses_hosts_file=self.uses_hosts_file)
         expectations = replace(expectations, access_snapshot=partial(repairs.access_snapshot, baseline))
+        versions = next((each.detail for each in baseline or () if each.rail == VERSIONS), "")
+        expectations = replace(expectations, initial_versions=versions)
         if self.card.is_task or not baseline:
             return expectations
         return replace(expectations, baseline=baseline, exemptions=repairs.exemptions)

@@ -7,10 +7,12 @@ from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.goals import Goal
 from core.labs.drills.session import DrillSession
 from core.labs.drills.steps import Repair
+from core.labs.drills.verdict import RAILS
 from core.labs.mismatch import Mismatch
 from core.labs.model.step import StepStatus
 from core.language import marked, retold, tr
 
+EXTRA_CHANGE = marked("It does not count, because of a change that the ticket does not need.")
 NOT_LASTING = {
     "replaced": marked("It was met until the Pods were replaced."),
     "later": marked("It was met at first, but not some minutes later."),
@@ -78,6 +80,8 @@ def _failed(session: DrillSession, goal: Goal, state: GoalState) -> GoalState:
     record, key = session.record(Repair.kind), str(state.number - 1)
     stage, *details = record.failures[key]
     position, reason = record.reasons.get(key, (0, ""))
+    if stage == RAILS:
+        return state._replace(status=StepStatus.WRONG, text=tr(EXTRA_CHANGE), reason=retold(reason))
     condition = goal.conditions[position] if position < len(goal.conditions) else goal  # its author can remove one
     state = state._replace(status=StepStatus.WRONG, text=_problem(session, condition, stage), say=condition.say)
     if not _may_explain(session, condition):

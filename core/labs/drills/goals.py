@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 
 from core.labs.drills.access.comparison import ACCESS_KEYS, AccessGoal, read_access_goal
+from core.labs.drills.changes.entries import Entry, read_entries
 from core.labs.drills.guard_rails import NAMES
 from core.labs.drills.script import Script, read_script
 from core.labs.expressions import Expression
@@ -38,6 +39,7 @@ class Goal:
     name: str = ""
     also: tuple["Goal", ...] = ()
     access: AccessGoal | None = None
+    changes: tuple[Entry, ...] = ()  # the goal fails if one of these objects has a change that is not allowed
 
     @property
     def conditions(self) -> tuple["Goal", ...]:
@@ -62,6 +64,7 @@ class Criteria:
     replaces_pods: bool
     has_partial_credit: bool = False
     keep: tuple[str, ...] = ()  # see kept_fields.py
+    changes: tuple[Entry, ...] | None = None  # including those of the goals; None allows every change
 
     @property
     def conditions(self) -> list[Goal]:
@@ -90,7 +93,10 @@ def read_criteria(fields: Fields, *, has_partial_credit: bool = False) -> Criter
     if any(len(entry.split()) < 2 for entry in keep):
         fields.report("an entry of 'keep' names an object and its fields, such as `deployment/web command`", "keep")
     settles, lasts = _seconds(fields, "settles", 60.0), _seconds(fields, "lasts", 120.0)
-    return Criteria(wants, allow, settles, lasts, fields.take("replace", bool, True), has_partial_credit, keep)
+    changes = read_entries(fields)
+    if of_goals := tuple(entry for goal in wants for entry in goal.changes):
+        changes = (changes or ()) + of_goals
+    return Criteria(wants, allow, settles, lasts, fields.take("replace", bool, True), has_partial_credit, keep, changes)
 
 
 def _task_goal(fields: Fields, count: int) -> Goal:
@@ -102,7 +108,8 @@ def _task_goal(fields: Fields, count: int) -> Goal:
     if not all(type(number) is int and 1 <= number <= count for number in numbers):
         fields.report(f"'needs' must have the numbers of other goals, from 1 to {count}", "needs")
         numbers = []
-    return replace(_goal(fields), points=points, needs=tuple(number - 1 for number in numbers))
+    changes = read_entries(fields) or ()
+    return replace(_goal(fields), points=points, needs=tuple(number - 1 for number in numbers), changes=changes)
 
 
 def _goal(fields: Fields) -> Goal:

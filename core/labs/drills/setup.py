@@ -8,7 +8,8 @@ from core.dashboard.gallery import requests_for
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.kernel.inodes import Tree
 from core.labs.drills.access.snapshot import take_snapshot
-from core.labs.drills.baseline import ACCESS, Setting, settings_of
+from core.labs.drills.baseline import ACCESS, VERSIONS, Setting, settings_of
+from core.labs.drills.changes.snapshot import encode_versions, snapshot_of
 from core.labs.drills.home_files import provided_files
 from core.labs.drills.script import DrillScripts, Script
 from core.labs.model.lab import Beginning
@@ -60,6 +61,7 @@ def set_up(beginning: Beginning, script: Script, seed: int, start: float) -> Bro
                 raise ScriptFailed(f"lab.yaml: the API server rejected an object: {errors[0].message}")
             cluster.run(0)
         cluster.run(BEFORE)
+        before_setup = snapshot_of(cluster) if script.commands else {}
         cluster.play(script)
         cluster.run(AFTER)
         Fault.objects.filter(cluster=cluster.cluster, healed__isnull=False).delete()
@@ -69,6 +71,7 @@ def set_up(beginning: Beginning, script: Script, seed: int, start: float) -> Bro
         files = provided_files(cluster.home_files())
         baseline = settings_of(cluster.all, beginning.objects, cluster.cluster.allows)
         baseline |= {Setting(ACCESS, "", "", take_snapshot(cluster.all))}
+        baseline |= {Setting(VERSIONS, "", "", encode_versions(before_setup, snapshot_of(cluster)))}
         return BrokenCluster(
             cluster.state(),
             sorted(suspects | _components(cluster)),

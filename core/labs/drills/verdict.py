@@ -13,6 +13,8 @@ from core.kube.podsummary import summary
 from core.kube.requests import Request
 from core.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.labs.drills.baseline import Setting, regressions, settings_of
+from core.labs.drills.changes.comparison import Change, disallowed_changes
+from core.labs.drills.changes.snapshot import decode_versions, snapshot_of
 from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.labs.drills.goal_tester import Finding, GoalTester
 from core.labs.drills.goals import Criteria, Goal
@@ -38,9 +40,11 @@ Selection = Callable[[Goal], bool]
 NOT_READY = noted("A workload does not have all of its Pods ready and up to date.")
 RESTARTS = noted("A container was restarted or replaced during the check.")
 OVERLOAD = "overload"
+RAILS = "rails"
+CHANGES_MAX = 5  # that a verdict names
 STAGES = {
     OVERLOAD: noted("This does not count as a repair:"),
-    "rails": noted("This does not count as a repair:"),
+    RAILS: noted("This does not count as a repair:"),
     "now": noted("The problem is not solved yet:"),
     "replaced": noted("The repair did not survive when the Pods were replaced:"),
     "later": noted("The repair did not last:"),
@@ -89,6 +93,7 @@ class Expectations:
     own_overrides: Callable[[], set[str]] = field(default=set, compare=False)
     access_snapshot: Callable[[], str] = field(default=str, compare=False)
     uses_hosts_file: bool = False
+    initial_versions: str = field(default="", repr=False)  # empty in a run that began without `changes`
 
 
 def judge(state: Checkpoint, expectations: Expectations) -> Verdict:
@@ -133,19 +138,21 @@ class Check:
     def run(self) -> Verdict:
         """Run the stages while points can be earned. Each drops the goals that fail, and returns the other problems."""
         workarounds = self._find_workarounds()  # before the goals change the cluster
+        changes = self._find_changes()
         if not self.expectations.uses_hosts_file:
             self.protection.ignore_added_hosts()
         stages: list[tuple[str, Callable[[], list[str]]]] = [
-            ("rails", self._violations),
-            ("rails", self.protection.start),
+            (RAILS, self._violations),
+            (RAILS, self.protection.start),
             ("now", self._start),
             ("replaced", self._replace_pods),
             ("later", self._hold),
             ("later", self._violations),
-            ("rails", self.protection.violations),
+            (RAILS, self.protection.violations),
             ("now", self._play_scripts),
-            ("rails", lambda: workarounds),
-            ("rails", self._baseline_violations),
+            (RAILS, lambda: workarounds),
+            (RAILS, self._baseline_violations),
+            (RAILS, lambda: self._report_changes(changes)),
         ]
         for stage, find_problems in stages:
             self.stage = stage
@@ -161,7 +168,7 @@ class Check:
     def _verdict(self, problems: list[str]) -> Verdict:
         wants, maximum = self.criteria.wants, self.criteria.maximum
         failures = tuple(map(self._failure, self.failures))
-        unmet = [wants[each.goal].conditions[each.condition].say for each in sorted(failures)]
+        unmet = [wants[each.goal].conditions[each.condition].say for each in sorted(failures) if each.stage != RAILS]
         sentences = dict.fromkeys([*problems, *self.workload_problems, *unmet])
         if sentences:
             sentences |= dict.fromkeys(self.protection.notices)
@@ -207,6 +214,22 @@ class Check:
         for node in sorted(self.cluster.host.disks):
             found += disabled_authorization(node, NodeFiles(self.cluster.host.tasks.volumes, node).read)
         return sentences + [each.sentence for each in found if not each.is_allowed(self.rails.allow)]
+
+    def _find_changes(self) -> list[Change]:
+        if self.criteria.changes is None or not self.expectations.initial_versions:
+            return []
+        initial = decode_versions(self.expectations.initial_versions)
+        autoscalers = self.cluster.all("horizontalpodautoscalers.autoscaling")
+        return list(disallowed_changes(initial, snapshot_of(self.cluster), self.criteria.changes, autoscalers))
+
+    def _report_changes(self, changes: list[Change]) -> list[str]:
+        """In a task, a change fails the goals that name its object."""
+        for change in changes:
+            goals = self.goals.items()
+            affected = [index for index, goal in goals if any(each.selects(change.reference) for each in goal.changes)]
+            self.mismatches |= dict.fromkeys(affected, change.sentence)
+            self._fail(affected)
+        return self._report_workloads([each.sentence for each in changes[:CHANGES_MAX]])
 
     def _find_regressions(self) -> list[Setting]:
         """Return the settings that are worse than in the baseline, unless the drill allows that."""

@@ -1,0 +1,10 @@
+"""The `changes` of a repair: which objects and fields a solution may change.
+
+fields      splits an object into fields, and matches their paths
+snapshot    the fields of all objects in a cluster, and their stored form
+entries     parses `changes`
+rules       the changes that need no entry, and the fields that an entry must name
+comparison  finds the changes that no entry allows
+
+Start with: `comparison.py`.
+"""

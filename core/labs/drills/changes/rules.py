@@ -1,0 +1,50 @@
+"""The changes that need no entry, and the fields that an entry must name. A pattern can start with a kind."""
+
+
+def _words(text: str) -> tuple[str, ...]:
+    return tuple(text.split())
+
+
+ASSIGNED = _words("""
+    Service.spec.clusterIPs Service.spec.ipFamilies Service.spec.ipFamilyPolicy Service.spec.healthCheckNodePort
+    Node.spec.podCIDR* Namespace.spec.finalizers PersistentVolumeClaim.spec.volumeName claimRef
+    Pod.spec.nodeName Pod.spec.volumes.kube-api-access-* Pod.spec.*.*.volumeMounts.kube-api-access-*
+    Pod.spec.ephemeralContainers spec.serviceAccount labels.*controller-uid matchLabels.*controller-uid
+""")
+"""The cluster or a debugging tool writes these fields."""
+
+HARMLESS = _words("""
+    metadata.annotations containers.*.resources initContainers.*.resources imagePullPolicy terminationMessage*
+    ports.name ports.containerPort containers.*.ports.protocol ports.nodePort ports.appProtocol
+    Deployment.spec.strategy revisionHistoryLimit progressDeadlineSeconds *JobsHistoryLimit
+""")
+"""A solution may change these fields, unless they are also restricted."""
+
+HARMLESS_IF_ADDED = _words("metadata.labels readinessProbe livenessProbe startupProbe")
+"""A solution may add a label, or a whole probe."""
+
+RESTRICTED = _words("""
+    containers.*.command containers.*.args initContainers lifecycle
+    hostNetwork hostPID hostIPC hostPath hostPort privileged capabilities.add shareProcessNamespace
+    hostAliases dnsConfig dnsPolicy nodeName schedulerName schedulingGates readinessGates
+    paused suspend partition activeDeadlineSeconds podFailurePolicy successPolicy backoffLimitPerIndex managedBy
+    sessionAffinity* externalIPs externalName publishNotReadyAddresses *TrafficPolicy loadBalancerSourceRanges
+    matches.method matches.headers matches.queryParams filters timeouts defaultBackend
+    matchConditions objectSelector excludeResourceRules resourceRules.resourceNames scopes scopeSelector behavior
+    Node.metadata.labels Namespace.metadata.labels.pod-security* labels.*/aggregate-to-* aggregationRule
+    annotations.nginx.ingress.* annotations.*/ingress.class annotations.*/is-default-class
+    annotations.service.* annotations.*/default-container annotations.*/storage-class
+""")
+"""These fields replace a program, or cancel the effect of other fields. Neither `*` nor a parent field allows them."""
+
+FREE_KINDS = _words("""
+    Namespace ConfigMap Secret Service ServiceAccount Role ClusterRole PersistentVolumeClaim
+    Pod Deployment ReplicaSet StatefulSet Job
+""")
+"""A solution may create these, because they affect other objects only if something refers to them."""
+
+NEVER_FREE = _words("labels.*/aggregate-to-* externalIPs")
+"""With one of these fields, even an object of a free kind affects others."""
+
+PROVISIONED = "PersistentVolume.metadata.annotations.pv.kubernetes.io/provisioned-by"
+"""A volume with this field comes and goes with its claim."""

@@ -1,0 +1,103 @@
+"""The fields of all objects in a cluster, except what its controllers maintain."""
+
+import base64
+import zlib
+from collections.abc import Callable, Iterable, Iterator
+
+import orjson
+
+from core.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of, labels_of
+from core.labs.drills.baseline import AUTOMATIC_TAINTS
+from core.labs.drills.changes.fields import FieldValues, field_values
+from core.labs.runner.virtual_cluster import VirtualCluster
+
+Snapshot = dict[str, FieldValues]
+"""The fields of each object, by `Kind/namespace/name`."""
+
+Versions = dict[str, list[FieldValues | None]]
+"""The versions of each object that count as unchanged. None means that the object can be absent."""
+
+UNTRACKED = frozenset({"Event", "Lease", "IPAddress", "CSINode", "VolumeAttachment", "CertificateSigningRequest"})
+DEPENDENTS = frozenset({"Pod", "ReplicaSet", "Job", "ControllerRevision", "EndpointSlice", "PersistentVolumeClaim"})
+MAINTAINED = frozenset(
+    {
+        ("ConfigMap", "kube-root-ca.crt"),
+        ("ConfigMap", "cluster-info"),
+        ("Endpoints", "kubernetes"),
+        ("EndpointSlice", "kubernetes"),
+    }
+)
+MAINTAINED_IF_LABELLED = {
+    "Endpoints": "endpoints.kubernetes.io/managed-by",
+    "APIService": "kube-aggregator.kubernetes.io/automanaged",
+}
+DELETION = "deletionTimestamp"
+TOKENS = ("kubernetes.io/service-account-token", "bootstrap.kubernetes.io/token")
+BUILT_IN_RBAC = "kubernetes.io/bootstrapping"
+
+
+def api_objects(cluster: VirtualCluster) -> Iterator[Obj]:
+    """Yield the objects that users write."""
+    for name, row in cluster.look().registry.by_name.items():
+        for obj in () if row.kind in UNTRACKED or row.stored_as else cluster.all(name):
+            if not _is_maintained(row.kind, obj):
+                yield _without_assigned_values(obj | {"kind": row.kind})
+
+
+SOURCES: list[Callable[[VirtualCluster], Iterable[Obj]]] = [api_objects]
+
+
+def snapshot_of(cluster: VirtualCluster) -> Snapshot:
+    """Return the fields that the cluster has now."""
+    objects = (obj for source in SOURCES for obj in source(cluster))
+    return {"/".join((obj["kind"], *key_of(obj))): field_values(_content(obj)) for obj in objects}
+
+
+def encode_versions(before_setup: Snapshot, opened: Snapshot) -> str:
+    """Return the text that a run stores. A learner may undo what the set-up has changed or deleted."""
+    versions: Versions = {key: [opened.get(key)] for key in before_setup | opened}
+    for key, fields in before_setup.items():
+        if fields not in versions[key]:
+            versions[key].append(fields)
+    for key, fields in opened.items():
+        if any(path.endswith(f".{DELETION}") for path in fields):
+            versions[key].append(None)
+    return base64.b64encode(zlib.compress(orjson.dumps(versions))).decode()
+
+
+def decode_versions(text: str) -> Versions:
+    """Read the result of `encode_versions`."""
+    return dict(orjson.loads(zlib.decompress(base64.b64decode(text))))
+
+
+def _is_maintained(kind: str, obj: Obj) -> bool:
+    if kind in DEPENDENTS and controller_of(obj):
+        return True
+    if kind == "Secret":
+        return obj.get("type") in TOKENS
+    return (kind, key_of(obj).name) in MAINTAINED or MAINTAINED_IF_LABELLED.get(kind) in labels_of(obj)
+
+
+def _without_assigned_values(obj: Obj) -> Obj:
+    """Drop the values that the cluster writes into fields that users also write."""
+    if obj["kind"] == "Node":
+        spec = obj.get("spec") or {}
+        taints = [each for each in spec.get("taints") or () if not _is_condition(each)]
+        return obj | {"spec": spec | {"taints": taints}}
+    if obj["kind"] == "Service" and obj["spec"].get("clusterIP") != "None":
+        return obj | {"spec": obj["spec"] | {"clusterIP": None}}
+    if obj["kind"] == "ClusterRole" and obj.get("aggregationRule"):
+        return obj | {"rules": None}
+    return obj
+
+
+def _is_condition(taint: Obj) -> bool:
+    return taint["key"] in AUTOMATIC_TAINTS and taint["key"].startswith("node.")
+
+
+def _content(obj: Obj) -> Obj:
+    content = {key: value for key, value in obj.items() if key not in ("apiVersion", "metadata", "status")}
+    if obj["kind"] == "ClusterRole" and BUILT_IN_RBAC in labels_of(obj):  # one field keeps the snapshot small
+        content["rules"] = orjson.dumps(obj.get("rules"), option=orjson.OPT_SORT_KEYS).decode()
+    metadata = {"labels": labels_of(obj), "annotations": annotations_of(obj), DELETION: is_deleting(obj) or None}
+    return content | {"metadata": metadata}
