@@ -37,11 +37,11 @@ def unknown_names(keep: Sequence[str], originals: Sequence[Obj]) -> Iterator[str
             continue
         row, contents = row_of(objects[0], originals), list(map(_content, objects))
         for field in fields:
-            if not (values_of(contents, field) or _is_in_schema(row, field)):
+            if not (values_of(contents, field) or is_in_schema(row, field)):
                 yield f"'keep' names the unknown field {field!r} of {target}; use a name without a path, such as `args`"
 
 
-def _is_in_schema(row: Resource, field: str) -> bool:
+def is_in_schema(row: Resource, field: str) -> bool:
     """Search the schema of a built-in kind, at any depth."""
     if isinstance(row, CustomResource):
         return False

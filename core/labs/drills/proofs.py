@@ -1,6 +1,7 @@
 """Proves that a drill's check can be trusted. `manage.py drill check` and the tests share it."""
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cache, partial
@@ -10,6 +11,8 @@ from core.kube.objects import Obj
 from core.labs.drills import guard_rails
 from core.labs.drills.baseline import regressions, settings_of
 from core.labs.drills.causes import covering_seeds
+from core.labs.drills.changes.snapshot import decode_versions
+from core.labs.drills.changes.validation import entry_errors
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.guard_rails import POLICIES, PROBES, SCALED, WORKLOADS, GuardRails, pod_spec, reference
 from core.labs.drills.script import SCRIPTS, Script
@@ -52,6 +55,7 @@ def prove(folder: Path, seed: int) -> Iterator[Note]:
         expectations = cached_expectations(drill, broken)
         broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
         yield Note("\n".join(["== setup", *broken.transcript]), False)
+        yield from _misspelled_changes(drill, broken, expectations)
         yield from _trials(drill, broken, expectations)
     except BadLab as error:
         yield from (Note(str(problem)) for problem in error.problems)
@@ -73,6 +77,16 @@ def _omissions(drill: DrillLab) -> Iterator[BadLab]:
         is_of_baseline = entry.partition(" ")[0] in ("nodes", "admission", "isolation", "privileges")
         if "/" in entry and not is_of_baseline and entry.split()[-1] not in map(reference, drill.lab.beginning.objects):
             yield BadLab(LESSON, 1, f"'allow' names {entry.split()[-1]}, which is not in the manifests")
+
+
+def _misspelled_changes(drill: DrillLab, broken: BrokenCluster, expectations: Expectations) -> Iterator[Note]:
+    """A repair can define a kind of its own."""
+    kinds = {key.partition("/")[0] for key in decode_versions(expectations.initial_versions)}
+    kinds.update(re.findall(r"kind\W+(\w+)", repr(drill.scripts.repairs)))
+    with broken.restore() as cluster:
+        resources = cluster.look().registry.by_name.values()
+    for error in entry_errors(drill.repair.criteria.changes or (), resources, kinds):
+        yield Note(f"{LESSON}: {error}")
 
 
 def _trials(drill: DrillLab, broken: BrokenCluster, expectations: Expectations) -> Iterator[Note]:

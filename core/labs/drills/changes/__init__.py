@@ -4,6 +4,7 @@ fields      splits an object into fields, and matches their paths
 snapshot    the fields of all objects in a cluster, and their stored form
 entries     parses `changes`
 rules       the changes that need no entry, and the fields that an entry must name
+validation  finds misspelled entries
 comparison  finds the changes that no entry allows
 
 Start with: `comparison.py`.
