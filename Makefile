@@ -64,7 +64,7 @@ scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expect
 	@$(PY) -m pytest -q tests/scenarios tests/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
 
 soak: test-tools histories ## run the histories, run the randomized tests with more seeds (SEEDS=20000), kill processes 100 times on each database, and play every lab in a browser
-	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py \
+	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py tests/drills/test_proofs_*.py \
 	  $$(grep -rl '^from tests.soak import' tests --include='test_*.py')
 
 histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step
