@@ -130,19 +130,34 @@ class GatewayProxy:
             return page(414)
         if listeners and is_tls != (listeners[0]["protocol"] == "HTTPS"):
             return page(400)
+        found = self._find(gateway, listeners, request)
+        if isinstance(found, Response):
+            return found
+        candidate, listener = found
+        backends = _backends(candidate)
+        chosen = draw.choices(backends, [each["weight"] for each in backends])[0] if backends else None
+        return self._apply(candidate, _forwarded(request, client, listener), listener, chosen)
+
+    def all_choices(self, gateway: Obj, listeners: list[Obj], request: Request) -> list[Choice | Response]:
+        """Return a result for each backend that a valid request can draw. `listeners` are those of its port."""
+        found = self._find(gateway, listeners, request)
+        if isinstance(found, Response):
+            return [found]
+        candidate, listener = found
+        choices = [self._apply(candidate, request, listener, each) for each in _backends(candidate)]
+        return choices or [self._apply(candidate, request, listener, None)]
+
+    def _find(self, gateway: Obj, listeners: list[Obj], request: Request) -> tuple[Candidate, Obj] | Response:
+        host = host_of(request)
         listener = next((each for each in listeners if covers(each["hostname"], host)), None)
         try:
             found = self._best(self._candidates(gateway, listener, host), request) if listener else None
         except TooMuchWork as error:
             return page(500, str(error))
-        if listener is None or found is None:
-            return page(404)
-        return self._apply(found, _forwarded(request, client, listener), listener, draw)
+        return page(404) if listener is None or found is None else (found, listener)
 
-    def _apply(self, found: Candidate, request: Request, listener: Obj, draw: random.Random) -> Choice | Response:
-        rule = read(found.rule, specs.RULE)
-        backends = [each for each in rule["backendRefs"] if each["weight"] > 0]
-        chosen = draw.choices(backends, [each["weight"] for each in backends])[0] if backends else None
+    def _apply(self, found: Candidate, request: Request, listener: Obj, chosen: Obj | None) -> Choice | Response:
+        rule = read(found.rule, {"filters": [specs.FILTER]})
         filters = [*rule["filters"], *(chosen["filters"] if chosen else ())]
         modifiers = [each["responseHeaderModifier"] for each in filters if each["type"] == "ResponseHeaderModifier"]
         result = apply_filters(filters, request, found.match["path"]["value"], listener)
@@ -203,6 +218,11 @@ class GatewayProxy:
         except (TimeoutError, MemoryError):
             self._slow.add(wanted)
             raise TooMuchWork(TOO_SLOW) from None
+
+
+def _backends(candidate: Candidate) -> list[Obj]:
+    rule = read(candidate.rule, {"backendRefs": [specs.BACKEND]})
+    return [each for each in rule["backendRefs"] if each["weight"] > 0]
 
 
 def _lookup(objects: Objects) -> Lookup:

@@ -126,7 +126,7 @@ def _condition(fields: Fields) -> Goal:
     say = fields.take("say", str)
     if sum(map(fields.has, ("request", "run", "that", "script", *ACCESS_KEYS))) != 1:
         fields.report(
-            "a goal must have exactly one of 'request', 'run', 'that', 'script', 'connections' and 'permissions'"
+            "a goal must have exactly one of 'request', 'run', 'that', 'script', 'connections', 'permissions' and 'routes'"
         )
         return Goal(say)
     if fields.has("that"):

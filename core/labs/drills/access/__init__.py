@@ -1,7 +1,8 @@
-"""The goals `connections` and `permissions`, which compare all required access with all actual access. Pure.
+"""The goals `connections`, `permissions` and `routes`, which compare all required access with all actual access. Pure.
 
-`connection_rules.py` and `permission_rules.py` read the goals. `connections.py` and `permissions.py` compare, and
-describe the first difference in a sentence. `snapshot.py` keeps the access with which an exercise opened.
+`connection_rules.py`, `permission_rules.py` and `route_rules.py` read the goals. `connections.py`, `permissions.py` and
+`routes.py` compare, and describe the first difference in a sentence. `route_requests.py` lists the requests to route.
+`snapshot.py` keeps the access with which an exercise opened.
 
 Start with: `comparison.py`.
 """

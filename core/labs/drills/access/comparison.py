@@ -1,24 +1,29 @@
-"""Reads and tests both kinds of access goal."""
+"""Reads and tests all kinds of access goal."""
 
 from core.kube.steps import TooComplex
 from core.labs.drills.access.connection_rules import ConnectionRule, read_connection_rules
 from core.labs.drills.access.connections import connection_difference
 from core.labs.drills.access.permission_rules import PermissionGoal, read_permission_goal
 from core.labs.drills.access.permissions import permission_difference
+from core.labs.drills.access.route_rules import RouteGoal, read_route_goal
+from core.labs.drills.access.routes import route_difference
 from core.labs.drills.access.snapshot import AccessState
 from core.labs.parsing.fields import Fields
 from core.language import noted
 
-ACCESS_KEYS = ("connections", "permissions")
+ACCESS_KEYS = ("connections", "permissions", "routes")
+TOO_MANY_ROUTES = noted("The routes are too large to compare. Remove the rules that you do not need.")
 TOO_COMPLEX = noted("The policies or roles are too large to compare. Remove the rules that you do not need.")
 
-AccessGoal = PermissionGoal | tuple[ConnectionRule, ...]
+AccessGoal = PermissionGoal | RouteGoal | tuple[ConnectionRule, ...]
 
 
 def read_access_goal(fields: Fields) -> AccessGoal:
     """Read a goal that has one of ACCESS_KEYS. Raises BadLab."""
     if fields.has("connections"):
         return read_connection_rules(fields)
+    if fields.has("routes"):
+        return read_route_goal(fields.mapping("routes"))
     return read_permission_goal(fields.mapping("permissions"))
 
 
@@ -27,6 +32,8 @@ def access_difference(goal: AccessGoal, state: AccessState) -> str:
     try:
         if isinstance(goal, PermissionGoal):
             return permission_difference(goal, state)
+        if isinstance(goal, RouteGoal):
+            return route_difference(goal, state)
         return connection_difference(goal, state)
     except TooComplex:
-        return TOO_COMPLEX
+        return TOO_MANY_ROUTES if isinstance(goal, RouteGoal) else TOO_COMPLEX

@@ -1,4 +1,4 @@
-"""The field `workload` of both goals."""
+"""The field `workload` of the access goals."""
 
 from core.labs.parsing.fields import Fields
 from core.language import noted
