@@ -8,6 +8,7 @@ from functools import cache, partial
 from pathlib import Path
 
 from core.kube.objects import Obj
+from core.kube.resources import SERVED
 from core.labs.drills import guard_rails
 from core.labs.drills.baseline import regressions, settings_of
 from core.labs.drills.causes import covering_seeds
@@ -83,9 +84,12 @@ def _misspelled_changes(drill: DrillLab, broken: BrokenCluster, expectations: Ex
     """A repair can define a kind of its own."""
     kinds = {key.partition("/")[0] for key in decode_versions(expectations.initial_versions)}
     kinds.update(re.findall(r"kind\W+(\w+)", repr(drill.scripts.repairs)))
-    with broken.restore() as cluster:
+    entries = drill.repair.criteria.changes or ()
+    if not any(entry_errors(entries, SERVED, kinds)):
+        return
+    with broken.restore() as cluster:  # it also knows the custom resources that have no object yet
         resources = cluster.look().registry.by_name.values()
-    for error in entry_errors(drill.repair.criteria.changes or (), resources, kinds):
+    for error in entry_errors(entries, resources, kinds):
         yield Note(f"{LESSON}: {error}")
 
 
