@@ -1,6 +1,8 @@
 """Exams: drawing the tasks, the rules while the timer runs, and the results."""
 
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from itertools import groupby
 
 import pytest
 from django.contrib.auth.models import User
@@ -132,6 +134,25 @@ def test_a_cluster_that_cannot_be_copied_delays_no_other_task(four_tasks, client
     assert [outcome for _, outcome in outcomes()[:2]] == ["passed", "open"]
     ending.end_due_exams()
     assert [outcome for _, outcome in outcomes()[:2]] == ["passed", "passed"]
+
+
+def test_request_leaves_the_copies_to_the_timer_while_another_thread_copies(four_tasks, client, monkeypatch):
+    steps, candidate, snapshot_of = [], Candidate(client), early_checks.snapshot_of
+    candidate.open(1)
+    candidate.open(2)
+    monkeypatch.setattr(ending, "BATCH", 1)
+    monkeypatch.setattr(ending, "wake", lambda: steps.append("wake"))
+    monkeypatch.setattr(checks, "submit", lambda *_: steps.append("check"))
+    monkeypatch.setattr(early_checks, "snapshot_of", lambda each: steps.append("copy") or snapshot_of(each))
+    with ThreadPoolExecutor(1) as other:
+        other.submit(ending._collecting.acquire).result()
+        try:
+            assert "tasks graded" in client.post(f"{candidate.page}end", follow=True).text
+        finally:
+            other.submit(ending._collecting.release)
+    assert steps == ["wake"]
+    ending.end_due_exams()
+    assert [step for step, _ in groupby(steps)] == ["wake", "copy", "check", "copy", "check"]
 
 
 def test_what_cannot_be_set_up_or_checked_earns_its_points(four_tasks, client, monkeypatch):

@@ -5,6 +5,7 @@ a restart loses nothing. A periodic job of the web process ends an exam on time 
 """
 
 import logging
+import threading
 from functools import partial
 
 from django.db import transaction
@@ -33,20 +34,38 @@ TIMER = "exam-timer"
 LONGEST_WAIT = periodic.JOBS[TIMER].period  # another process may have started an exam
 COPY_ATTEMPTS = 3
 RETRY_SECONDS = 10.0
+BATCH = 50  # tasks that are copied before their checks start
+
+_collecting = threading.RLock()
 
 
 def end(exam: Exam) -> None:
-    """End the exam, unless it has ended, and queue the checks that are missing."""
-    end_all(Exam.objects.filter(pk=exam.pk))
+    """End the exam, unless it has ended, and queue the checks that are missing.
+
+    While another thread copies clusters, the timer takes over. Otherwise, a class would occupy all request threads.
+    """
+    exams = Exam.objects.filter(pk=exam.pk)
+    _mark_ended(exams)
+    if _collecting.acquire(blocking=False):
+        try:
+            _collect(exams)
+        finally:
+            _collecting.release()
+    else:
+        wake()
     exam.refresh_from_db(fields=["ended", "deadline", "stopped_seconds"])
 
 
 def end_all(exams: QuerySet[Exam]) -> None:
     """End these exams at the same time."""
+    _mark_ended(exams)
+    _collect(exams)
+
+
+def _mark_ended(exams: QuerySet[Exam]) -> None:
     timing.beat(exams)
     with turn():
         exams.filter(ended=None).update(ended=Least("deadline", WallClock().wall()))
-    _collect(exams)
 
 
 def close_all(exams: QuerySet[Exam], closed: float) -> None:
@@ -72,7 +91,8 @@ def end_due_exams() -> float:
     if due.exists():
         with turn():
             due.update(ended=F("deadline"))
-    _collect(Exam.objects.all())
+    with _collecting:
+        _collect(Exam.objects.all())
     deadline = Exam.objects.filter(ended=None, is_paused=False).aggregate(first=Min("deadline"))["first"]
     return LONGEST_WAIT if deadline is None else min(LONGEST_WAIT, deadline - WallClock().wall())
 
@@ -99,7 +119,20 @@ def _collect(exams: QuerySet[Exam]) -> None:
     """Copy the clusters of the exams that have ended, and queue their checks. The clusters that are in use go first."""
     tasks = ExamTask.objects.filter(exam__in=exams.exclude(ended=None))
     in_order = tasks.filter(outcome=Outcome.OPEN).order_by(F("run__cluster__asleep").desc(nulls_first=True))
-    for task_id in list(in_order.values_list("pk", flat=True)):
+    tried: set[int] = set()
+    while True:
+        batch = [each for each in in_order.values_list("pk", flat=True) if each not in tried][:BATCH]
+        tried.update(batch)
+        can_continue = _freeze_all(batch)
+        for task_id, run_id in list(tasks.filter(outcome=Outcome.WAITING).values_list("pk", "run")):
+            checks.submit(run_id or -task_id, partial(grading.grade, task_id))
+        if not can_continue or len(batch) < BATCH:
+            return
+
+
+def _freeze_all(task_ids: list[int]) -> bool:
+    """Return False if the database refuses writes."""
+    for task_id in task_ids:
         try:
             _freeze(task_id)
         except Cluster.DoesNotExist:  # the next round finds the task without its run
@@ -108,11 +141,10 @@ def _collect(exams: QuerySet[Exam]) -> None:
             if why := refusal(error):  # not the task's fault, so it does not count as an attempt
                 logger.warning("Cannot copy the cluster of exam task %s: %s", task_id, why)
                 periodic.wake(TIMER, within=RETRY_SECONDS)
-                break
+                return False
             logger.exception("Cannot copy the cluster of exam task %s", task_id)
             _record_failed_copy(task_id)
-    for task_id, run_id in list(tasks.filter(outcome=Outcome.WAITING).values_list("pk", "run")):
-        checks.submit(run_id or -task_id, partial(grading.grade, task_id))
+    return True
 
 
 def _freeze(task_id: int) -> None:
