@@ -176,8 +176,8 @@ def _public(pem: str) -> rsa.RSAPublicKey:
 
 @lru_cache(maxsize=64)
 def _private(pem: str) -> rsa.RSAPrivateKey:
-    """Loading a key takes far longer than signing with it."""
-    key = serialization.load_pem_private_key(pem.encode(), None)
+    """Every key comes from `new_key`, so skip its validation, which takes as long as generating it."""
+    key = serialization.load_pem_private_key(pem.encode(), None, unsafe_skip_rsa_key_validation=True)
     assert isinstance(key, rsa.RSAPrivateKey)
     return key
 
