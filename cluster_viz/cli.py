@@ -5,6 +5,8 @@ import os
 import sys
 from contextlib import nullcontext
 
+from cluster_viz.frame_stack import call_with_reserve
+
 WINDOWS = "cluster-viz does not run on Windows itself; install and run it inside WSL 2 (wsl --install)."
 PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS", "CLUSTER_VIZ_IMAGES")
 START_GC_THRESHOLD = 200_000  # importing leaves no garbage to collect
@@ -16,7 +18,7 @@ def main() -> None:
     if sys.platform == "win32":
         sys.exit(WINDOWS)
     try:
-        _execute(list(sys.argv))
+        call_with_reserve(_execute, list(sys.argv))
     except KeyboardInterrupt:
         sys.exit(INTERRUPTED)
 

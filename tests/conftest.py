@@ -1,6 +1,7 @@
 """Options of the test run, and the running instance that the slow tests share."""
 
 import gc
+import sys
 import time
 from collections.abc import Iterator
 
@@ -11,6 +12,7 @@ from hypothesis import settings
 from playwright.sync_api import expect
 
 from cluster_viz.cli import START_GC_THRESHOLD
+from cluster_viz.frame_stack import call_with_reserve
 from cluster_viz.public import EMBED_ORIGINS
 from core.engine import memory
 from core.engine.clock import WallClock
@@ -31,6 +33,13 @@ expect.set_options(timeout=PATIENCE)
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--rewrite", action="store_true", help="write the real output into the scenario transcripts")
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_cmdline_main(config: pytest.Config) -> int:
+    """Reserve memory for the call stack, as the product's processes do."""
+    run = config.pluginmanager.subset_hook_caller("pytest_cmdline_main", remove_plugins=[sys.modules[__name__]])
+    return call_with_reserve(lambda: run(config=config))
 
 
 def pytest_sessionstart() -> None:

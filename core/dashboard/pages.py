@@ -20,6 +20,7 @@ from django.db import close_old_connections
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import ResolverMatch, set_script_prefix
 
+from cluster_viz.frame_stack import call_with_reserve
 from core.dashboard import read_shares
 from core.dashboard.routes import route_of
 from core.processes.load_monitor import page_waits
@@ -93,7 +94,7 @@ class Pages(ASGIHandler):
         page_waits.note(monotonic() - queued)
         set_script_prefix(request.META["SCRIPT_NAME"])
         close_old_connections()
-        response = self.get_response(request)
+        response = call_with_reserve(self.get_response, request)
         if request.method == "GET" and not response.streaming:
             response.close()  # its content stays readable; the signal `request_finished` reaches this thread's connection
         return response

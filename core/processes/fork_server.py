@@ -18,6 +18,7 @@ from multiprocessing.connection import Connection
 from typing import Any
 
 from cluster_viz import environment
+from cluster_viz.frame_stack import call_with_reserve
 from core.processes.limits import limit_self
 
 IDLE = 900.0  # seconds without a message after which the process exits
@@ -45,8 +46,8 @@ def serve(
     control = control or socket.socket(fileno=int(sys.argv[1]))
     control.settimeout(IDLE)
     os.nice(NICE)
-    set_up_django()
-    prepare()
+    call_with_reserve(set_up_django)
+    call_with_reserve(prepare)
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # the kernel reaps the children
     while True:
         try:
@@ -58,7 +59,7 @@ def serve(
         for fd in sockets:  # a message without one only keeps the server alive
             if os.fork() == 0:
                 control.close()
-                serve_request(Connection(fd), handler, cpu_max)
+                call_with_reserve(serve_request, Connection(fd), handler, cpu_max)
             os.close(fd)
 
 
