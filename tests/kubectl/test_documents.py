@@ -143,3 +143,13 @@ def test_a_string_that_looks_like_a_number_survives_the_editor(value):
 
 def test_the_size_limit_is_named():
     assert check("#" * (TEXT_MAX + 1)) == [(1, "the manifest is too large: the limit is 1536 KiB")]
+
+
+@pytest.mark.parametrize(("gap", "lines"), [("\n\n", [1, 4, 7]), ("", [1, 2, 3])])
+def test_json_objects_need_no_separator(gap, lines):
+    text = gap.join(f'{{"apiVersion": "v1", "kind": "Namespace",\n"metadata": {{"name": "{name}"}}}}' for name in "abc")
+    found = read(text)
+    assert [each.obj["metadata"]["name"] for each in found] == ["a", "b", "c"]
+    assert [each.line for each in found] == lines
+    with pytest.raises(InvalidManifest):
+        read(text[:-1])

@@ -1,9 +1,11 @@
 """Splits a manifest into documents, each with its object and the line numbers of its fields."""
 
+import json
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
-from itertools import chain, repeat
+from itertools import chain, repeat, starmap
 from typing import Any, NamedTuple
 
 from core.apimachinery.decode import decode_body
@@ -30,6 +32,7 @@ TOO_MANY = marked("the manifest has too many documents: the limit is {most}")
 TOO_LARGE = marked("the manifest is too large: the limit is {most} KiB")
 
 LINE = re.compile(r"\byaml: line (\d+): ")
+BEFORE_OBJECT = re.compile(r"\s*(?=\{)")
 
 
 class LineError(NamedTuple):
@@ -105,7 +108,7 @@ def parse(text: str, *, needs_kind: bool = True) -> tuple[list[Parsed], list[Lin
         return [], [LineError(1, too_large)]
     found: list[Parsed] = []
     faults: list[LineError] = []
-    for before, piece in pieces(normalize_text(text)):
+    for before, piece in chain.from_iterable(starmap(_split_json, pieces(normalize_text(text)))):
         try:
             found += document(before, piece, needs_kind=needs_kind)
         except InvalidManifest as error:
@@ -113,6 +116,19 @@ def parse(text: str, *, needs_kind: bool = True) -> tuple[list[Parsed], list[Lin
         if len(found) > DOCUMENTS_MAX:
             return [], [LineError(before + 1, tr(TOO_MANY, most=DOCUMENTS_MAX))]
     return found, faults if found or faults else [LineError(1, tr(NOTHING))]
+
+
+def _split_json(before: int, piece: str) -> Iterator[tuple[int, str]]:
+    """Split JSON objects that follow each other without a separator, as jq prints them. Other text stays whole."""
+    start, gap = 0, BEFORE_OBJECT.match(piece)
+    with suppress(ValueError, RecursionError):  # the YAML parser reads the rest, or reports its error
+        while gap:
+            _, end = json.JSONDecoder().raw_decode(piece, gap.end())
+            if gap := BEFORE_OBJECT.match(piece, end):
+                yield before, piece[start:end]
+                before += piece.count("\n", start, gap.end())
+                start = gap.end()
+    yield before, piece[start:]
 
 
 def size_error(text: str) -> str:
