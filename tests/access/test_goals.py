@@ -8,6 +8,7 @@ from string import Template
 import pytest
 import yaml
 
+from core.labs.drills.baseline import ACCESS
 from core.labs.drills.drill_lab import DrillLab
 from core.labs.drills.setup import set_up
 from core.labs.drills.verdict import Check
@@ -56,7 +57,7 @@ def test_solution(name, case):
 
 def test_a_run_stores_the_snapshot_only_for_access_goals(tmp_path):
     drill, broken = opened("authorize-a-pipeline")
-    [(*_, snapshot)] = drill.baseline_to_store(broken.baseline)
+    [snapshot] = [value for rail, *_, value in drill.baseline_to_store(broken.baseline) if rail == ACCESS]
     assert len(snapshot) < 8000
     assert drill.expectations(broken.state.time).access_snapshot() == snapshot  # as for a run that has stored none
     assert snapshot not in str(drill_in(tmp_path, "drill").baseline_to_store(broken.baseline))
