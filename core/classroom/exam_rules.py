@@ -25,13 +25,13 @@ def open_debriefs(assignment: Classroom, reason: Reason) -> None:
 
 
 def require_campus_login(assignment: Classroom, reason: Reason, *, is_required: bool) -> None:
-    """Set the requirement. Turning it on revokes the kubeconfigs, which any browser could download. Raises BadRequest."""
+    """Set the requirement. Turning it on revokes the credentials, which any browser could get. Raises BadRequest."""
     with locked(assignment):
         if assignment.requires_campus_login == is_required:
             return
         if is_required:
             _check_enforceable(assignment)
-            runs.revoke_kubeconfigs(assignment.students.all())
+            runs.revoke_credentials(assignment.students.all())
         assignment.requires_campus_login = is_required
         assignment.save(update_fields=["requires_campus_login"])
         log_change(assignment, GradeChange.Action.CAMPUS if is_required else GradeChange.Action.ANY_LOGIN, reason)

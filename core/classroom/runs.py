@@ -5,6 +5,7 @@ The cluster's name is derived from the student, so the next start finds what a c
 
 from contextlib import AbstractContextManager
 
+from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.http import Http404
 from django.utils.crypto import salted_hmac
@@ -123,9 +124,13 @@ def _start(student: Student) -> None:
         student.refresh_from_db()
 
 
-def revoke_kubeconfigs(students: QuerySet[Student]) -> None:
-    """Revoke the kubeconfigs of these students' clusters. A student who has access can download a new one."""
-    ApiToken.objects.filter(Q(cluster__student__in=students) | Q(cluster__other_students__in=students)).delete()
+def revoke_credentials(students: QuerySet[Student]) -> None:
+    """End access to these students' clusters from outside. A student who is signed in can get new credentials."""
+    owned = Cluster.objects.filter(Q(student__in=students) | Q(other_students__in=students))
+    cluster_ids = set(owned.values_list("pk", flat=True))
+    with turn(), transaction.atomic():
+        Cluster.note(cluster_ids, credentials_revoked=WallClock().wall())
+        ApiToken.objects.filter(cluster__in=cluster_ids).delete()
 
 
 def delete(student: Student) -> None:

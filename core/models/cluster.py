@@ -111,6 +111,9 @@ class Cluster(models.Model):
     accepts_legacy_tokens = models.BooleanField(
         default=False, help_text="whether the API port accepts tokens of 0.1.0, which name no cluster"
     )
+    credentials_revoked = models.FloatField(
+        null=True, blank=True, help_text="wall-clock time; the API port refuses credentials from before it"
+    )
 
     forked_from = models.ForeignKey(
         "self",

@@ -24,6 +24,7 @@ ISSUER = "https://kubernetes.default.svc.cluster.local"
 ALGORITHM = "RS256"
 KEY_BITS = 2048
 CLOCK_OFFSET = "cluster-viz.dev/clock-offset"
+ISSUED_AFTER = "cluster-viz.dev/issued-after"  # the last revocation; `iat` is unusable, because a reset sets it back
 CLUSTER_MARK = "-9d41b7"  # in the last group of `jti`, before the number of the cluster
 
 
@@ -79,6 +80,8 @@ def issue(
     }
     if clock_offset:
         claims[CLOCK_OFFSET] = clock_offset
+    if cluster.credentials_revoked is not None:
+        claims[ISSUED_AFTER] = cluster.credentials_revoked
     return sign(cluster, claims)
 
 

@@ -15,6 +15,7 @@ from core.apiserver.access.impersonation import impersonate
 from core.apiserver.access.tokens import is_foreign
 from core.apiserver.http.directory import Entry
 from core.apiserver.http.incoming import Incoming
+from core.apiserver.http.revocation import REVOKED, is_revoked
 from core.kube import bootstraptokens
 from core.kube.errors import BadRequest, Unauthorized
 from core.kube.requests import User
@@ -32,12 +33,13 @@ class Identities:
 
     def __init__(self, wall: Callable[[], float]) -> None:
         self.wall = wall
-        self._known: dict[tuple[int, bytes], tuple[float, User]] = {}
+        self._known: dict[tuple[int, float | None, bytes], tuple[float, User]] = {}
 
     def user_of(self, entry: Entry, incoming: Incoming) -> User:
         """Raises Unauthorized."""
         header = incoming.header(b"authorization")
-        key = (entry.cluster.pk, hashlib.sha256((incoming.certificate + header).encode()).digest())
+        digest = hashlib.sha256((incoming.certificate + header).encode()).digest()
+        key = (entry.cluster.pk, entry.cluster.credentials_revoked, digest)
         now = time.monotonic()
         found = self._known.get(key)
         if found is not None and found[0] > now:
@@ -48,6 +50,8 @@ class Identities:
         token = header.strip().partition(" ")[2].strip()
         if is_foreign(entry.cluster, token):
             raise Unauthorized("Unauthorized")
+        if is_revoked(entry.cluster, token, incoming.certificate):
+            raise Unauthorized(REVOKED)
         is_restricted = settings.IS_SHARED or entry.cluster.guest or entry.cluster.owner_id is not None
         if is_restricted and bootstraptokens.TOKEN.fullmatch(token):  # kubeadm derives it from the cluster's seed
             raise Unauthorized(BOOTSTRAP)

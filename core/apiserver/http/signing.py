@@ -93,6 +93,11 @@ class ClusterAuthority:
         return builder.sign(key, hashes.SHA256()).public_bytes(Encoding.PEM).decode()
 
 
+def issued_at(pem: str) -> float:
+    """Return the wall-clock time at which `ClusterAuthority` signed a certificate, rounded down to a second."""
+    return x509.load_pem_x509_certificate(pem.encode()).not_valid_before_utc.timestamp() + BACKDATED
+
+
 def _usages(usages: Sequence[str]) -> list[tuple[x509.ExtensionType, bool]]:
     """What the certificate is good for, as two extensions, each if it says anything; and whether it is critical."""
     flags = dict.fromkeys(KEY_USAGES.values(), False) | {
