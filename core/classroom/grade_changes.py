@@ -7,8 +7,8 @@ from django.db.models import F
 
 from core.classroom import assignments, dates, exam_scores, gradebook, pinning, scores
 from core.classroom.grade_history import Reason as Reason
-from core.classroom.grade_history import assignment_of, format_change, locked, log_change
-from core.classroom.submissions import closing
+from core.classroom.grade_history import assignment_of, format_change, locked, log_change, logging_regrade
+from core.classroom.submissions import answer_regrading, closing, drill_regrading
 from core.dashboard.errors import BadRequest
 from core.engine.clock import WallClock
 from core.labs.exams import ending, regrading
@@ -162,29 +162,32 @@ def set_maximum(assignment: Classroom, maximum: float, reason: Reason, *, scales
 
 
 def regrade(assignment: Classroom, reason: Reason, *, scales_manual_grades: bool = False) -> None:
-    """Move the assignment to the current edition, and compute every score again. An exam's checks run afterward."""
+    """Move the assignment to the current edition, and compute every score again. Checks of clusters run afterward."""
     with locked(assignment):
         edition, scale, maximum = assignment.edition, assignment.scale, assignments.choice_of(assignment).maximum
+        earlier = assignments.lab_of(assignment)
         pinning.update(assignment)
         if (choice := activities()[assignment.kind].assigned_choice(assignment)) is None:
             raise BadRequest(tr("cannot regrade, because the activity was removed or has an error"))
+        if lab := assignments.lab_of(assignment):  # runs are locked before their students
+            answer_regrading.judge_again(assignment, earlier or lab, lab)
         if scales_manual_grades:
             _scale_manual_grades(assignment, maximum, choice.maximum, reason)
         _check_manual_grades(assignment, choice.maximum)
-        if (assignment.edition, assignment.scale) != (edition, scale):
-            log_change(assignment, Action.REGRADE, reason, f"…/{maximum:g} → …/{choice.maximum:g}")
-        if assignment.kind == "exam":
-            regrading.queue(assignment, edition)
-        else:
+        outdated = drill_regrading.outdated(assignment, lab) if lab and lab.drill else []
+        has_exam_checks = assignment.kind == "exam" and regrading.queue(assignment)
+        if outdated or has_exam_checks or (assignment.edition, assignment.scale) != (edition, scale):
+            entry = log_change(assignment, Action.REGRADE, reason, f"…/{maximum:g} → …/{choice.maximum:g}")
+            drill_regrading.mark(outdated, assignment.edition, entry)
+        if assignment.kind != "exam":
             _recompute_scores(assignment, choice.maximum, reason)
+    closing.wake()
 
 
 def _recompute_scores(assignment: Classroom, maximum: float, reason: Reason) -> None:
     for student in assignment.students.exclude(maximum=None).select_for_update():
-        before = _fraction(student)
-        scores.recompute(student, maximum)
-        if _fraction(student) != before:
-            log_change(student, Action.REGRADE, reason, f"{before} → {_fraction(student)}")
+        with logging_regrade(student, reason):
+            scores.recompute(student, maximum)
 
 
 def _scale_manual_grades(assignment: Classroom, before: float, after: float, reason: Reason) -> None:
@@ -211,7 +214,3 @@ def check_range(value: float, most: float) -> None:
 
 def _date_change(before: float | None, after: float | None, zone: str) -> str:
     return " → ".join(dates.as_field(each, zone).replace("T", " ") or "–" for each in (before, after))
-
-
-def _fraction(student: Student) -> str:
-    return f"{student.points:g}/{student.maximum or 0:g}"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from django.db import transaction
 
 from core.engine.clock import WallClock
-from core.models import Classroom, Student
+from core.models import Classroom, GradeChange, Student
 from core.models.turns import turn
 
 
@@ -35,11 +35,24 @@ def assignment_of(target: Student | Classroom) -> Classroom:
     return target.classroom if isinstance(target, Student) else target
 
 
-def log_change(target: Student | Classroom, action: str, reason: Reason, detail: str = "") -> None:
+def log_change(target: Student | Classroom, action: str, reason: Reason, detail: str = "") -> GradeChange:
     """Add an entry for one student, or for the whole assignment."""
     student = target if isinstance(target, Student) else None
     changes = assignment_of(target).changes
-    changes.create(student=student, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
+    return changes.create(student=student, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
+
+
+@contextmanager
+def logging_regrade(student: Student, reason: Reason) -> Iterator[None]:
+    """Add an entry if the block changes the student's points or maximum."""
+    before = _fraction(student)
+    yield
+    if _fraction(student) != before:
+        log_change(student, GradeChange.Action.REGRADE, reason, f"{before} → {_fraction(student)}")
+
+
+def _fraction(student: Student) -> str:
+    return f"{student.points:g}/{student.maximum or 0:g}"
 
 
 def format_change(before: float | None, after: float | None) -> str:

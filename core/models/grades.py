@@ -57,6 +57,7 @@ class ArchivedRun(models.Model):
     steps = JSONField(default=dict)
     experiments = JSONField(default=list, help_text="the number and the outcome of each run of a game day")
     ended = models.FloatField(default=0, help_text="wall-clock time at which its cluster was deleted")
+    source_id = models.BigIntegerField(null=True, help_text="ID of the deleted cluster")
 
     def __str__(self) -> str:
         return f"archived run of {self.lab}"
@@ -78,6 +79,7 @@ class ArchivedRun(models.Model):
                     steps=run.steps,
                     experiments=experiments,
                     ended=wall,
+                    source_id=cluster_id,
                 )
 
     def as_run(self) -> LabRun:

@@ -10,6 +10,9 @@ from core.models.classroom import Student
 from core.models.cluster import Cluster
 from core.models.drills import ExamTask
 from core.models.fields import JSONField, dump_json, load_json
+from core.models.grades import GradeChange
+
+COPY_DELAY_MAX = 5.0  # wall seconds
 
 
 class FrozenSubmission(models.Model):
@@ -34,6 +37,9 @@ class FrozenSubmission(models.Model):
     )
     exercise = models.CharField(max_length=63, blank=True, help_text="empty for an empty cluster")
     edition = models.CharField(max_length=32, blank=True)
+    exercise_digest = models.CharField(max_length=12, blank=True, help_text="of the files that decide its verdicts")
+    regrade = models.ForeignKey(GradeChange, null=True, on_delete=models.SET_NULL, related_name="+")
+    awaits_regrade = models.BooleanField(default=False, db_index=True, help_text="the check for `regrade` is queued")
     seed = models.BigIntegerField(default=0)
     source_id = models.BigIntegerField(null=True, help_text="ID of the student's cluster, which may have been deleted")
     signing_key = models.TextField(blank=True, help_text="of that cluster, for a regrade; never exported")
@@ -52,6 +58,11 @@ class FrozenSubmission(models.Model):
 
     def __str__(self) -> str:
         return f"submission {self.pk} of student {self.student_id}"
+
+    @property
+    def is_late_copy(self) -> bool:
+        """Whether the cluster can include changes from after the submission's time."""
+        return self.copied is not None and self.copied > self.time + COPY_DELAY_MAX
 
     @property
     def files(self) -> dict[str, str]:

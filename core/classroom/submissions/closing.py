@@ -9,7 +9,7 @@ from django.db.models import F, Q
 
 from cluster_viz import periodic
 from core.classroom import scores
-from core.classroom.submissions import freezing
+from core.classroom.submissions import drill_regrading, freezing
 from core.engine.clock import WallClock
 from core.labs.runs.policy import MINUTE, policy_in
 from core.models import Classroom, FrozenSubmission, Student
@@ -35,10 +35,11 @@ def freeze_due() -> None:
     ended = Classroom.objects.filter(Q(closes__lt=now) | Q(course__closed__isnull=False)).exclude(kind="exam")
     for assignment in ended.select_related("course").order_by("-pk"):
         _freeze_closed(assignment, now)
+    drill_regrading.queue_checks()
 
 
 def wake() -> None:
-    """Tell the job that work has closed."""
+    """Tell the job that work has closed or awaits a regrade."""
     periodic.wake(JOB)
 
 

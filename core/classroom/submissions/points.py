@@ -5,6 +5,7 @@ from typing import Any
 
 from core.labs.frozen.reports import step_score
 from core.labs.model.lab import Lab
+from core.labs.records import has_passed
 from core.labs.runs.points import points_on_scale
 from core.models import FrozenSubmission, LabRun, Student
 
@@ -26,7 +27,7 @@ def earning(submissions: Sequence[FrozenSubmission], points: float) -> list[Froz
 
 
 def rescore(student: Student, lab: Lab) -> None:
-    """Apply the assignment's scale and the points for written answers. The work and its verdicts stay as they are."""
+    """Apply the assignment's scale and the points for written answers. It judges nothing."""
     runs = [*student.archived_runs.values_list("steps", flat=True)]
     runs += LabRun.objects.filter(cluster__student=student).values_list("steps", flat=True)
     for submission in student.frozen_submissions.defer("cluster", "packed_files", "timelines"):
@@ -36,6 +37,7 @@ def rescore(student: Student, lab: Lab) -> None:
         for report in submission.reports.values():
             for verdict in report["verdicts"]:
                 verdict.update(step_score(submission, lab, verdict["step"]))
+                verdict["met"] = has_passed(submission.steps.get(verdict["step"], {}))
         submission.save(update_fields=["steps", "points", "reports"])
 
 

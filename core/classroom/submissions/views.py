@@ -28,8 +28,6 @@ from core.labs.runs.start_lock import start_lock
 from core.language import retold
 from core.models import Cluster, FrozenSubmission
 
-COPY_DELAY_MAX = 5.0  # wall seconds; the review warns about a later copy
-
 
 @never_cache
 @require_GET
@@ -83,12 +81,11 @@ def open_copy(request: HttpRequest, code: str, number: int) -> HttpResponse:
 def work_context(submission: FrozenSubmission, files: Tree) -> dict[str, Any]:
     """Return `work` for `classroom/submission-work.html`."""
     zone = submission.student.classroom.course.time_zone
-    is_late = submission.copied is not None and submission.copied > submission.time + COPY_DELAY_MAX
     is_checked = bool(submission.steps.get(Repair.kind, {}).get("verdict"))
     return {
         "submission": submission,
         "time": dates.as_text(submission.time, zone),
-        "late_copy": dates.as_text(submission.copied, zone) if is_late else "",
+        "late_copy": dates.as_text(submission.copied, zone) if submission.is_late_copy else "",
         "has_earlier_check": is_checked and submission.task_id is None and submission.reason != Reason.CHECK,
         "text": html_without_dashboard(submission.report.get("text", "")),
         "verdicts": [_rendered(verdict) for verdict in redacted(submission.verdicts)],

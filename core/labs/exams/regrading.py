@@ -1,4 +1,4 @@
-"""Queues the frozen submissions of an exam for another check, after its assignment has moved to a new edition."""
+"""Queues the frozen submissions of an exam for another check, after an upload or an upgrade has changed their tasks."""
 
 from django.db import transaction
 
@@ -12,37 +12,42 @@ from core.models import Classroom, ExamTask, FrozenSubmission
 STILL_GRADING = marked("the exam is still being graded; try again when it has its result")
 
 
-def queue(assignment: Classroom, earlier_edition: str) -> None:
-    """Queue the tasks that differ between the editions, in the caller's transaction. Raises BadRequest.
+def queue(assignment: Classroom) -> bool:
+    """Queue the changed tasks in the caller's transaction, and return whether there are any. Raises BadRequest.
 
-    A task without a frozen cluster keeps its result.
+    A task without a frozen submission keeps its result.
     """
-    ended = ExamTask.objects.filter(exam__student__classroom=assignment).exclude(exam__ended=None)
-    names = set(ended.values_list("drill", flat=True))
-    changed = ended.filter(drill__in=[name for name in names if _differs(name, earlier_edition, assignment.edition)])
-    if changed.filter(outcome__in=ending.UNDECIDED).exists():
+    ended = list(ExamTask.objects.filter(exam__student__classroom=assignment).exclude(exam__ended=None))
+    digests = {name: _digest_of(name, assignment.edition) for name in {task.drill for task in ended}}
+    changed = [task for task in ended if _is_outdated(task, digests[task.drill])]
+    if any(task.outcome in ending.UNDECIDED for task in changed):
         raise BadRequest(tr(STILL_GRADING))
     for task in changed:
-        submission = task.frozen_submissions.last()
-        if submission and submission.cluster:
-            _add_pending_copy(submission, assignment.edition)
-            task.outcome = ExamTask.Outcome.WAITING
-            task.save(update_fields=["outcome"])
-            if task.run and (lab := lab_of(task.run)).drill:
-                DrillSession(task.run, lab).withdraw_verdict()
+        _add_pending_copy(task.frozen_submissions.latest("pk"), assignment.edition, digests[task.drill])
+        task.outcome = ExamTask.Outcome.WAITING
+        task.save(update_fields=["outcome"])
+        if task.run and (lab := lab_of(task.run)).drill:
+            DrillSession(task.run, lab).withdraw_verdict()
     transaction.on_commit(ending.wake)
+    return bool(changed)
 
 
-def _differs(name: str, before: str, after: str) -> bool:
+def _digest_of(name: str, edition: str) -> str:
     try:
-        return lab_named(name, edition=before).edition != lab_named(name, edition=after).edition
+        return lab_named(name, edition=edition).edition
     except UnknownLab:
-        return False
+        return ""
 
 
-def _add_pending_copy(submission: FrozenSubmission, edition: str) -> None:
+def _is_outdated(task: ExamTask, digest: str) -> bool:
+    judged_by = task.frozen_submissions.values_list("exercise_digest", flat=True).last()
+    return bool(digest) and judged_by not in (None, digest)
+
+
+def _add_pending_copy(submission: FrozenSubmission, edition: str, digest: str) -> None:
     submission.pk = None
     submission.reason = FrozenSubmission.Reason.REGRADE
     submission.edition = edition
+    submission.exercise_digest = digest
     submission.is_pending = True
     submission.save(force_insert=True)

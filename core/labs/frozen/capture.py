@@ -37,13 +37,14 @@ def capture(student: Student, cluster: Cluster, run: LabRun | None, task: ExamTa
     if is_drill(run):
         submission.timelines = in_each_language(lambda: [asdict(entry) for entry in timeline_of(run)])
     if lab := exercise_of(submission):
+        submission.exercise_digest = lab.edition
         submission.points = points_on_scale(run, lab, student.classroom.scale)
         submission.reports = reports_of(submission, lab)
     return submission
 
 
 def add_verdict(submission: FrozenSubmission, lab: Lab, verdict: Verdict) -> None:
-    """Add the verdict on an exam task, in place of any earlier one."""
+    """Add the verdict on its cluster, in place of any earlier one."""
     record = submission.steps[Repair.kind]
     record |= {"earned": 0, "passed": None if verdict.stage else submission.time}
     record |= goal_fields(record, verdict, counts=True)

@@ -34,8 +34,9 @@ class FrozenSession(DrillSession):
     """The staff's view of a drill. Use it only to read and to evaluate."""
 
     def __init__(self, submission: FrozenSubmission, lab: Lab) -> None:
+        live = LabRun.objects.filter(cluster=submission.source_id or 0).values_list("pk", flat=True)
         run = LabRun(  # a check needs the live run only to undo what an instructor did before the end
-            pk=submission.task.run_id if submission.task and submission.has_teacher_faults else None,
+            pk=live.first() if submission.has_teacher_faults else None,
             cluster=Cluster(pk=submission.source_id),
             lab=submission.exercise,
             edition=submission.edition,

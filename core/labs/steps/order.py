@@ -32,13 +32,17 @@ class Arrange(Step):
             fields.report("an order step needs the fields 'order' and 'before'")
         return {"question": question}
 
+    def accepts(self, given: Any) -> bool:
+        """Return whether an answer passes."""
+        return self.question.answer.is_met(given, None)
+
     def judge(self, view: CelContext, given: Any) -> StepResult:
         """Against the pairs."""
         if given is None:
             return StepResult(StepStatus.OPEN)
         order = self.question.answer
         assert isinstance(order, Order)
-        if order.is_met(given, None):
+        if self.accepts(given):
             return StepResult(StepStatus.PASSED)
         return StepResult.over((Finding(_mistake(order, given), StepStatus.WRONG),))
 

@@ -51,11 +51,15 @@ class Write(Step):
             raise BadAnswer(TOO_LONG.format(count=len(text), most=self.limit))
         return text
 
+    def accepts(self, given: Any) -> bool:
+        """Return whether an answer passes."""
+        return not self.accepted or comparable(given) in map(comparable, self.accepted)
+
     def judge(self, view: CelContext, given: Any) -> StepResult:
         """Open until it is answered."""
         if given is None:
             return StepResult(StepStatus.OPEN)
-        if self.accepted and comparable(given) not in map(comparable, self.accepted):
+        if not self.accepts(given):
             return StepResult.over((Finding(INCORRECT, StepStatus.WRONG),))
         return StepResult.over((Finding(CORRECT if self.accepted else SAVED, StepStatus.PASSED),))
 
