@@ -15,7 +15,7 @@ from core.kernel.encoding import to_bytes, to_text
 from core.kernel.inodes import FILE
 from core.labs.runs.downloads import holds_download
 from core.labs.runs.policy import policy_of
-from core.models import Enrollment, ExamTask, FrozenSubmission, LabRun, ResourceLink, Student
+from core.models import Enrollment, ExamTask, FrozenSubmission, LabRun, ResourceLink, Student, StudentCommand
 from core.workstation.home import files_of_student
 
 
@@ -103,6 +103,7 @@ def _assignment(student: Student) -> dict[str, Any]:
         "maximum": student.maximum,
         "submissions": submissions,
         "frozen_submissions": [_submission(each, is_held=is_held) for each in student.frozen_submissions.all()],
+        "commands": [command.text for command in StudentCommand.objects.filter(cluster__student=student)],
         "attempt": student.attempt,
         "extra_minutes": student.extra_minutes,
         "exam_browsers": sorted(time for exam in student.exams.all() for time in exam.browsers.values()),

@@ -13,7 +13,7 @@
 - `ImageRecord` holds the images that a learner builds.
 - `campus.py` has the logins through OpenID Connect and LTI, and the outbox of scores.
 - `GradeChange` is the history of grades. `ArchivedRun` is the result of a run whose cluster was deleted.
-- `FrozenSubmission` is a copy of the work that a student has handed in.
+- `FrozenSubmission` is a copy of the work that a student has handed in. `StudentCommand` logs commands for it.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
 
 `limits.py` sets the resource limits of one cluster.
@@ -30,6 +30,7 @@ from core.models.campus import Identity, IdentityProvider, OutgoingScore, Resour
 from core.models.checkpoints import SavedCheckpoint
 from core.models.classroom import Classroom, Course, Enrollment, Student
 from core.models.cluster import Cluster, RoleState
+from core.models.commands import StudentCommand
 from core.models.drills import DrillEvent, Exam, ExamTask
 from core.models.etcd import ClusterObject, EtcdMember, Revision
 from core.models.failures import Failure
@@ -139,6 +140,7 @@ __all__ = [
     "State",
     "StoredKit",
     "Student",
+    "StudentCommand",
     "StudentHome",
     "Upload",
     "VerifiedLogin",

@@ -12,19 +12,12 @@ from core.workstation.screen import printable
 
 PATH = f"{HOME}/.bash_history"
 COMMANDS_MAX, BYTES_MAX = 200, 32 << 10
-DIGITS_MAX = 10  # of a time; a learner can write any number into the file
 START = re.compile(r"^(?=#\d{9,}\n)", re.MULTILINE)
 
 
 def commands_in(content: str) -> list[str]:
     """Return the commands in the file's content, oldest first."""
     return [entry.partition("\n")[2].removesuffix("\n") for entry in _entries(content)]
-
-
-def timed_commands_in(content: str) -> list[tuple[int, str]]:
-    """Like `commands_in`, each with its wall-clock time."""
-    times = [int(entry.partition("\n")[0][1:][:DIGITS_MAX]) for entry in _entries(content)]
-    return list(zip(times, commands_in(content), strict=True))
 
 
 def read(files: FileSystem) -> list[str]:

@@ -156,8 +156,9 @@ class Workstation:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
     def _record_line(self, line: str, is_continuation: bool) -> None:
+        record = partial(record_command, self.cluster.pk, line, is_continuation=is_continuation, home_id=self.home_id)
         with suppress(Cluster.DoesNotExist):
-            self._use_database(partial(record_command, self.cluster.pk, line, is_continuation=is_continuation))
+            self._use_database(record)
 
     def _use_database(self, action: Callable[[], None]) -> str:
         close_old_connections()

@@ -73,8 +73,10 @@ def work_on(word):
     world.create("configmaps", {"metadata": {"name": f"map-{word}", "namespace": "default"}})
     write(ANSWER, f"<i>answer-{word}")
     write("/h.sh", f"script-{word}")
-    write("/.bash_history", f"#1000000000\nprivate-command\n#{int(wall_time())}\nsh h.sh {word}\n")
-    record_command(cluster.pk, f"sh h.sh {word}", is_continuation=False)
+    write("/.bash_history", f"#{int(wall_time())}\nprivate-command\n")
+    record_command(
+        cluster.pk, f"sh h.sh {word}", is_continuation=False, home_id=home_of_student(Enrollment.objects.get())
+    )
 
 
 def review(work, **options):

@@ -59,6 +59,7 @@ from core.models import (
     Showing,
     StoredKit,
     Student,
+    StudentCommand,
     StudentHome,
     Upload,
     VerifiedLogin,
@@ -168,7 +169,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         == set(apps.get_app_config(CoreConfig.name).get_models())
         - CAMPUS
         - {ArchivedRun, FrozenSubmission, GradeChange}  # the pages of a class show them, and nobody may edit them
-        - {Home, HomeFile, ResilienceRun, StoredKit, StudentHome, Upload, Vote}
+        - {Home, HomeFile, ResilienceRun, StoredKit, StudentCommand, StudentHome, Upload, Vote}
     )
 
 

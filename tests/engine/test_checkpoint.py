@@ -23,6 +23,7 @@ from core.models import (
     SavedCheckpoint,
     Showing,
     Student,
+    StudentCommand,
     ViewLink,
     WebhookCall,
 )
@@ -40,6 +41,7 @@ COPIES_GET_THEIR_OWN = (
     LabRun,
     Showing,
     Student,
+    StudentCommand,
     ViewLink,
     AuditBatch,
     ResilienceRun,

@@ -7,14 +7,14 @@ from core.kernel.inodes import Tree
 from core.labs.drills.results import goal_fields, is_drill
 from core.labs.drills.session import PASSED
 from core.labs.drills.steps import Repair
-from core.labs.drills.timeline import timeline_of
+from core.labs.drills.timeline import Entry, timeline_of
 from core.labs.drills.verdict import Verdict
 from core.labs.frozen import home
 from core.labs.frozen.reports import in_each_language, reports_of
 from core.labs.frozen.session import exercise_of
 from core.labs.model.lab import Lab
 from core.labs.runs.points import points_on_scale
-from core.models import Cluster, ExamTask, FrozenSubmission, LabRun, Student
+from core.models import Cluster, ExamTask, FrozenSubmission, LabRun, Student, StudentCommand
 from core.workstation.home import home_of_exam
 from core.workstation.task_files import encode_files
 
@@ -53,10 +53,11 @@ def add_verdict(submission: FrozenSubmission, lab: Lab, verdict: Verdict) -> Non
 
 
 def add_home(submission: FrozenSubmission, files: Tree) -> None:
-    """Add what belongs to the assignment from a home directory. Only a drill has its own log of commands."""
+    """Add what is private until the work is frozen: the assignment's files and, outside a drill, its commands."""
     started = submission.student.joined or 0
     if not submission.timelines:
-        commands = [asdict(entry) for entry in home.commands_since(files, started)]
+        logged = StudentCommand.objects.filter(cluster=submission.source_id or 0)
+        commands = [asdict(Entry("command", each.time - started, each.text)) for each in logged]
         submission.timelines = in_each_language(lambda: commands)
     if submission.task and home_of_exam(submission.task.exam):
         selected = home.own_files(files)

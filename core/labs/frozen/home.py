@@ -1,15 +1,13 @@
-"""Selects the files and commands of an assignment from a home directory, which also serves other work. Pure."""
+"""Selects the files of an assignment from a home directory, which also serves other work. Pure."""
 
 import posixpath
 import re
 
 from core.kernel.encoding import to_text
 from core.kernel.inodes import DIRECTORY, Inode, Tree
-from core.labs.drills.timeline import Entry
 from core.workstation import history
 from core.workstation.image import HOME
 from core.workstation.kit_files import KitData
-from core.workstation.screen import printable
 
 HISTORY = history.PATH.removeprefix(HOME)
 
@@ -28,13 +26,6 @@ def used_files(home: Tree, started: float, commands: list[str]) -> Tree:
         if inode.kind != DIRECTORY and path != HISTORY and not path.startswith("/.kube/")
         if inode.mtime >= started or posixpath.basename(to_text(path)) in words
     }
-
-
-def commands_since(home: Tree, started: float) -> list[Entry]:
-    """Return the commands in the shell's history, from a wall-clock time on."""
-    content = printable(to_text(home[HISTORY].data)) if HISTORY in home else ""
-    first = int(started)
-    return [Entry("command", time - first, text) for time, text in history.timed_commands_in(content) if time >= first]
 
 
 def _is_from_kit(inode: Inode) -> bool:

@@ -1,0 +1,55 @@
+"""A submission lists the commands that led to its work, from the server's log."""
+
+import pytest
+from asgiref.sync import async_to_sync
+
+from core.classroom import personal_data
+from core.engine.clock import wall_time
+from core.models import Cluster, Enrollment, FrozenSubmission
+from core.workstation import command_log
+from core.workstation.home import home_of_student, home_of_user
+from core.workstation.workstation import Workstation
+from tests.classroom.test_frozen_submissions import hand_in, one_task, review, write
+from tests.classroom.test_policy import Assigned, folder, home
+
+__all__ = ["folder", "home", "one_task"]
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@async_to_sync
+async def workstation_of(cluster, home_id):
+    return Workstation(cluster, "", home_id, [])
+
+
+def enter(command, home_id=None):
+    workstation = workstation_of(Cluster.objects.get(), home_id or home_of_student(Enrollment.objects.get()))
+    for position, line in enumerate(command.split("\n")):
+        workstation._record_line(line, position > 0)
+
+
+def submitted():
+    return [entry["text"] for entry in FrozenSubmission.objects.last().timeline if entry["kind"] == "command"]
+
+
+@pytest.mark.parametrize("activity", ["lab/mine", "cluster/managed"])
+def test_the_shell_history_and_the_staff_do_not_affect_the_commands(activity):
+    work = Assigned(activity)
+    work.open()
+    enter("echo \\\nreal")
+    enter("echo \\\nstaff", home_of_user(None))
+    write("/.bash_history", f"#{int(wall_time())}\necho invented\n")
+    assert "echo" not in review(work).text
+    hand_in(work)
+    assert submitted() == ["echo \\\nreal"]
+    assert personal_data.export(Enrollment.objects.get())["assignments"][0]["commands"] == submitted()
+
+
+def test_the_log_has_a_limit(monkeypatch):
+    monkeypatch.setattr(command_log, "STUDENT_COMMANDS_MAX", 1)
+    work = Assigned()
+    work.open()
+    enter("ls")
+    enter("pwd")
+    hand_in(work)
+    assert submitted() == ["ls"]
