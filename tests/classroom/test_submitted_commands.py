@@ -10,7 +10,8 @@ from core.workstation import command_log
 from core.workstation.home import home_of_student, home_of_user
 from core.workstation.workstation import Workstation
 from tests.classroom.test_frozen_submissions import hand_in, one_task, review, write
-from tests.classroom.test_policy import Assigned, folder, home
+from tests.classroom.test_policy import Assigned, folder, home, in_hours
+from tests.drills.test_exams import outcomes
 
 __all__ = ["folder", "home", "one_task"]
 
@@ -30,6 +31,21 @@ def enter(command, home_id=None):
 
 def submitted():
     return [entry["text"] for entry in FrozenSubmission.objects.last().timeline if entry["kind"] == "command"]
+
+
+def test_reopening_discards_the_commands_from_after_the_end():
+    work = Assigned("exam/cka", debriefs_open=in_hours(5))
+    page = work.open()
+    enter("echo before")
+    work.browser.post(f"{page}end")
+    outcomes()
+    command_log.record_command(Cluster.objects.get().pk, "discarded line", is_continuation=True)
+    enter("echo discarded")
+    work.change("reopen", minutes=10)
+    enter("echo reopened")
+    work.browser.post(f"{page}end")
+    outcomes()
+    assert submitted() == ["echo before", "echo reopened"]
 
 
 @pytest.mark.parametrize("activity", ["lab/mine", "cluster/managed"])

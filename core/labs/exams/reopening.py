@@ -23,7 +23,7 @@ from core.labs.exams.regrading import STILL_GRADING
 from core.labs.runs.policy import MINUTE
 from core.labs.teacher_undo import without_instructor
 from core.language import marked, tr
-from core.models import Exam, ExamTask, FrozenSubmission, LabRun
+from core.models import DrillEvent, Exam, ExamTask, FrozenSubmission, LabRun
 from core.models.turns import turn
 from core.workstation.home import HomeDirectory, home_of_exam
 from core.workstation.task_files import decode_files
@@ -33,7 +33,7 @@ NO_CLUSTER = marked("the cluster of task {number} was deleted or cannot be resto
 
 
 def restore_work(exam: Exam, *, is_paused: bool) -> None:
-    """Restore the clusters and the exam's home directory. Work without a frozen copy stays. Raises BadRequest."""
+    """Restore the clusters, the commands and the home directory. Work without a frozen copy stays. Raises BadRequest."""
     _check_tasks(exam)
     newest = None
     for task in exam.tasks.select_related("run__cluster"):
@@ -42,6 +42,7 @@ def restore_work(exam: Exam, *, is_paused: bool) -> None:
             state = _graded_state(task.run, bytes(submission.cluster), task.number)
             forks.reset(task.run.cluster, replace(state, cluster=state.cluster.with_values(paused=is_paused)))
             suspension.suspend(task.run.cluster)
+            _restore_commands(task.run, submission)
             newest = submission
     if newest and (home_id := home_of_exam(exam)):
         _restore_home(home_id, newest)
@@ -81,6 +82,17 @@ def _graded_state(run: LabRun, snapshot: bytes, number: int) -> Checkpoint:
     with suppress(jobs.JobFailed):  # the student can still repair them, or start over
         state, _ = without_instructor(run, state, jobs.call)
     return state
+
+
+def _restore_commands(run: LabRun, submission: FrozenSubmission) -> None:
+    """The log continues while the debrief is held, and a line from after the end can extend the last command."""
+    texts = [entry["text"] for entry in submission.timeline if entry["kind"] == DrillEvent.Kind.COMMAND]
+    commands = run.events.filter(kind=DrillEvent.Kind.COMMAND)
+    with turn(), transaction.atomic():
+        kept = list(commands.order_by("pk").values_list("pk", flat=True)[: len(texts)])
+        commands.exclude(pk__in=kept).delete()
+        if kept:
+            commands.filter(pk=kept[-1]).update(text=texts[-1])
 
 
 def _restore_home(home_id: int, submission: FrozenSubmission) -> None:
