@@ -9,7 +9,17 @@ from playwright.sync_api import expect
 from core.classroom import dates
 from tests.campus.modes import Canvas, Moodle
 from tests.campus.platform import running_platform
-from tests.campus.test_exam_in_browser import EXAM, SOLUTION, TICKET, download, log_in, save, type_commands, work
+from tests.campus.test_exam_in_browser import (
+    EXAM,
+    SOLUTION,
+    TICKET,
+    download,
+    log_in,
+    open_exam_tasks,
+    save,
+    type_commands,
+    work,
+)
 from tests.campus.test_in_browser import visit
 from tests.chromium import chromium
 from tests.classroom.test_term import press
@@ -22,13 +32,7 @@ STUDENT, REASON = "Student 1", "The ticket was unclear"
 
 def assign_exam(teacher):
     """Return the addresses of the class and of the assignment, and the launch URL."""
-    teacher.get_by_label("Class name").fill("Cloud")
-    teacher.get_by_label("First lab").select_option("")
-    press(teacher, "Open a class")
-    teacher.get_by_label("Activity").select_option(label=EXAM)
-    press(teacher, "Assign")
-    press(teacher, EXAM)
-    press(teacher, "Tasks and time limit")
+    open_exam_tasks(teacher)
     teacher.locator("[name=task][value=publish-a-web-server]").check()
     teacher.get_by_label("Time limit in minutes").fill("30")
     save(teacher, "Save changes")

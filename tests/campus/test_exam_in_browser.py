@@ -35,8 +35,8 @@ def log_in(browser, url, name, password):
     return page
 
 
-def assign_exam(owner):
-    """Return the address of the class, and the exam's launch URL."""
+def open_exam_tasks(owner):
+    """Create a class with an exam, and open the page of its tasks."""
     owner.get_by_label("Class name").fill("Cloud")
     owner.get_by_label("First lab").select_option("")
     press(owner, "Open a class")
@@ -44,6 +44,11 @@ def assign_exam(owner):
     press(owner, "Assign")
     press(owner, EXAM)
     press(owner, "Tasks and time limit")
+
+
+def assign_exam(owner):
+    """Return the address of the class, and the exam's launch URL."""
+    open_exam_tasks(owner)
     for name in ("publish-a-web-server", "service-unreachable"):
         owner.locator(f"[name=task][value={name}]").check()
     owner.get_by_label("Time limit in minutes").fill("30")
