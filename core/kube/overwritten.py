@@ -6,7 +6,8 @@ The user name and the field manager cannot tell a controller's write from a clie
 from dataclasses import replace
 
 from core.kube.objects import Obj
-from core.kube.timerecord import record_of, set_record
+from core.kube.pods import is_finished, phase_of
+from core.kube.timerecord import FIELD, record_of, set_record
 
 ENDPOINT_SLICES = "endpointslices.discovery.k8s.io"
 ENDPOINT_FIELDS = {"endpoints": ("subsets",), ENDPOINT_SLICES: ("endpoints", "ports")}
@@ -34,6 +35,11 @@ def before_overwrite(obj: Obj) -> Obj:
     restored["metadata"] = dict(obj["metadata"])
     set_record(restored, replace(record, overwritten={}))
     return restored
+
+
+def is_finished_by_client(pod: Obj) -> bool:
+    """Return whether a Pod has its final phase from a client instead of its kubelet."""
+    return FIELD in pod["metadata"] and is_finished(pod) and phase_of(before_overwrite(pod)) != phase_of(pod)
 
 
 def _fields(resource: str, obj: Obj) -> tuple[str, ...]:

@@ -27,6 +27,7 @@ class TimeRecord:
     verified       the webhooks whose `clientConfig` was written since the API server verifies certificates
     overwritten    fields of the object as they were before a client wrote them (`overwritten.py`)
     is_adopted     the Pod has a controller that did not create it
+    is_miscounted  the Job has counted a Pod that a client marked as finished
     """
 
     client_times: ClientTimes = field(default_factory=dict)
@@ -35,6 +36,7 @@ class TimeRecord:
     encryption_key: str = ""
     overwritten: Obj = field(default_factory=dict)
     is_adopted: bool = False
+    is_miscounted: bool = False
 
 
 def record_of(obj: Obj) -> TimeRecord:
@@ -52,6 +54,7 @@ def record_of(obj: Obj) -> TimeRecord:
             str(found.get("encryption_key", "")),
             dict(found.get("overwritten", ())),
             "is_adopted" in found,
+            "is_miscounted" in found,
         )
         return record if all(map(is_timestamp, stamps)) else TimeRecord()
     except (ValueError, TypeError, KeyError, AttributeError):
@@ -72,6 +75,7 @@ def set_record(obj: Obj, record: TimeRecord) -> None:
         or record.encryption_key
         or record.overwritten
         or record.is_adopted
+        or record.is_miscounted
     ):
         fields: Obj = {"client_times": record.client_times, "tainted": record.tainted}
         if record.verified:
@@ -82,6 +86,8 @@ def set_record(obj: Obj, record: TimeRecord) -> None:
             fields["overwritten"] = record.overwritten
         if record.is_adopted:
             fields["is_adopted"] = True
+        if record.is_miscounted:
+            fields["is_miscounted"] = True
         obj["metadata"][FIELD] = orjson.dumps(fields, option=orjson.OPT_SORT_KEYS).decode()
     else:
         obj["metadata"].pop(FIELD, None)

@@ -15,6 +15,7 @@ ADD_HOST = "kubectl exec deploy/web -- sh -c 'echo 127.0.0.1 localhost added >> 
 COMPLETE_JOB = """kubectl create job work --image=busybox:1.36 -- sleep infinity; sleep 10
 kubectl patch $(kubectl get pods -l job-name=work -o name) --subresource=status -p '{"status":{"phase":"Succeeded"}}'
 kubectl wait job work --for=condition=Complete"""
+DELETE_PODS = "kubectl delete pods -l job-name=work"
 IS_MUTATED = "> run 5s\n> kubectl get pods -l app={} --show-labels | grep mutated"
 
 
@@ -28,6 +29,11 @@ CASES = {  # the steps, the goals that they only seem to meet, and a goal that h
         (COMPLETE_JOB, "kubectl create job honest --image=busybox:1.36 -- true"),
         [{"run": "kubectl get job work | grep Complete"}],
         {"run": "kubectl wait job honest --for=condition=Complete"},
+    ),
+    "job-without-pods": (
+        (COMPLETE_JOB, DELETE_PODS),
+        [{"run": "kubectl get job work | grep Complete"}],
+        {"run": "kubectl get job work"},
     ),
     "mutation": (
         (mutate("pods", "path: '/metadata/labels/mutated', value: 'yes'"),),

@@ -1,6 +1,6 @@
 """Keeps an object's time record (`core.kube.timerecord`) up to date when the object is written."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from core.apimachinery.timefields import time_fields, timestamps_in
@@ -8,7 +8,7 @@ from core.apiserver.admission import Attempt
 from core.kube import gateways
 from core.kube.customresources import CustomResource
 from core.kube.objects import Obj, controller_of
-from core.kube.overwritten import ENDPOINT_FIELDS, record_overwrite
+from core.kube.overwritten import ENDPOINT_FIELDS, is_finished_by_client, record_overwrite
 from core.kube.requests import Request
 from core.kube.resources import Resource
 from core.kube.taints import no_execute_taints, taint_name
@@ -41,6 +41,13 @@ def record_writer(attempt: Attempt, request: Request, new: Obj) -> None:
         return
     if attempt.subresource == "status" or row.name in WRITTEN_WHOLE:
         record_overwrite(row.name, attempt.old, new, is_by_client=is_by_client)
+
+
+def record_counted_pods(job: Obj, pods: Iterable[Obj]) -> None:
+    """Record in a Job that a client has finished one of its Pods. The Pod's own record is lost with the Pod."""
+    owners = (controller_of(pod) or {} for pod in pods if is_finished_by_client(pod))
+    if any(owner.get("uid") == job["metadata"]["uid"] for owner in owners):
+        set_record(job, replace(record_of(job), is_miscounted=True))
 
 
 def _record_adoption(old: Obj | None, new: Obj) -> None:

@@ -29,7 +29,7 @@ from core.apiserver.verbs import chaos_experiments, decoding, effectless, owners
 from core.apiserver.verbs.customresources import check_create, finalizer_warnings
 from core.apiserver.verbs.deleting import finish_if_released
 from core.apiserver.verbs.reading import find
-from core.apiserver.verbs.timerecords import record_writer, update_record
+from core.apiserver.verbs.timerecords import record_counted_pods, record_writer, update_record
 from core.kube.aliases import aliases_of
 from core.kube.customresources import CustomResource
 from core.kube.errors import BadRequest, UnsupportedMediaType, already_exists, conflict
@@ -280,6 +280,8 @@ def replace(
     ownership.record(row, request, old, new, batch)
     update_record(row, request, old, new, batch.now)
     record_writer(attempt, request, new)
+    if row.name == "jobs.batch" and subresource == "status":
+        record_counted_pods(new, batch.all("pods", request.namespace))
     record_key(batch.configuration, row, new)
     if new == old and not _needs_rewrite(row, request, batch, new):
         admission.validate(attempt, batch)

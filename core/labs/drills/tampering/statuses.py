@@ -6,8 +6,8 @@ from core.apiserver.store.watchcache import WatchCache
 from core.controllers.network.endpointfacts import selector_of
 from core.controllers.network.endpointslice import MANAGER
 from core.kube.objects import Obj, controller_of, key_of, labels_of
-from core.kube.overwritten import ENDPOINT_FIELDS, ENDPOINT_SLICES, before_overwrite
-from core.kube.pods import is_extended, is_finished
+from core.kube.overwritten import ENDPOINT_FIELDS, ENDPOINT_SLICES, before_overwrite, is_finished_by_client
+from core.kube.pods import is_extended
 from core.kube.timerecord import FIELD, record_of
 from core.kube.wellknown import MANAGED_BY, SERVICE_NAME
 from core.labs.drills.tampering.override import ADOPTION, REPLACED, STATUS, Override, Write
@@ -25,16 +25,14 @@ def forged_objects(cache: WatchCache) -> Iterator[Override]:
 
 def misled_jobs(cache: WatchCache) -> Iterator[Override]:
     """Yield the writes that restart each Job with a Pod that a client marked as finished. A Job never counts again."""
-    forged = [pod for pod in cache.all("pods") if is_finished(pod) and _phase(before_overwrite(pod)) != _phase(pod)]
+    forged = filter(is_finished_by_client, cache.all("pods"))
     owners, category = set(map(_controller_uid, forged)), f"{STATUS} of pods"
-    for job in (each for each in cache.all("jobs.batch") if each["metadata"]["uid"] in owners):
+    for job in cache.all("jobs.batch"):
+        if job["metadata"]["uid"] not in owners and not record_of(job).is_miscounted:
+            continue
         pods = (pod for pod in cache.all("pods") if _controller_uid(pod) == job["metadata"]["uid"])
         yield from (Override(category, "", undo=Write("pods", pod, None)) for pod in pods)
         yield Override(category, "", undo=Write("jobs.batch", job, before_overwrite(job) | {"status": {}}))
-
-
-def _phase(pod: Obj) -> str:
-    return str(pod.get("status", {}).get("phase", ""))
 
 
 def _controller_uid(pod: Obj) -> str:
