@@ -176,7 +176,7 @@ storage:
   about: Keep data when a Pod is replaced, even on another node.
   week: 3
   documentation: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
-  core: [basics-volumes, apps-storage-classes, expand-a-volume, application-with-storage-waits]
+  core: [basics-volumes, apps-storage-classes, apps-projected-volumes, expand-a-volume, application-with-storage-waits]
   labs: [basics-volumes, apps-storage-classes, apps-projected-volumes]
   tasks:
     expand-a-volume: [expansion, reclaiming]
