@@ -13,8 +13,8 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 REPAIRS = {
     "lookups-fail-at-peak-load": "kubectl set env deployment/checkout -n campus STORE=cart",
-    "no-name-resolves": "kubectl patch configmap coredns -n kube-system -p "
-    r"""'{"data":{"Corefile":".:53 {\nhealth\nready\nkubernetes cluster.local\nforward . /etc/resolv.conf\n}"}}'""",
+    "no-name-resolves": "kubectl get configmap coredns -n kube-system -o yaml | "
+    "sed 's/foward/forward/; s/kuberentes/kubernetes/; s/loadbalancer/loadbalance/' | kubectl replace -f -",
 }
 
 
