@@ -21,12 +21,13 @@ from core.labs.inputs import Inputs
 from core.labs.query_filters import only, passes
 from core.labs.recent_traffic import recent_traffic
 from core.labs.variables import VARIABLES
-from core.models import Revision
+from core.models import KernelTable, Revision
 from core.models.prepared import prepared
 from core.network.topology import WalkResult
 from core.readmodel.cluster_view import ClusterView
 from core.readmodel.history import name_of
 from core.readmodel.packets import read as send
+from core.runtime.records import Drained
 
 EXPLAINED = frozenset({"objects", "traffic"})  # the others can have hidden components, or answers
 CONNECTIONS = 10
@@ -159,6 +160,11 @@ class CelContext:
     def read_cuts(self) -> list[str]:
         """Return the partitioned links."""
         return self.teacher.faults.cuts(" ".join(sorted(ends)) for ends in self.moment.cuts)
+
+    def read_undrained(self) -> list[str]:
+        """Return the nodes whose kubelet was upgraded without a drain."""
+        records = KernelTable.objects.filter(cluster=self.moment.cluster, name=Drained.key).values_list("node", "data")
+        return sorted(node for node, row in records if not Drained(**row).at_upgrade)
 
     def read_fsync(self) -> dict[str, float]:
         """Return the seconds that an fsync of each etcd member takes."""

@@ -67,6 +67,11 @@ VARIABLES = {
         "Service is missing if it had no requests, and in the first 15 seconds of a step",
         lambda context, _: context.read_traffic(),
     ),
+    "undrained": Variable(
+        list_of(STRING),
+        "The nodes that were not cordoned, or had Pods that a drain evicts, when their kubelet last changed its version",
+        lambda context, _: context.read_undrained(),
+    ),
     "answers": Variable(
         map_of(STRING, DYN),
         "The student's answers, by the `name` of the question",

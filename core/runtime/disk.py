@@ -14,6 +14,7 @@ from core.runtime.built.registry import EMPTY_REGISTRY, Registry
 from core.runtime.records import (
     Balancing,
     Container,
+    Drained,
     Edits,
     KubeletStart,
     LogChunk,
@@ -53,6 +54,7 @@ R = TypeVar("R", bound=Record)
 P = TypeVar("P", bound=OfPod)
 N = TypeVar(
     "N",
+    Drained,
     Edits,
     Servers,
     NodeProcesses,

@@ -391,6 +391,18 @@ class KubeletStart:
 
 
 @dataclass(frozen=True, slots=True)
+class Drained:
+    """Whether the node was cordoned and empty when its kubelet was last stopped, and last changed its version.
+
+    What was not observed counts as drained.
+    """
+
+    at_stop: bool = True
+    at_upgrade: bool = True
+    key: ClassVar[str] = "drained"
+
+
+@dataclass(frozen=True, slots=True)
 class Pressures:
     """When the kubelet saw last that the node is short of something, by the condition that says so."""
 
@@ -530,6 +542,7 @@ Note = (
     | Balancing
     | Rules
     | KubeletStart
+    | Drained
     | Pressures
     | RemovedCpuTime
     | RemovedLogs
@@ -552,5 +565,5 @@ def note_from_row(key: str, row: Row) -> Note:
     for nested in (Edits, Journal, Settings, UnitStates):
         if key == nested.key:
             return nested.from_row(row)
-    kinds = (Balancing, Rules, KubeletStart, Pressures, RemovedCpuTime, RemovedLogs, Sysctls, Taken, Portals)
+    kinds = (Balancing, Rules, KubeletStart, Drained, Pressures, RemovedCpuTime, RemovedLogs, Sysctls, Taken, Portals)
     return {kind.key: kind for kind in kinds}[key](**row)

@@ -58,6 +58,7 @@ from core.engine.nodes.process_batches import ProcessBatches
 from core.engine.nodes.provisioning import config_of, provision_new
 from core.engine.nodes.request_counts import RequestCounts
 from core.engine.nodes.systemd import Systemd
+from core.engine.nodes.upgrades import Upgrades
 from core.engine.nodes.usage_samples import UsageSamples
 from core.engine.nodes.volume_contents import Contents
 from core.engine.nodes.webhook_client import WebhookClient
@@ -127,7 +128,8 @@ class Host:
         self.network.api_tasks = self.control_plane.api_tasks
         self.audit_log = AuditLog(cluster_id, self.control_plane)
         self.health = ControlPlaneHealth(cluster_id, self.control_plane, self.agenda)
-        self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again)
+        upgrades = Upgrades(self.server.cache)
+        self.systemd = Systemd(self.disks, self.tasks, self.agenda, self.now, self._follow_again, upgrades)
         self.machines = Machines()
         self.network.servers.is_accepting = self.tasks.kernel.load.is_accepting
         self.network.servers.tasks = self.tasks.kernel.tasks

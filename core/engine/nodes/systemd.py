@@ -12,6 +12,7 @@ from django.db import transaction
 
 from core.client import Agenda, Reconciler
 from core.engine.nodes.disks import Disks
+from core.engine.nodes.upgrades import Upgrades
 from core.etcd import Transaction
 from core.journal import announce
 from core.journal.events import Before, ComponentTurned
@@ -46,8 +47,15 @@ class Systemd:
     """The units of all nodes, in the process that drives them. `wake` makes the driver save and follow the rows."""
 
     def __init__(
-        self, disks: Disks, tasks: Tasks, agenda: Agenda[Reconciler], now: Callable[[], float], wake: Callable[[], None]
+        self,
+        disks: Disks,
+        tasks: Tasks,
+        agenda: Agenda[Reconciler],
+        now: Callable[[], float],
+        wake: Callable[[], None],
+        upgrades: Upgrades | None = None,
     ) -> None:
+        self.upgrades = upgrades
         self.disks, self.tasks, self.agenda, self._now, self.wake = disks, tasks, agenda, now, wake
         self.unsaved: dict[str, tuple[str, int]] = {}  # by target, the state and the starts that its row had before
         self._rows: Mapping[str, Component] = {}
@@ -74,6 +82,8 @@ class Systemd:
     def stop(self, node: str, unit: str) -> str:
         """Stop a unit. Its containers keep running. Return systemctl's error, which is always empty."""
         manager = self._manager(node)
+        if self.upgrades and unit == KUBELET and manager[unit].active == ACTIVE:
+            self.upgrades.record_stop(manager.disk)
         manager.stop(unit, self._now())
         self._update(manager, unit)
         return ""
@@ -249,7 +259,7 @@ class Systemd:
                 node, files, disk.settings, arguments, self._server, now, has_runtime()
             ),
         }
-        manager = Manager(disk, files, programs)
+        manager = Manager(disk, files, programs, self.upgrades.record_start if self.upgrades else None)
         return manager
 
     def _kubeadm_server(self, nodes: list[str]) -> ApiServer:

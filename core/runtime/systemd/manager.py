@@ -51,7 +51,14 @@ Program = Callable[[Sequence[str], float], Started]
 class Manager:
     """The systemd of one node. Call `boot` first if the disk has no unit states."""
 
-    def __init__(self, disk: Disk, files: FileTree, programs: Mapping[str, Program]) -> None:
+    def __init__(
+        self,
+        disk: Disk,
+        files: FileTree,
+        programs: Mapping[str, Program],
+        on_settings: Callable[[Disk, Settings], None] | None = None,
+    ) -> None:
+        self.on_settings = on_settings  # called before a unit's start changes the settings
         self.disk, self.files, self.programs = disk, files, programs
 
     @property
@@ -132,6 +139,8 @@ class Manager:
         journal.end_repeats(now)
         journal.write(now, [*begins, *unused, *lines])
         if settings != self.disk.settings:
+            if self.on_settings:
+                self.on_settings(self.disk, settings)
             self.disk.notes.put(settings)
         self.put(unit, replace(state, active=ACTIVE, since=now, command=command, code=0))
 
