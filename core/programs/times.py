@@ -41,6 +41,7 @@ GNU_DATES = (
     rf"(?P<month>\d\d?)/(?P<day>\d\d?)/(?P<year>\d{{4}})(?: {CLOCK}{ZONE})?",
     rf"(?:[A-Za-z]{{3}},? )?(?P<day>\d\d?) (?P<name>[A-Za-z]{{3,9}}) (?P<year>\d{{4}})(?: {CLOCK}{ZONE})?",
     rf"(?:[A-Za-z]{{3}} )?(?P<name>[A-Za-z]{{3,9}}) +(?P<day>\d\d?),?(?: {CLOCK}{ZONE})? (?P<year>\d{{4}})",
+    rf"(?P<name>[A-Za-z]{{3}}) +(?P<day>\d\d?) {CLOCK} (?P<year>\d{{4}}){ZONE}",
     CLOCK + ZONE,
 )
 SECONDS = {"sec": 1, "second": 1, "min": 60, "minute": 60, "hour": 3600, "day": 86400, "week": 604800}

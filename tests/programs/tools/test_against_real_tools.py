@@ -126,6 +126,7 @@ sorted: find d -type f -printf '%p %f %h %s %m %y %d %P\n' ; find . -nonsense
 truncate -s +2 a ; truncate -s -1K b.txt ; mktemp x ; mktemp absent/XXXXXX
 date -d '2024-01-31 + 1 month' +%F ; date -d '2024-03-01T10:00:00Z 2 days ago' ; date -d '2024-03-01 10:00 +0200' +%T
 date -d 'Tue, 05 Mar 2024 06:07:08 GMT' --rfc-3339=seconds ; env TZ=EST5 date -d @0 ; date -d '@1.5' +%N
+date -d 'Jan  2 00:00:05 1970 GMT' +%s
 printenv NAME absent ; nice -n 5 cat run ; nice absent ; nohup absent ; timeout 0.01 sleep 5
 find d -name '*.txt' -delete ; find void -delete
 sorted: tar czf t --exclude '*.txt' d ; tar tf t ; rm t
