@@ -10,12 +10,16 @@ NO_CONFIG = "no network config found in {directory}: cni plugin not initialized"
 INVALID = "failed to load CNI config {what}file {path}: {why}: invalid cni config"
 
 
+def cni_file(files: FileTree, directory: str) -> str:
+    """Return the path of the configuration, or nothing. Only the first file counts."""
+    return next((f"{directory.rstrip('/')}/{name}" for name in files.names(directory) if name.endswith(EXTENSIONS)), "")
+
+
 def cni_error(files: FileTree, directory: str) -> str:
-    """Return why containerd cannot set up Pod networks, or nothing if it can. Only the first file counts."""
-    names = [name for name in files.names(directory) if name.endswith(EXTENSIONS)]
-    if not names:
+    """Return why containerd cannot set up Pod networks, or nothing if it can."""
+    if not (path := cni_file(files, directory)):
         return LOAD_FAILED.format(why=NO_CONFIG.format(directory=directory))
-    path, is_list = f"{directory.rstrip('/')}/{names[0]}", names[0].endswith(".conflist")
+    is_list = path.endswith(".conflist")
     why = _why_invalid(files.read(path) or "", is_list=is_list)
     return why and LOAD_FAILED.format(why=INVALID.format(what="list " * is_list, path=path, why=why))
 

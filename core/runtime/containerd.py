@@ -39,9 +39,7 @@ def start_containerd(files: FileTree, settings: Settings, arguments: Sequence[st
     disabled = [each for each in CRI_PLUGINS if each in values.get("disabled_plugins", ())]
     directories = (value for key, value in values.items() if key in USED and key.endswith(".conf_dir"))
     directory = next(directories, "") or DEFAULT_SETTINGS.cni_directory
-    unused = [
-        key for key, value in values.items() if key not in USED and SIMULATED.get(key.rpartition(".")[2]) != value
-    ]
+    unused = _unused(values)
     unused += words if path == CONTAINERD_CONFIG and CONTAINERD_CONFIG not in words else words[2:]
     lines = [logrus("info", "starting containerd", version=f"v{CONTAINERD_VERSION}")]
     lines += (logrus("warning", f"cluster-viz: {key} has no effect in the simulator") for key in unused[:UNUSED_MAX])
@@ -52,6 +50,14 @@ def start_containerd(files: FileTree, settings: Settings, arguments: Sequence[st
     lines += [logrus("info", "serving...", address=socket), logrus("info", "containerd successfully booted")]
     settings = replace(settings, runtimes=_runtimes(values))
     return Started(replace(settings, socket=socket, has_cri=not disabled, cni_directory=directory), lines)
+
+
+def unsimulated_keys(files: FileTree) -> list[str]:
+    """Return the keys in containerd's usual file that have an effect only on a real node."""
+    try:
+        return _unused(_read(files.read(CONTAINERD_CONFIG) or "", CONTAINERD_CONFIG))
+    except StartFailed:
+        return []
 
 
 def container_entries(disk: Disk) -> Iterator[Entry]:
@@ -70,6 +76,10 @@ def container_entries(disk: Disk) -> Iterator[Entry]:
         if each.exits_at is not None:
             message = f'received exit event container_id:"{each.id}" exit_status:{each.code}'
             yield Entry(CONTAINERD, each.exits_at, (logrus("info", message),))
+
+
+def _unused(values: dict[str, Any]) -> list[str]:
+    return [key for key, value in values.items() if key not in USED and SIMULATED.get(key.rpartition(".")[2]) != value]
 
 
 def _runtimes(values: dict[str, Any]) -> dict[str, str]:

@@ -29,7 +29,16 @@ from core.runtime.nodefs import MANAGED_TOKEN, managed_authority
 from core.runtime.records import Note
 from core.runtime.systemd.journal import UnitJournal
 from core.runtime.systemd.manager import EXITS, REFUSALS, Manager, Program
-from core.runtime.systemd.records import ACTIVE, CONTAINERD, KUBELET, MANAGED_ENDPOINT, UNITS, Journal, UnitStates
+from core.runtime.systemd.records import (
+    ACTIVE,
+    CONTAINERD,
+    KUBELET,
+    MANAGED_ENDPOINT,
+    UNITS,
+    Journal,
+    Settings,
+    UnitStates,
+)
 from core.runtime.systemd.status import UnitStatus, files_of, status_of
 from core.runtime.systemd.unit_files import LOADED, is_enabled, link_of, link_to, load_unit, starts_at_boot
 from core.runtime.tasks import Tasks
@@ -119,6 +128,10 @@ class Systemd:
         """Return a unit's state."""
         log = [line for _, line in self.log(node, unit)]
         return status_of(node, unit, self._manager(node)[unit], self._files(node), log, self._now())
+
+    def next_settings(self, node: str, unit: str) -> Settings | None:
+        """Return the settings that a reload and a restart of a unit would give the node, or None if it would fail."""
+        return self._manager(node).next_settings(unit, self._now())
 
     def cat(self, node: str, unit: str) -> str:
         """Return a unit's file and drop-ins."""

@@ -38,13 +38,15 @@ class StaticPods:
     def settles_in(self, now: float) -> float:
         """Return how long to wait before a scan. A redirection empties a file first, which must not stop its Pod."""
         waits = (
-            file.mtime + SETTLE - now for _, file in self._manifests() if not file.size and file.mtime < now + SETTLE
+            file.mtime + SETTLE - now
+            for _, file in manifests_in(self.files, self.path)
+            if not file.size and file.mtime < now + SETTLE
         )
         return max((wait for wait in waits if wait > 1e-3), default=0.0)
 
     def scan(self, now: float) -> list[str]:
         """Read the manifests if they have changed. Return the keys of the Pods that are new, changed or gone."""
-        found = list(self._manifests())
+        found = list(manifests_in(self.files, self.path))
         before = self.wanted
         if found != self._read:
             self._read, self.wanted = found, {}
@@ -76,16 +78,6 @@ class StaticPods:
         self.running[key] = pod
         return pod
 
-    def _manifests(self) -> Iterator[tuple[str, Inode]]:
-        """Yield every regular file whose name does not start with a dot, whatever its extension."""
-        top = self.files.stat(self.path)
-        paths = [self.path]
-        if top is not None and top.kind == DIRECTORY:
-            paths = [f"{self.path.rstrip('/')}/{name}" for name in self.files.names(self.path) if name[0] != "."]
-        for path in paths:
-            if (file := self.files.stat(path)) is not None and file.kind == FILE:
-                yield path, file
-
     def _add(self, path: str, file: Inode) -> str:
         """Add a file's Pod, or return the log line that says why not. Of two Pods with one name, the last counts."""
         try:
@@ -101,6 +93,17 @@ class StaticPods:
             message = "cluster-viz: this file replaces an earlier manifest of the same Pod"
             return klog("W", "file.go:133", message, path=path, pod=key)
         return ""
+
+
+def manifests_in(files: NodeFiles, source: str) -> Iterator[tuple[str, Inode]]:
+    """Yield every regular file whose name does not start with a dot, whatever its extension."""
+    top = files.stat(source)
+    paths = [source]
+    if top is not None and top.kind == DIRECTORY:
+        paths = [f"{source.rstrip('/')}/{name}" for name in files.names(source) if name[0] != "."]
+    for path in paths:
+        if (file := files.stat(path)) is not None and file.kind == FILE:
+            yield path, file
 
 
 def _unprocessed(path: str, why: str) -> str:

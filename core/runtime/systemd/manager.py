@@ -121,6 +121,17 @@ class Manager:
             journal.write(now, [f"{SYSTEMD} {line}" for line in (*ending, f"Stopped {title}.")])
             self.put(unit, replace(state, active=INACTIVE, since=now, code=0))
 
+    def next_settings(self, unit: str, now: float) -> Settings | None:
+        """Return the node's settings after a start from the current files, or None if that would fail."""
+        if (definition := load_unit(self.files, unit)).load != LOADED:
+            return None
+        try:
+            command = command_of(self.files, definition)
+            self._check_executable(unit, command)
+            return self.programs[unit](command[1:], now).settings
+        except (StartFailed, FileNotFoundError):
+            return None
+
     def _run(self, unit: str, now: float) -> None:
         state, journal = self[unit], UnitJournal(self.disk, unit)
         begins = [f"{SYSTEMD} Started {self._title(unit)}."]

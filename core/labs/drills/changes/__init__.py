@@ -2,6 +2,9 @@
 
 fields      splits an object into fields, and matches their paths
 snapshot    the fields of all objects in a cluster, and their stored form
+machines    describes the nodes' configuration as objects
+static_pods the part of it that is in manifests
+credentials the part of it that is in certificates and kubeconfigs
 entries     parses `changes`
 rules       the changes that need no entry, and the fields that an entry must name
 validation  finds misspelled entries

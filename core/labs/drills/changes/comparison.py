@@ -57,13 +57,13 @@ def _target_of(autoscaler: Obj) -> str:
 
 
 def _may_delete(fields: FieldValues, entries: Sequence[Entry]) -> bool:
-    return any(each.is_whole for each in entries) or _has_any([rules.PROVISIONED], fields)
+    return any(each.is_whole for each in entries) or _has_any([rules.PROVISIONED, *rules.OF_NODES], fields)
 
 
 def _is_free(kind: str, fields: FieldValues) -> bool:
     if kind in rules.FREE_KINDS:
         return not _has_any(rules.NEVER_FREE, fields)
-    return _has_any([rules.PROVISIONED], fields)
+    return _has_any([rules.PROVISIONED, *rules.OF_NODES], fields)
 
 
 def _has_any(patterns: Sequence[str], fields: FieldValues) -> bool:

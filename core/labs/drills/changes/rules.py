@@ -48,3 +48,6 @@ NEVER_FREE = _words("labels.*/aggregate-to-* externalIPs")
 
 PROVISIONED = "PersistentVolume.metadata.annotations.pv.kubernetes.io/provisioned-by"
 """A volume with this field comes and goes with its claim."""
+
+OF_NODES = _words("Machine.power Kubelet.kubeconfig")
+"""An object with one of these fields comes and goes with its Node."""

@@ -3,12 +3,15 @@
 import base64
 import zlib
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 
 import orjson
 
 from core.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of, labels_of
+from core.kubeadm import documents
 from core.labs.drills.baseline import AUTOMATIC_TAINTS
 from core.labs.drills.changes.fields import FieldValues, field_values
+from core.labs.drills.changes.machines import machine_objects
 from core.labs.runner.virtual_cluster import VirtualCluster
 
 Snapshot = dict[str, FieldValues]
@@ -33,6 +36,7 @@ MAINTAINED_IF_LABELLED = {
 }
 DELETION = "deletionTimestamp"
 TOKENS = ("kubernetes.io/service-account-token", "bootstrap.kubernetes.io/token")
+KUBEADM_CONFIG = ("kube-system", "kubeadm-config")
 BUILT_IN_RBAC = "kubernetes.io/bootstrapping"
 
 
@@ -44,7 +48,7 @@ def api_objects(cluster: VirtualCluster) -> Iterator[Obj]:
                 yield _without_assigned_values(obj | {"kind": row.kind})
 
 
-SOURCES: list[Callable[[VirtualCluster], Iterable[Obj]]] = [api_objects]
+SOURCES: list[Callable[[VirtualCluster], Iterable[Obj]]] = [api_objects, machine_objects]
 
 
 def snapshot_of(cluster: VirtualCluster) -> Snapshot:
@@ -100,4 +104,7 @@ def _content(obj: Obj) -> Obj:
     if obj["kind"] == "ClusterRole" and BUILT_IN_RBAC in labels_of(obj):  # one field keeps the snapshot small
         content["rules"] = orjson.dumps(obj.get("rules"), option=orjson.OPT_SORT_KEYS).decode()
     metadata = {"labels": labels_of(obj), "annotations": annotations_of(obj), DELETION: is_deleting(obj) or None}
+    if obj["kind"] == "ConfigMap" and key_of(obj) == KUBEADM_CONFIG:  # each setting is a field
+        with suppress(ValueError):
+            content["data"] = {name: documents.load(text) for name, text in (obj.get("data") or {}).items()}
     return content | {"metadata": metadata}

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 from core.kube.customresources import CustomResource
 from core.kube.resources import Resource
+from core.labs.drills.changes import machines
 from core.labs.drills.changes.entries import Entry
 from core.labs.drills.changes.snapshot import DELETION
 from core.labs.drills.kept_fields import is_in_schema
@@ -16,7 +17,7 @@ def entry_errors(
 ) -> Iterator[str]:
     """Yield the errors. Only the first part of a field is checked, and only for a built-in kind."""
     rows = {row.kind.lower(): row for row in resources if not row.stored_as}
-    known = {*rows, *map(str.lower, other_kinds)}
+    known = {*rows, *map(str.lower, (*other_kinds, *machines.KINDS))}
     for entry in entries:
         kind = entry.target.partition("/")[0]
         if "*" not in kind and kind not in known:
