@@ -4,20 +4,35 @@ import ast
 import re
 from collections.abc import Iterator
 from functools import cache
+from itertools import chain
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 
 
-class Bare(ast.NodeTransformer):
-    def visit_Expr(self, node: ast.Expr) -> ast.AST | None:
-        is_text = isinstance(node.value, ast.Constant) and isinstance(node.value.value, str)
-        return None if is_text else node
+def blocks(node: ast.AST) -> Iterator[list[ast.AST]]:
+    """Yield each list of statements, at any depth. This skips the expressions, which are most of a tree."""
+    for field in ("body", "handlers", "cases", "orelse", "finalbody"):
+        if block := getattr(node, field, None):
+            yield block
+            for child in block:
+                yield from blocks(child)
+
+
+def statements(tree: ast.Module) -> Iterator[ast.AST]:
+    return chain.from_iterable(blocks(tree))
+
+
+def is_text(node: ast.AST) -> bool:
+    return isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant) and isinstance(node.value.value, str)
 
 
 def bare(text: str) -> ast.Module:
     """The syntax tree of a module without docstrings and the texts under declarations."""
-    return Bare().visit(ast.parse(text))
+    tree = ast.parse(text)
+    for block in blocks(tree):
+        block[:] = [node for node in block if not is_text(node)]
+    return tree
 
 
 def python_pieces(text: str) -> Iterator[str]:

@@ -4,10 +4,11 @@ import ast
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
+from itertools import islice
 
 import pytest
 
-from tests.structure.code import ROOT, bare
+from tests.structure.code import ROOT, bare, statements
 
 pytestmark = pytest.mark.long
 
@@ -30,10 +31,10 @@ def texts(tree: ast.Module) -> Iterator[str]:
 
 def functions(tree: ast.Module) -> Iterator[str]:
     """What each function does, whatever it calls its arguments and variables."""
-    for node in ast.walk(tree):
+    for node in statements(tree):
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
             body = ast.Module(node.body, [])
-            if sum(1 for _ in ast.walk(body)) >= NODES_MIN:
+            if len(list(islice(ast.walk(body), NODES_MIN))) == NODES_MIN:
                 yield numbered(ast.dump(body), own_names(node))
 
 

@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.structure.code import statements
+
 pytestmark = pytest.mark.long
 
 ROOT = Path(__file__).resolve().parent.parent.parent
@@ -28,7 +30,7 @@ def long_functions(path):
     """Name, lines, and the line above, of each function that is longer than one look."""
     text = path.read_text()
     lines = text.splitlines()
-    for node in ast.walk(ast.parse(text)):
+    for node in statements(ast.parse(text)):
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef) and node.end_lineno - node.lineno >= LINES_MAX:
             first = min([node.lineno, *(decorator.lineno for decorator in node.decorator_list)])
             yield node.name, node.end_lineno - node.lineno + 1, lines[first - 2]

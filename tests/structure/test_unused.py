@@ -10,6 +10,7 @@ import pytest
 from core.engine.host_calls.registry import HANDLERS
 from core.labs.kinds import kinds, paths_of
 from core.programs.registry import PROGRAMS
+from tests.structure.code import statements
 
 pytestmark = pytest.mark.long
 
@@ -98,14 +99,16 @@ def references(tree):
 
 def unused(sources, used_elsewhere=frozenset()):
     """Return `file: name` for each top-level name that no code reads. Comments, docstrings and re-exports do not count."""
-    trees = {file: ast.parse(source) for file, source in sources.items()}
-    found = {file: references(tree) for file, tree in trees.items()}
+    found, names = {}, {}
+    for file, source in sources.items():
+        tree = ast.parse(source)
+        found[file], names[file] = references(tree), list(declared(tree))
     shared = used_elsewhere.union(*(foreign for _, foreign in found.values()))
     return {
         f"{file}: {name}"
-        for file, tree in trees.items()
+        for file in sources
         if file not in BY_OTHERS and "/migrations/" not in file
-        for name in declared(tree)
+        for name in names[file]
         if name not in shared and name not in found[file][0] and not name.startswith("__")
     }
 
@@ -139,7 +142,7 @@ def test_name_that_another_module_reads_is_used(other):
 
 def imported(path):
     """The modules and names that a file imports, each with its whole path."""
-    for node in ast.walk(ast.parse(path.read_text())):
+    for node in statements(ast.parse(path.read_text())):
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
