@@ -76,7 +76,7 @@ TOOLS: dict[str, CondaTool | DebianTool | Library] = {
     "Git": DebianTool("git", ("git",)),
     "iptables": DebianTool("iptables", ("iptables-restore",)),
     "iproute2": DebianTool("iproute2", ("ip",)),
-    "namespaces": DebianTool("util-linux", ("unshare", "nsenter")),
+    "namespaces": DebianTool("util-linux", ("unshare", "nsenter", "setpriv")),
 }
 
 OPTIONAL_TOOLS: dict[str, CondaTool | DebianTool] = {

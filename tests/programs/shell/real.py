@@ -8,46 +8,55 @@ import shutil
 import signal
 import subprocess
 import tempfile
+from contextlib import contextmanager
 from pathlib import Path
 
 from core.kernel.encoding import from_bytes
 from tests.kernel.node import Node, Result
 
-NOBODY = 65534
+NOT_AS_ROOT = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"] if os.geteuid() == 0 else []
+"""With `user` or `preexec_fn`, `subprocess` would copy the large test process for each script."""
 ENVIRONMENT = {"GREETING": "hello  world", "EMPTY": "", "N": "3", "STAR": "a*"}
 SHELLS = {"ash": ("busybox", "sh", "busybox"), "dash": ("debian", "sh", "dash"), "bash": ("debian", "bash", "bash")}
 """Flavor → the image, the command, and the real program."""
 
 
-def reset_signals():
-    """A test run in the background inherits ignored signals, which a shell would list and refuse to trap."""
-    for number in (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT):
-        signal.signal(number, signal.SIG_DFL)
+@contextmanager
+def default_signals_for_children():
+    """A test run in the background inherits ignored signals, which a shell would list and refuse to trap.
+
+    A new program does not inherit a handler, so handle those signals by doing nothing.
+    """
+    numbers = (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT)
+    ignored = [number for number in numbers if signal.getsignal(number) == signal.SIG_IGN]
+    for number in ignored:
+        signal.signal(number, lambda *_: None)
+    try:
+        yield
+    finally:
+        for number in ignored:
+            signal.signal(number, signal.SIG_IGN)
 
 
 def real(flavor, script) -> Result:
     _, command, program = SHELLS[flavor]
     executable = shutil.which(program)
     assert executable, f"install {program}: the tests compare the simulated shell with it"
-    lowered = {"user": NOBODY, "group": NOBODY, "extra_groups": []} if os.geteuid() == 0 else {}
-    with tempfile.TemporaryDirectory(prefix="shell-") as folder:
+    with tempfile.TemporaryDirectory(prefix="shell-") as folder, default_signals_for_children():
         work = Path(folder) / "work"
         work.mkdir()
         work.chmod(0o777)
         Path(folder).chmod(0o755)
-        (Path(folder) / command).symlink_to(executable)  # so that a nested shell has the same flavor
+        (Path(folder) / command).symlink_to(executable)  # first on the PATH, also for a nested shell
         done = subprocess.run(
-            [command, "-c", script],
-            executable=executable,
+            [*NOT_AS_ROOT, command, "-c", script],
             cwd=work,
             env={**ENVIRONMENT, "PATH": f"{folder}:{os.defpath}", "LC_ALL": "C"},
             capture_output=True,
             timeout=30,
             stdin=subprocess.DEVNULL,
             umask=0o022,
-            preexec_fn=reset_signals,
             start_new_session=True,
-            **lowered,
         )
     status = done.returncode if done.returncode >= 0 else 128 - done.returncode
     return Result(from_bytes(done.stdout), from_bytes(done.stderr), status)
