@@ -81,7 +81,7 @@ def test_a_database_of_a_newer_version_is_left_alone(tmp_path: Path):
     file = tmp_path / "cluster-viz.sqlite3"
     environment = {"CLUSTER_VIZ_DATA": str(tmp_path)}
     subprocess.run(
-        [sys.executable, "manage.py", "migrate", "-v0"],
+        [sys.executable, "manage.py", "shell", "-c", "from core.models.schema import update_schema; update_schema()"],
         cwd=ROOT,
         env=os.environ | environment,
         timeout=MIGRATION_SECONDS,
