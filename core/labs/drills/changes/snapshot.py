@@ -7,6 +7,11 @@ from contextlib import suppress
 
 import orjson
 
+from core.apimachinery.validation.configuration import TOKEN_TYPE
+from core.apiserver.access.bootstrap.objects import BOOTSTRAPPING
+from core.apiserver.verbs.computed import AUTOMANAGED
+from core.controllers.network.endpoints import MANAGED_BY
+from core.kube import bootstraptokens
 from core.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of, labels_of
 from core.kubeadm import documents
 from core.labs.drills.baseline import AUTOMATIC_TAINTS
@@ -30,14 +35,11 @@ MAINTAINED = frozenset(
         ("EndpointSlice", "kubernetes"),
     }
 )
-MAINTAINED_IF_LABELLED = {
-    "Endpoints": "endpoints.kubernetes.io/managed-by",
-    "APIService": "kube-aggregator.kubernetes.io/automanaged",
-}
+MAINTAINED_IF_LABELLED = {"Endpoints": next(iter(MANAGED_BY)), "APIService": AUTOMANAGED}
 DELETION = "deletionTimestamp"
-TOKENS = ("kubernetes.io/service-account-token", "bootstrap.kubernetes.io/token")
+TOKENS = (TOKEN_TYPE, bootstraptokens.TYPE)
 KUBEADM_CONFIG = ("kube-system", "kubeadm-config")
-BUILT_IN_RBAC = "kubernetes.io/bootstrapping"
+(BUILT_IN_RBAC,) = BOOTSTRAPPING
 
 
 def api_objects(cluster: VirtualCluster) -> Iterator[Obj]:
