@@ -116,7 +116,8 @@ def _decision(path: str, entries: Sequence[Entry]) -> bool | None:
 def _is_harmless(path: str, earlier: list[FieldValues]) -> bool:
     if _deepest(rules.HARMLESS, path):
         return True
-    if not (end := _deepest(rules.HARMLESS_IF_ADDED, path)):
+    end = _deepest(rules.HARMLESS_IF_ADDED, path)
+    if not end or match_end(rules.PROBE_COMMAND, path):
         return False
     added = f"{path if path[end:].startswith(NAME) else path[:end]}."
     return not any(f"{each}.".startswith(added) for fields in earlier for each in fields)

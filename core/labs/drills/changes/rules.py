@@ -23,6 +23,9 @@ HARMLESS = _words("""
 HARMLESS_IF_ADDED = _words("metadata.labels readinessProbe livenessProbe startupProbe")
 """A solution may add a label, or a whole probe."""
 
+PROBE_COMMAND = "*Probe.exec"
+"""An added probe with a command is not harmless, because it can do the work of a repair."""
+
 RESTRICTED = _words("""
     containers.*.command containers.*.args initContainers lifecycle
     hostNetwork hostPID hostIPC hostPath hostPort privileged capabilities.add shareProcessNamespace
