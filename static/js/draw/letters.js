@@ -51,9 +51,14 @@ export function fit(texts, room, classes = '') {
   const list = Array.isArray(texts) ? texts : [texts];
   const whole = list.find((text) => width(text, classes) <= room);
   if (whole !== undefined) return whole;
-  let cut = list.at(-1);
-  while (cut.length > 1 && width(`${cut}…`, classes) > room) cut = cut.slice(0, -1);
-  return `${cut.trimEnd()}…`;
+  const last = list.at(-1);
+  let [least, most] = [1, last.length]; // letters to keep
+  while (least < most) {
+    const middle = Math.ceil((least + most) / 2);
+    if (width(`${last.slice(0, middle)}…`, classes) > room) most = middle - 1;
+    else least = middle;
+  }
+  return `${last.slice(0, least).trimEnd()}…`;
 }
 
 /** The width of the widest of these texts. */

@@ -4,7 +4,7 @@ import { beliefOf, partState } from '../draw/nodes.js';
 import { STATES } from '../events.gen.js';
 import { nodeNames, unplaced } from '../model/objects.js';
 import { worded } from '../words.js';
-import { STYLES, columnCounts, measureGrid, placeGrid } from './node-grid.js';
+import { STYLES, cardWidth, columnCounts, measureGrid, placeGrid } from './node-grid.js';
 import { PARTS } from './node-head.js';
 import { FOLD, foldPods, podCard, unfoldPods } from './pod-groups.js';
 
@@ -106,8 +106,9 @@ function arrange(nodes, step, area, { level, hasParts = false, expanded = new Se
   const hasUsage = level === 'internals' && step.style !== 'dense'; // so no Pod folds for it
   const options = { style: STYLES[step.style], wide: area.w, hasParts, hasUsage };
   const names = shown.map(({ name }) => name);
+  const needed = cardWidth(shown, options.style);
   const grids = columnCounts(names, area.w).flatMap((columns) =>
-    [true, false].map((isList) => measureGrid(shown, { ...options, columns, isList })),
+    [true, false].map((isList) => measureGrid(shown, { columns, isList, ...options }, needed)),
   );
   const readable = grids.filter(({ keepsNames }) => keepsNames || step.shortensNames);
   const fitting = readable.find(({ height }) => height <= area.h);

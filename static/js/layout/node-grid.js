@@ -81,7 +81,7 @@ function fillNode(node, { style, w, per, parts, hasUsage }) {
     const isTall = hasTwoLines(card, style, podWidth);
     const place = box(side + column * (podWidth + side), bottoms[column], podWidth, isTall ? row + LINE : row);
     bottoms[column] += place.h + gap;
-    return { ...card, ...place, isTall };
+    return { card, place, isTall };
   });
   const h = Math.max(top + row + gap, ...bottoms) - gap + side;
   return {
@@ -100,19 +100,33 @@ function fillNode(node, { style, w, per, parts, hasUsage }) {
 const shifted = (place, x, y) => ({ ...place, x: place.x + x, y: place.y + y });
 
 /**
+ * Returns the width at which every card shows its Pod's name.
+ *
+ * @param {Node[]} nodes
+ * @param {Style} style
+ */
+export function cardWidth(nodes, style) {
+  const names = nodes
+    .flatMap(({ cards }) => cards)
+    .map((card) => (style === STYLES.large ? width(card.name, 'small strong') : shortNameWidth(card)));
+  return Math.max(style.least, AROUND + Math.min(LONGEST_NAME, Math.max(0, ...names)));
+}
+
+/**
  * Measures the nodes in so many columns. `keepsNames` is false if the name of a Pod has to be shortened. With
  * `isList`, a node has one column of Pods, which leaves the most room for their statuses.
  *
  * @param {Node[]} nodes
  * @param {{ style: Style, columns: number, wide: number, hasParts: boolean, isList: boolean, hasUsage?: boolean }} options
+ * @param {number} needed Pass it if you measure several grids of the same nodes.
  */
-export function measureGrid(nodes, { style, columns, wide, hasParts, isList, hasUsage = false }) {
+export function measureGrid(
+  nodes,
+  { style, columns, wide, hasParts, isList, hasUsage = false },
+  needed = cardWidth(nodes, style),
+) {
   const w = (wide + NODE_GAP) / columns - NODE_GAP;
   const inner = w - 2 * style.side;
-  const names = nodes
-    .flatMap(({ cards }) => cards)
-    .map((card) => (style === STYLES.large ? width(card.name, 'small strong') : shortNameWidth(card)));
-  const needed = Math.max(style.least, AROUND + Math.min(LONGEST_NAME, Math.max(0, ...names)));
   const most = isList ? 1 : Math.max(...nodes.map(({ cards }) => cards.length));
   const per = Math.max(1, Math.min(Math.ceil(most / 2), Math.floor((inner + style.side) / (needed + style.side))));
   const parts = hasParts ? layoutParts(inner, style) : [];
@@ -144,7 +158,7 @@ export function placeGrid({ rows, heights, height }, area) {
     return row.map((node, column) => {
       const x = area.x + column * (node.w + NODE_GAP);
       const parts = node.parts.map((part) => shifted(part, x, y));
-      const pods = node.pods.map((pod) => shifted(pod, x, y));
+      const pods = node.pods.map(({ card, place, isTall }) => ({ ...card, ...shifted(place, x, y), isTall }));
       return { ...node, x, y, h, top: y + node.top, usage: node.usage && shifted(node.usage, x, y), parts, pods };
     });
   });

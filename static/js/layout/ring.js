@@ -87,8 +87,15 @@ function placed(members, free, r) {
   const rx = count === 1 ? 0 : Math.min((free.w / 2 - rim) / Math.max(...columns), 4.5 * r + ry);
   const centre = { x: free.x + free.w / 2, y: count < 3 ? free.y + free.h / 2 : free.y + rim - top * ry };
   const spots = members.map(({ name }, i) => ({ name, x: centre.x + rx * columns[i], y: centre.y + ry * rows[i], r, rim }));
-  const ways = spots.flatMap((a, i) => spots.slice(i + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y) - 2 * rim));
-  return { centre, rx, ry, r, rim, spots, wire: free.h < 2 * rim ? 0 : Math.min(free.w, ...ways) };
+  return { centre, rx, ry, r, rim, spots, wire: free.h < 2 * rim ? 0 : Math.min(free.w, shortestDistance(spots) - 2 * rim) };
+}
+
+function shortestDistance(spots) {
+  let shortest = Infinity;
+  for (let i = 0; i < spots.length; i += 1) {
+    for (let j = i + 1; j < spots.length; j += 1) shortest = Math.min(shortest, Math.hypot(spots[i].x - spots[j].x, spots[i].y - spots[j].y));
+  }
+  return shortest;
 }
 
 /**

@@ -40,17 +40,27 @@ const SLACK = 1; // pixels that may touch: the letters are measured without thei
 const touch = (a, b) => a.left < b.right - SLACK && b.left < a.right - SLACK && a.top < b.bottom - SLACK && b.top < a.bottom - SLACK;
 
 const SQUARE = 64; // pixels of the squares in which neighbours are looked for
+const ROWS = 4096; // of squares; a higher picture only gets more candidates
 
 /** A function that names what of `things` stands near a box: they are thousands. */
 function neighbours(things) {
   const squares = new Map();
   const squaresOf = ({ left, right, top, bottom }) => {
     const list = [];
-    for (let x = Math.floor(left / SQUARE); x <= right / SQUARE; x += 1) for (let y = Math.floor(top / SQUARE); y <= bottom / SQUARE; y += 1) list.push(`${x} ${y}`);
+    for (let x = Math.floor(left / SQUARE); x <= right / SQUARE; x += 1) for (let y = Math.floor(top / SQUARE); y <= bottom / SQUARE; y += 1) list.push(x * ROWS + y);
     return list;
   };
-  for (const thing of things) for (const square of squaresOf(thing)) squares.set(square, [...(squares.get(square) ?? []), thing]);
-  return (thing) => new Set(squaresOf(thing).flatMap((square) => squares.get(square) ?? []));
+  for (const thing of things) {
+    for (const square of squaresOf(thing)) {
+      if (!squares.has(square)) squares.set(square, []);
+      squares.get(square).push(thing);
+    }
+  }
+  return (thing) => {
+    const near = new Set();
+    for (const square of squaresOf(thing)) squares.get(square)?.forEach((other) => near.add(other));
+    return near;
+  };
 }
 
 const said = (text) => text.toLowerCase().replace(/…$/, '').trim();
