@@ -81,9 +81,9 @@ def wall_clock() -> ManualWallClock:
 
 
 @pytest.fixture(scope="session")
-def django_db_keepdb() -> bool:
+def django_db_keepdb(django_db_keepdb: bool) -> bool:
     """Make Django use the file that `cached_migrations` has copied. It is deleted with the run's data folder."""
-    return connection.vendor == "sqlite"
+    return django_db_keepdb or connection.vendor == "sqlite"
 
 
 @pytest.fixture(scope="session")

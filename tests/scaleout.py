@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 from core.processes.redis_server import find_program
 from tests.machine import ROOT, Machine, eventually
 from tests.ports import free_port
+from tests.tools.database import CACHE, cache_lock, schema_digest
 from tests.tools.table import system_path
 
 ROLES = {"web": "web", "control-plane": "control-plane", "nodes": "nodes", "worker": "worker", "beat": "beat"}
@@ -42,7 +43,7 @@ class SeparateRoles(Machine):
         self.roles: dict[str, subprocess.Popen[bytes]] = {}
 
     def start(self) -> None:
-        self.manage("migrate", "--verbosity", "0")
+        migrate(self.environment["DATABASE_URL"])
         with self.log_path.open("ab") as log:
             for name, role in self.wanted.items():
                 self.roles[name] = subprocess.Popen(
@@ -63,17 +64,21 @@ class SeparateRoles(Machine):
             process.wait(20)
 
 
+def run(*command: str, input: str | None = None) -> str:
+    """Run a program of PostgreSQL. The server refuses to run as root, so root is another user of a user namespace."""
+    environment = os.environ | {"PATH": system_path()}
+    done = subprocess.run(
+        [*NOT_AS_ROOT, *command], input=input, env=environment, capture_output=True, text=True, cwd="/"
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
 @contextmanager
 def postgres(folder: Path, address: str = "127.0.0.1") -> Iterator[str]:
-    """A real PostgreSQL server. It refuses to run as root, so root starts it as another user of a user namespace."""
+    """A real PostgreSQL server with an empty database."""
     port = free_port()
     cluster = str(folder / "cluster")
-
-    def run(*command: str) -> None:
-        environment = os.environ | {"PATH": system_path()}
-        done = subprocess.run([*NOT_AS_ROOT, *command], env=environment, capture_output=True, text=True, cwd="/")
-        assert done.returncode == 0, done.stdout + done.stderr
-
     run("initdb", "-D", cluster, "-U", "viz", "--auth=trust", "-E", "UTF8", "--no-sync")
     with Path(cluster, "pg_hba.conf").open("a") as rules:
         rules.write("host all all samenet trust\n")
@@ -84,6 +89,30 @@ def postgres(folder: Path, address: str = "127.0.0.1") -> Iterator[str]:
         yield f"postgres://viz@{address}:{port}/viz"
     finally:
         run("pg_ctl", "-D", cluster, "-m", "immediate", "stop")
+
+
+def migrate(url: str) -> None:
+    """Migrate an empty PostgreSQL database. Only the first call replays the migrations, and later ones load its dump."""
+    version = run("pg_dump", "--version").split()[2]
+    dump = CACHE / f"{schema_digest()}-{version}.sql"
+    with cache_lock("postgresql"):
+        if dump.exists():
+            run(
+                "psql",
+                "--no-psqlrc",
+                "--set=ON_ERROR_STOP=1",
+                "--single-transaction",
+                "--file=-",
+                url,
+                input=dump.read_text(),
+            )
+            return
+        machine = Machine(environment={"DATABASE_URL": url})
+        with machine.folder:
+            machine.manage("migrate", "--verbosity", "0")
+        partial = dump.with_name("partial.sql")
+        partial.write_text(run("pg_dump", url))
+        partial.rename(dump)
 
 
 @contextmanager

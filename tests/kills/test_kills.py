@@ -7,7 +7,7 @@ import pytest
 
 from tests.kills.cycles import run_kills
 from tests.machine import Machine
-from tests.scaleout import postgres
+from tests.scaleout import migrate, postgres
 from tests.soak import IS_SOAK
 
 pytestmark = [
@@ -26,9 +26,7 @@ def test_kills_lose_nothing_on_sqlite():
 
 @pytest.mark.system
 def test_kills_lose_nothing_on_postgresql():
-    with (
-        tempfile.TemporaryDirectory() as folder,
-        postgres(Path(folder)) as url,
-        Machine("--no-demo", environment={"DATABASE_URL": url}) as machine,
-    ):
-        run_kills(machine, KILLS)
+    with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
+        migrate(url)
+        with Machine("--no-demo", environment={"DATABASE_URL": url}) as machine:
+            run_kills(machine, KILLS)

@@ -28,7 +28,7 @@ from core.kube.objects import is_true
 from tests.hosting.nginx import run_nginx
 from tests.hosting.test_deployment import Browser, Kubectl
 from tests.machine import eventually
-from tests.scaleout import postgres, redis_server
+from tests.scaleout import migrate, postgres, redis_server
 from tests.system.hosts import BRIDGE, Host, create_bridge
 
 URL = f"https://{BRIDGE}"
@@ -228,6 +228,7 @@ def main() -> None:
             "CLUSTER_VIZ_PROXIES": BRIDGE,
             "CLUSTER_VIZ_DATABASE_POOL": "3",
         }
+        migrate(environment["DATABASE_URL"])
         hosts = Host("east", "192.0.2.11", folder, environment), Host("west", "192.0.2.12", folder, environment)
         try:
             run_class(stack, folder, *hosts)

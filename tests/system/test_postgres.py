@@ -15,7 +15,7 @@ import requests
 from bench.manifests import deployment
 from bench.pods import DEPLOYMENTS
 from tests.machine import ROOT, eventually
-from tests.scaleout import postgres, scaled_out
+from tests.scaleout import migrate, postgres, run, scaled_out
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
 
@@ -28,7 +28,9 @@ def test_any_text_can_be_stored_and_slices_commit_once():
     files = ["tests/models/test_fields.py", "tests/models/test_store.py", "tests/processes/test_slices.py"]
     files.append(ONLY_ON_POSTGRESQL)
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
-        command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *files]
+        migrate(url)
+        run("createdb", f"--maintenance-db={url}", "--template=viz", "test_viz")
+        command = [sys.executable, "-m", "pytest", "-q", "--reuse-db", "-p", "no:cacheprovider", *files]
         result = subprocess.run(
             command, cwd=ROOT, env=os.environ | {"DATABASE_URL": url}, capture_output=True, text=True
         )

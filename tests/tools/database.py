@@ -14,7 +14,12 @@ from django.db import connection
 from tests.machine import ROOT
 
 CACHE = ROOT / ".pytest_cache" / "database"
-SCHEMA_SOURCES = ("core/migrations/*.py", "cluster_viz/settings.py", "cluster_viz/sqlite/*.py")
+SCHEMA_SOURCES = (
+    "core/migrations/*.py",
+    "cluster_viz/settings.py",
+    "cluster_viz/sqlite/*.py",
+    "cluster_viz/postgresql/*.py",
+)
 
 
 def schema_digest() -> str:
@@ -26,6 +31,15 @@ def schema_digest() -> str:
 
 
 @contextmanager
+def cache_lock(vendor: str) -> Iterator[None]:
+    """Let one process migrate, while the others wait for its result."""
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with (CACHE / f"{vendor}.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
+
+
+@contextmanager
 def cached_migrations() -> Iterator[None]:
     """Wrap the creation of the test database: start from the copy in `CACHE`, or store one there afterward."""
     if connection.vendor != "sqlite":
@@ -33,9 +47,7 @@ def cached_migrations() -> Iterator[None]:
         return
     database = Path(connection.settings_dict["TEST"]["NAME"])
     template = CACHE / f"{schema_digest()}.sqlite3"
-    CACHE.mkdir(parents=True, exist_ok=True)
-    with (CACHE / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    with cache_lock("sqlite"):
         if template.exists():
             shutil.copy(template, database)
         yield
