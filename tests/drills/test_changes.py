@@ -1,10 +1,13 @@
 """`changes` allows the listed and the harmless changes, and no others."""
 
 from copy import deepcopy
+from dataclasses import replace
 
 import pytest
 import yaml
 
+from core.kits.attachment import attach_to_cluster, kit_configmaps
+from core.kits.storage import store
 from core.kube.resources import SERVED
 from core.labs.drills.changes.comparison import disallowed_changes
 from core.labs.drills.changes.entries import parse_entry
@@ -15,6 +18,7 @@ from core.labs.drills.verdict import Check
 from core.labs.parsing.fields import BadLab
 from core.labs.runner.virtual_cluster import START
 from tests.drills.test_verdict import drill_in, verdicts
+from tests.kits.course import kit_of
 
 KEY = "Deployment/shop/web"
 WEB = """kind: Deployment
@@ -109,6 +113,17 @@ def test_run_without_a_stored_state_is_not_compared(tmp_path):
         with broken.restore() as cluster:
             cluster.shell("kubectl set env deployment/web A=2")
             assert Check(cluster, drill.expectations(broken.state.time, baseline)).run().earned == earned
+
+
+@pytest.mark.django_db(transaction=True)
+def test_new_kit_of_the_class_is_not_a_change(tmp_path):
+    drill = drill_in(tmp_path, "drill", "changes: []")
+    first, second = (store(kit_of({"notes.txt": text})) for text in "ab")
+    beginning = replace(drill.lab.beginning, objects=(*kit_configmaps(first), *drill.lab.beginning.objects))
+    broken = set_up(beginning, drill.scripts.setup, 0, START)
+    with broken.restore() as cluster:
+        attach_to_cluster(cluster.cluster, second)
+        assert Check(cluster, drill.expectations(broken.state.time, broken.baseline)).run().problems == ()
 
 
 def test_misspelled_entries_are_reported(tmp_path):

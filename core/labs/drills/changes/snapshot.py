@@ -18,6 +18,7 @@ from core.labs.drills.baseline import AUTOMATIC_TAINTS
 from core.labs.drills.changes.fields import FieldValues, field_values
 from core.labs.drills.changes.machines import machine_objects
 from core.labs.runner.virtual_cluster import VirtualCluster
+from core.runtime.descriptions.configmaps import KIT, SHARED_NAMESPACE
 
 Snapshot = dict[str, FieldValues]
 """The fields of each object, by `Kind/namespace/name`."""
@@ -79,6 +80,8 @@ def decode_versions(text: str) -> Versions:
 def _is_maintained(kind: str, obj: Obj) -> bool:
     if kind in DEPENDENTS and controller_of(obj):
         return True
+    if kind == "ConfigMap" and key_of(obj) == (SHARED_NAMESPACE, KIT):
+        return True  # it follows the kit of the class, and `tampering` undoes a learner's edit
     if kind == "Secret":
         return obj.get("type") in TOKENS
     return (kind, key_of(obj).name) in MAINTAINED or MAINTAINED_IF_LABELLED.get(kind) in labels_of(obj)
