@@ -133,3 +133,21 @@ def test_misspelled_entries_are_reported(tmp_path):
     assert "'prots'" in field
     with pytest.raises(BadLab, match="an entry of 'changes'"):
         drill_in(tmp_path, "drill", "changes: [web image]")
+
+
+@pytest.mark.django_db(transaction=True)
+def test_custom_resource_is_not_taken_for_a_built_in_kind(tmp_path):
+    create = """kubectl create -f - <<END
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: services.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Service, plural: services}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+END
+sleep 2
+echo '{"apiVersion": "example.com/v1", "kind": "Service", "metadata": {"name": "kubernetes"}}' | kubectl create -f -"""
+    [verdict] = verdicts(drill_in(tmp_path, "drill", "changes: ['customresourcedefinition/* *']"), create)
+    assert verdict.problems == ()

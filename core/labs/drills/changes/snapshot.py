@@ -12,7 +12,9 @@ from core.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.apiserver.verbs.computed import AUTOMANAGED
 from core.controllers.network.endpoints import MANAGED_BY
 from core.kube import bootstraptokens
+from core.kube.customresources import CustomResource
 from core.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of, labels_of
+from core.kube.resources import SERVED
 from core.kubeadm import documents
 from core.labs.drills.baseline import AUTOMATIC_TAINTS
 from core.labs.drills.changes.fields import FieldValues, field_values
@@ -26,6 +28,7 @@ Snapshot = dict[str, FieldValues]
 Versions = dict[str, list[FieldValues | None]]
 """The versions of each object that count as unchanged. None means that the object can be absent."""
 
+BUILT_IN_KINDS = frozenset(row.kind for row in SERVED)
 UNTRACKED = frozenset({"Event", "Lease", "IPAddress", "CSINode", "VolumeAttachment", "CertificateSigningRequest"})
 DEPENDENTS = frozenset({"Pod", "ReplicaSet", "Job", "ControllerRevision", "EndpointSlice", "PersistentVolumeClaim"})
 MAINTAINED = frozenset(
@@ -47,7 +50,10 @@ def api_objects(cluster: VirtualCluster) -> Iterator[Obj]:
     """Yield the objects that users write."""
     for name, row in cluster.look().registry.by_name.items():
         for obj in () if row.kind in UNTRACKED or row.stored_as else cluster.all(name):
-            if not _is_maintained(row.kind, obj):
+            if isinstance(row, CustomResource) and row.kind in BUILT_IN_KINDS:  # such as Knative's Service
+                scope = f"{key_of(obj).namespace}.{row.group}"  # so that it cannot hide a built-in object
+                yield obj | {"kind": row.kind, "metadata": obj["metadata"] | {"namespace": scope}}
+            elif not _is_maintained(row.kind, obj):
                 yield _without_assigned_values(obj | {"kind": row.kind})
 
 
