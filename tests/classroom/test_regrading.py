@@ -107,12 +107,16 @@ def test_a_regrade_survives_a_failed_check_and_a_crash(upgrade):
     hand_in(work)
     upgrade(JobFailed("no memory"))
     assert (regrade(work), Student.objects.get().needs_review) == ("3", True)
+    work.configure("collect")
+    assert Student.objects.get().needs_review
     upgrade(PASSED)
     work.configure("regrade")
     with failing("INSERT", Killed, "core_gradechange"), pytest.raises(Killed):
         closing.freeze_due()
     assert work.exported()[0] == "3"
     assert (points_after_jobs(work), Student.objects.get().needs_review) == ("4", False)
+    work.configure("collect")
+    assert not Student.objects.get().needs_review
 
 
 @pytest.mark.parametrize("after", ["debrief", "hand-in", "closing"])

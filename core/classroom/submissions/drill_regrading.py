@@ -130,7 +130,9 @@ def _store(
             for archived in student.archived_runs.filter(source_id=source_id):
                 archived.steps[Repair.kind] |= best
                 archived.save(update_fields=["steps"])
-        student.needs_review = None in verdicts.values()
+        failed = [source_id for source_id, found in verdicts.items() if found is None]
+        student.frozen_submissions.filter(source_id__in=failed).update(exercise_digest="")  # keeps `needs_review` set
+        student.needs_review = bool(failed)
         scores.recompute(student, student.maximum or 0)
 
 

@@ -46,6 +46,8 @@ class DrillActivity(LabActivity):
         if lab.drill is None:
             return Score(result.is_diagnosed + result.is_repaired, 2, is_finished=result.is_finished)
         needs_review = not result.is_repaired and run.steps[Repair.kind].get("verdict") == [NOT_EVALUATED]
+        failed_regrades = student.frozen_submissions.filter(regrade__isnull=False, exercise_digest="")
+        needs_review = needs_review or failed_regrades.exists()
         points, maximum = assigned_points(run, lab, student.classroom)
         return Score(points, maximum, is_finished=result.is_finished, needs_review=needs_review)
 
