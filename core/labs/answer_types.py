@@ -145,7 +145,7 @@ class Order:
     def laid_out(self, given: list[str] | None) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
         """Return the items that the student has placed, and the remaining ones in a fixed shuffled order."""
         offered = random.Random("".join(self.steps)).sample(list(self.steps), len(self.steps))
-        placed = given or []
+        placed = [key for key in given or () if key in self.steps]  # a later edition can remove an item
         return [(key, self.steps[key]) for key in placed], [
             (key, self.steps[key]) for key in offered if key not in placed
         ]
@@ -171,7 +171,7 @@ class Order:
 
     def tell(self, value: Any, say: Say = str) -> str:
         """Join the items with arrows."""
-        return " → ".join(say(self.steps[key]) for key in value)
+        return " → ".join(say(self.steps.get(key, key)) for key in value)
 
 
 ANSWERS: dict[str, type[Choice] | type[Number] | type[Click] | type[Order]] = {

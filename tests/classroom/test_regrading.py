@@ -163,3 +163,13 @@ def test_an_answer_is_judged_by_the_corrected_lab(home, wrong, corrected, answer
         assert regrade(work) == after
         verdict = FrozenSubmission.objects.get().verdicts[0]
         assert (verdict["met"], verdict["points"]) == (after == "5", int(after))
+
+
+def test_an_answer_with_a_removed_item_does_not_break_the_pages(home):
+    write_lab(home, ORDER + GOAL)
+    work = Assigned()
+    page = work.open()
+    work.do("answer", "a", "b")
+    write_lab(home, ORDER.replace("b: B", "c: C").replace("a < b", "a < c") + GOAL)
+    regrade(work)
+    assert work.browser.get(page).status_code == work.browser.get("/me/").status_code == review(work).status_code == 200

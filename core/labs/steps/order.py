@@ -49,7 +49,7 @@ class Arrange(Step):
 
 def _mistake(order: Order, given: list[str]) -> str:
     wanted = {key for pair in order.before for key in pair}
-    if strangers := [key for key in given if key not in wanted]:
+    if strangers := [key for key in given if key in order.steps and key not in wanted]:
         return STRANGER.format(step=Quote(order.steps[strangers[0]]))
     places = {key: place for place, key in enumerate(given)}
     for first, then in order.before:
