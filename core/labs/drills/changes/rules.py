@@ -47,7 +47,7 @@ FREE_KINDS = _words("""
 """A solution may create these, because they affect other objects only if something refers to them."""
 
 NEVER_FREE = _words("""
-    labels.*/aggregate-to-* externalIPs nodePort allocateLoadBalancerNodePorts
+    labels.*/aggregate-to-* externalIPs nodePort allocateLoadBalancerNodePorts metadata.finalizers ownerReferences
     Pod.metadata.labels.pod-template-hash Pod.metadata.labels.controller-revision-hash
 """)
 """With one of these fields, even an object of a free kind affects others."""

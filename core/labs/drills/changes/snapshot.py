@@ -1,6 +1,7 @@
 """The fields of all objects in a cluster, except what its controllers maintain."""
 
 import base64
+import re
 import zlib
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
@@ -41,6 +42,7 @@ MAINTAINED = frozenset(
 )
 MAINTAINED_IF_LABELLED = {"Endpoints": next(iter(MANAGED_BY)), "APIService": AUTOMANAGED}
 DELETION = "deletionTimestamp"
+BUILT_IN_FINALIZER = re.compile(r"^[^/]*$|\b(?:kubernetes|k8s)\.io/")
 TOKENS = (TOKEN_TYPE, bootstraptokens.TYPE)
 KUBEADM_CONFIG = ("kube-system", "kubeadm-config")
 (BUILT_IN_RBAC,) = BOOTSTRAPPING
@@ -115,7 +117,18 @@ def _content(obj: Obj) -> Obj:
     if obj["kind"] == "ClusterRole" and BUILT_IN_RBAC in labels_of(obj):  # one field keeps the snapshot small
         content["rules"] = orjson.dumps(obj.get("rules"), option=orjson.OPT_SORT_KEYS).decode()
     metadata = {"labels": labels_of(obj), "annotations": annotations_of(obj), DELETION: is_deleting(obj) or None}
+    metadata |= _lifetime_fields(obj)
     if obj["kind"] == "ConfigMap" and key_of(obj) == KUBEADM_CONFIG:  # each setting is a field
         with suppress(ValueError):
             content["data"] = {name: documents.load(text) for name, text in (obj.get("data") or {}).items()}
     return content | {"metadata": metadata}
+
+
+def _lifetime_fields(obj: Obj) -> Obj:
+    """Return what can block an object's deletion, and the short-lived owners with which it would disappear."""
+    finalizers = obj["metadata"].get("finalizers") or ()
+    owners = () if obj["kind"] in DEPENDENTS else obj["metadata"].get("ownerReferences") or ()
+    return {
+        "finalizers": sorted(each for each in finalizers if not BUILT_IN_FINALIZER.search(each)),
+        "ownerReferences": sorted(each["kind"] for each in owners if each["kind"] in DEPENDENTS),
+    }

@@ -9,7 +9,7 @@ from core.labs.drills.changes.entries import Entry
 from core.labs.drills.changes.snapshot import DELETION
 from core.labs.drills.kept_fields import is_in_schema
 
-METADATA = ("metadata", "labels", "annotations", DELETION)
+METADATA = ("metadata", "labels", "annotations", "finalizers", "ownerReferences", DELETION)
 
 
 def entry_errors(
