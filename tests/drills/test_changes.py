@@ -58,6 +58,7 @@ def sentences(before, after, *entries, key=KEY):
         ("nginx", "nginx, command: [sh]", "command", None),
         ("nginx", "nginx, resources: {limits: {cpu: 1}}", "", None),
         ("nginx", "nginx, resources: {limits: {cpu: 1}}", "* -limits", "limits.cpu"),
+        ("nginx", "nginx, resources: {limits: {cpu: 1m}}", "", "limits.cpu"),
         ("nginx", "nginx, readinessProbe: {periodSeconds: 5}", "", None),
         ("nginx", "nginx, readinessProbe: {exec: {command: [sh]}}", "", "exec.command"),
         ("periodSeconds: 5", "periodSeconds: 5, initialDelaySeconds: 99", "", "initialDelaySeconds"),

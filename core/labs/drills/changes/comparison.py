@@ -84,7 +84,9 @@ def _disallowed_field(
             continue
         is_allowed = _decision(path, entries)
         if is_allowed is None:
-            is_allowed = _is_harmless(path, earlier) or _is_scaling(path, earlier, fields, is_autoscaled=is_autoscaled)
+            is_allowed = _is_harmless(path, earlier, fields.get(path)) or _is_scaling(
+                path, earlier, fields, is_autoscaled=is_autoscaled
+            )
         if not is_allowed:
             return path
     return ""
@@ -113,7 +115,11 @@ def _decision(path: str, entries: Sequence[Entry]) -> bool | None:
     return any(each.is_whole for each in entries) or None
 
 
-def _is_harmless(path: str, earlier: list[FieldValues]) -> bool:
+def _is_harmless(path: str, earlier: list[FieldValues], value: str | int | None) -> bool:
+    if isinstance(value, int) and any(
+        value < least and match_end(each, path) for each, least in rules.MINIMUMS.items()
+    ):
+        return False
     if _deepest(rules.HARMLESS, path):
         return True
     end = _deepest(rules.HARMLESS_IF_ADDED, path)

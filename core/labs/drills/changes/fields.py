@@ -13,6 +13,7 @@ from typing import Any
 import orjson
 
 from core.kube.objects import Obj
+from core.kube.quantities import milli
 
 FieldValues = dict[str, str | int]
 """The value at each path: a single integer as it is, and anything else as a digest."""
@@ -23,6 +24,7 @@ NAMED_LISTS = frozenset({"containers", "initContainers", "env", "volumes", "volu
 MAPS = frozenset({"labels", "annotations", "data", "binaryData", "matchLabels", "nodeSelector", "selector", "hard"})
 COUNT_IF_EMPTY = frozenset({"emptyDir", "podSelector", "namespaceSelector", "labelSelector", "selector"})
 UNDIVIDED = frozenset({"openAPIV3Schema"})
+CPU_LIMIT = ".resources.limits.cpu"
 DEFAULTS = {
     "dnsPolicy": "ClusterFirst",
     "schedulerName": "default-scheduler",
@@ -56,7 +58,7 @@ def field_values(obj: Obj) -> FieldValues:
                 else:
                     visit(item or str(item), "", path, f"{indexes} {index}")
         elif value not in (None, "", DEFAULTS.get(key)):
-            found[path].append((indexes, value))
+            found[path].append((indexes, _millicores(value) if path.endswith(CPU_LIMIT) else value))
 
     visit({key: value for key, value in obj.items() if key != "kind"}, "", f".{obj['kind']}", "")
     return {path: _stored_value(values) for path, values in found.items()}
@@ -78,6 +80,13 @@ def readable_path(path: str) -> str:
 def _compiled(pattern: str) -> re.Pattern[str]:
     parts = re.escape(pattern).replace(r"\.", f"[.{NAME}{DOT}]").replace(r"\*", f"[^.{NAME}]*")
     return re.compile(rf".*\.{parts}(?![^.{NAME}])", re.DOTALL)
+
+
+def _millicores(value: object) -> int | str:
+    try:
+        return milli(str(value))
+    except ValueError:  # a custom resource can have any text there
+        return str(value)
 
 
 def _with_name(path: str, name: str) -> str:

@@ -20,6 +20,9 @@ HARMLESS = _words("""
 """)
 """A solution may change these fields, unless they are also restricted."""
 
+MINIMUMS = {"resources.limits.cpu": 10, "revisionHistoryLimit": 1}
+"""A lower value is not harmless. CPU is in millicores."""
+
 HARMLESS_IF_ADDED = _words("metadata.labels readinessProbe livenessProbe startupProbe")
 """A solution may add a label, or a whole probe."""
 
