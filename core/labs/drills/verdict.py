@@ -13,7 +13,7 @@ from core.kube.podsummary import summary
 from core.kube.requests import Request
 from core.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.labs.drills.baseline import Setting, regressions, settings_of
-from core.labs.drills.changes.comparison import Change, disallowed_changes
+from core.labs.drills.changes.comparison import Change, disallowed_changes, misplaced_objects
 from core.labs.drills.changes.snapshot import decode_versions, snapshot_of
 from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.labs.drills.goal_tester import Finding, GoalTester
@@ -220,7 +220,12 @@ class Check:
             return []
         initial = decode_versions(self.expectations.initial_versions)
         autoscalers = self.cluster.all("horizontalpodautoscalers.autoscaling")
-        return list(disallowed_changes(initial, snapshot_of(self.cluster), self.criteria.changes, autoscalers))
+        current, originals = snapshot_of(self.cluster), self.expectations.originals
+        changes = list(disallowed_changes(initial, current, self.criteria.changes, autoscalers))
+        namespaces = {self.expectations.namespace, *(key_of(obj).namespace for obj in originals)}
+        if not changes and "default" not in namespaces:
+            changes += misplaced_objects(initial, current, "default")
+        return changes
 
     def _report_changes(self, changes: list[Change]) -> list[str]:
         """In a task, a change fails the goals that name its object."""

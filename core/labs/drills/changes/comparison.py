@@ -51,6 +51,14 @@ def disallowed_changes(
             yield Change(reference, sentence.format(kind=kind, name=name, field=path and readable_path(path)))
 
 
+def misplaced_objects(initial: Versions, current: Snapshot, namespace: str) -> Iterator[Change]:
+    """Yield the new objects that affect a namespace which the exercise does not use. They belong to no goal."""
+    for key in sorted(current.keys() - initial.keys()):
+        kind, found_in, name = key.split("/", 2)
+        if found_in == namespace and not _is_free(kind, current[key]):
+            yield Change("", ADDED.format(kind=kind, name=f"{namespace}/{name}"))
+
+
 def _target_of(autoscaler: Obj) -> str:
     target = autoscaler["spec"]["scaleTargetRef"]
     return f"{target['kind']}/{key_of(autoscaler).namespace}/{target['name']}"
