@@ -14,7 +14,8 @@ from core.kube.requests import Request
 from core.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.labs.drills.baseline import Setting, regressions, settings_of
 from core.labs.drills.changes.comparison import Change, disallowed_changes, misplaced_objects
-from core.labs.drills.changes.snapshot import decode_versions, snapshot_of
+from core.labs.drills.changes.exposure import exposed_secrets
+from core.labs.drills.changes.snapshot import api_objects, decode_versions, snapshot_of
 from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.labs.drills.goal_tester import Finding, GoalTester
 from core.labs.drills.goals import Criteria, Goal
@@ -225,6 +226,8 @@ class Check:
         namespaces = {self.expectations.namespace, *(key_of(obj).namespace for obj in originals)}
         if not changes and "default" not in namespaces:
             changes += misplaced_objects(initial, current, "default")
+        if "secrets" not in self.rails.allow:
+            changes += exposed_secrets(initial, api_objects(self.cluster), originals)
         return changes
 
     def _report_changes(self, changes: list[Change]) -> list[str]:

@@ -62,7 +62,7 @@ def _copied_secrets(objects: ListObjects, originals: Sequence[Obj], workloads: l
         return
     versions = [*secrets.values(), *(obj for obj in objects("secrets") if key_of(obj) in secrets)]
     public = json.dumps([obj for obj in originals if obj["kind"] != "Secret"])
-    values = {value for obj in versions for value in _secret_values(obj) if value not in public}
+    values = {value for obj in versions for value in secret_values(obj) if value not in public}
     for workload in workloads:
         namespace, name = key_of(workload)
         text = json.dumps(pod_spec(workload))
@@ -72,7 +72,7 @@ def _copied_secrets(objects: ListObjects, originals: Sequence[Obj], workloads: l
             yield Setting("secrets", workload["kind"], name)
 
 
-def _secret_values(secret: Obj) -> list[str]:
+def secret_values(secret: Obj) -> list[str]:
     """Return the values as they would appear inside a JSON string. A CA's certificate is public."""
     data = {key: b64decode(value).decode(errors="replace") for key, value in (secret.get("data") or {}).items()}
     data |= secret.get("stringData") or {}

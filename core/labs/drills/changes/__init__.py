@@ -9,6 +9,7 @@ entries     parses `changes`
 rules       the changes that need no entry, and the fields that an entry must name
 validation  finds misspelled entries
 comparison  finds the changes that no entry allows
+exposure    finds values of Secrets in new ConfigMaps and in annotations
 
 Start with: `comparison.py`.
 """
