@@ -3,6 +3,7 @@
 A field holds the effect of a setting, so a flag, a drop-in and a line in a file can be the same change.
 """
 
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -10,6 +11,7 @@ from dataclasses import replace
 import orjson
 
 from core.engine.nodes.systemd import Systemd
+from core.kernel.inodes import SYMLINK, Tree
 from core.kube.controlplane import KUBE_PROXY, is_control_plane
 from core.kube.objects import Obj
 from core.kubeadm import packages, paths
@@ -23,8 +25,11 @@ from core.runtime.containerd import unsimulated_keys
 from core.runtime.node_files import NodeFiles
 from core.runtime.systemd.records import ACTIVATING, ACTIVE, CONTAINERD, KUBELET, UNITS, UnitStates, socket_of
 from core.runtime.systemd.unit_files import command_of, ignored_settings, load_unit, starts_at_boot
+from core.runtime.trees import real_path
 
 KINDS = ("ControlPlane", "Machine", "Kubelet", "StaticPod", "KeyPair", "Kubeconfig")
+PERMANENT = ("/etc/", "/opt/", "/srv/", "/usr/", "/var/lib/", "/root/.kube")
+TEMPORARY = re.compile(r"/(?:tmp|dev/shm|run)(?!/systemd/|.*\.sock$)(?:/|$)")
 UNTRACKED_DIRECTIVES = frozenset({"Before", "Requires", "StartLimitInterval", "StartLimitIntervalSec"})
 UNTRACKED_OPTIONS = frozenset({"config", "bootstrap-kubeconfig", "v", "logging.verbosity"})
 
@@ -57,6 +62,7 @@ def _objects_on(node: str, cluster: VirtualCluster, states: Mapping[str, str]) -
             **dict.fromkeys(unsimulated_keys(files), True),
         },
         "cniPlugins": _cni_plugins(files, settings.cni_directory),
+        "linksToTemporaryFiles": dict.fromkeys(_links_to_temporary_files(files.tree), True),
         "resolvConf": (files.read(settings.resolv_conf) or "").split(),
     }
     yield _object("Machine", node, machine)
@@ -106,6 +112,13 @@ def _kubelet_fields(files: NodeFiles, now: float) -> Obj:
         ENDPOINT: socket_of(options.endpoint),
         "kubeconfig": kubeconfig_fields(files, options["kubeconfig"] or "", now),
     }
+
+
+def _links_to_temporary_files(tree: Tree) -> Iterator[str]:
+    """Yield the links to configuration or data that a real node loses when it reboots."""
+    for path, inode in tree.items():
+        if inode.kind == SYMLINK and path.startswith(PERMANENT) and TEMPORARY.match(real_path(tree.get, path) or ""):
+            yield path
 
 
 def _cni_plugins(files: NodeFiles, directory: str) -> str:

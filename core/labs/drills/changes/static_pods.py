@@ -11,7 +11,7 @@ from core.kubelet.static.manifest import BadManifest, read_manifest
 from core.kubelet.static.source import MANIFESTS_MAX, manifests_in
 from core.labs.drills.changes.credentials import kubeconfig_fields
 from core.runtime.node_files import NodeFiles
-from core.runtime.trees import is_within
+from core.runtime.trees import is_within, real_path
 
 VERBOSITY = ("--v", "--vmodule", "--log-level")
 
@@ -44,11 +44,15 @@ def _component_fields(spec: Obj, files: NodeFiles, now: float) -> Obj:
             name: kubeconfig_fields(files, value, now) if name.endswith("kubeconfig") else sorted(value.split(","))
             for name, value in flags.items()
         },
-        "hostPaths": {posixpath.normpath(volumes[each["name"]]): bool(each.get("readOnly")) for each in mounts},
+        "hostPaths": {_resolved(files, volumes[each["name"]]): bool(each.get("readOnly")) for each in mounts},
         "dataDirectory": "--data-dir" in flags and bool(files.stat(f"{flags['--data-dir']}/member/snap/db")),
         "container": container | dict.fromkeys(("command", "args", "volumeMounts")),
         "spec": spec | {"containers": others, "volumes": None},
     }
+
+
+def _resolved(files: NodeFiles, path: str) -> str:
+    return real_path(files.tree.get, path) or path
 
 
 def _flags(arguments: Sequence[str]) -> Iterator[tuple[str, str]]:
