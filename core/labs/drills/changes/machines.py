@@ -3,6 +3,7 @@
 A field holds the effect of a setting, so a flag, a drop-in and a line in a file can be the same change.
 """
 
+import json
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -30,6 +31,7 @@ from core.runtime.trees import real_path
 KINDS = ("ControlPlane", "Machine", "Kubelet", "StaticPod", "KeyPair", "Kubeconfig")
 PERMANENT = ("/etc/", "/opt/", "/srv/", "/usr/", "/var/lib/", "/root/.kube")
 TEMPORARY = re.compile(r"/(?:tmp|dev/shm|run)(?!/systemd/|.*\.sock$)(?:/|$)")
+UNTRACKED_CNI_KEYS = frozenset({"name", "cniVersion", "capabilities"})
 UNTRACKED_DIRECTIVES = frozenset({"Before", "Requires", "StartLimitInterval", "StartLimitIntervalSec"})
 UNTRACKED_OPTIONS = frozenset({"config", "bootstrap-kubeconfig", "v", "logging.verbosity"})
 
@@ -122,10 +124,11 @@ def _links_to_temporary_files(tree: Tree) -> Iterator[str]:
 
 
 def _cni_plugins(files: NodeFiles, directory: str) -> str:
-    """Return the type of each plugin, and that of its address management."""
+    """Return the settings of each plugin."""
     if cni_error(files, directory):
         return ""
     path = cni_file(files, directory)
     config = orjson.loads(files.read(path) or "")
     plugins = config["plugins"] if path.endswith(".conflist") else [config]
-    return str([(each["type"], isinstance(ipam := each.get("ipam"), dict) and ipam.get("type")) for each in plugins])
+    settings = [{key: value for key, value in each.items() if key not in UNTRACKED_CNI_KEYS} for each in plugins]
+    return json.dumps(settings, sort_keys=True)
