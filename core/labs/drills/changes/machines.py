@@ -21,6 +21,7 @@ from core.labs.drills.changes.credentials import certificates_in, kubeconfig_fie
 from core.labs.drills.changes.static_pods import static_pods
 from core.labs.runner.virtual_cluster import VirtualCluster
 from core.models import Component, EtcdMember, Fault, State
+from core.programs.etcdctl.snapshot_file import MAGIC
 from core.runtime.cni import cni_error, cni_file
 from core.runtime.containerd import unsimulated_keys
 from core.runtime.node_files import NodeFiles
@@ -28,7 +29,8 @@ from core.runtime.systemd.records import ACTIVATING, ACTIVE, CONTAINERD, KUBELET
 from core.runtime.systemd.unit_files import command_of, ignored_settings, load_unit, starts_at_boot
 from core.runtime.trees import real_path
 
-KINDS = ("ControlPlane", "Machine", "Kubelet", "StaticPod", "KeyPair", "Kubeconfig")
+KINDS = ("ControlPlane", "Machine", "Kubelet", "StaticPod", "KeyPair", "Kubeconfig", "EtcdSnapshot")
+BACKUPS = "/opt/"
 PERMANENT = ("/etc/", "/opt/", "/srv/", "/usr/", "/var/lib/", "/root/.kube")
 TEMPORARY = re.compile(r"/(?:tmp|dev/shm|run)(?!/systemd/|.*\.sock$)(?:/|$)")
 UNTRACKED_CNI_KEYS = frozenset({"name", "cniVersion", "capabilities"})
@@ -74,6 +76,15 @@ def _objects_on(node: str, cluster: VirtualCluster, states: Mapping[str, str]) -
     yield from (_object("KeyPair", f"{name}-{node}", fields) for name, fields in certificates_in(files, now))
     if is_control_plane(node):
         yield from (_object("Kubeconfig", f"{name}-{node}", fields) for name, fields in kubeconfigs_in(files, now))
+        yield from _etcd_snapshots(files)
+
+
+def _etcd_snapshots(files: NodeFiles) -> Iterator[Obj]:
+    """The second line of a snapshot has its revision."""
+    for path, inode in files.tree.items():
+        if path.startswith(BACKUPS) and inode.data.startswith(MAGIC.decode()):
+            name = f"{path.removeprefix(BACKUPS)}-{files.node}"
+            yield _object("EtcdSnapshot", name, {"revision": inode.data.split("\n", 2)[1]})
 
 
 def _object(kind: str, name: str, fields: Obj) -> Obj:

@@ -45,7 +45,7 @@ RESTRICTED = _words("""
 
 FREE_KINDS = _words("""
     Namespace ConfigMap Secret Service ServiceAccount Role ClusterRole PersistentVolumeClaim
-    Pod Deployment ReplicaSet StatefulSet Job
+    Pod Deployment ReplicaSet StatefulSet Job EtcdSnapshot
 """)
 """A solution may create these, because they affect other objects only if something refers to them."""
 
