@@ -2,6 +2,7 @@
 
 import pytest
 
+from core.kube.times import DAY
 from core.labs.cel_context import CelContext, mark
 from core.labs.drills.changes.snapshot import snapshot_of
 from core.labs.expressions import Expression
@@ -65,6 +66,13 @@ def test_edit_changes_only_the_fields_that_it_affects(cluster):
         after = fields_of(cluster)
         assert {path for _, path, _ in before ^ after} == expected, command
         before = after
+
+
+def test_age_of_a_certificate_is_not_a_change(cluster, monkeypatch):
+    opened, before = cluster.now(), snapshot_of(cluster)
+    monkeypatch.setattr(cluster, "now", lambda: opened + 350 * DAY)
+    assert snapshot_of(cluster) != before
+    assert snapshot_of(cluster, opened) == before
 
 
 def test_damaged_files_are_described_without_an_error(cluster):

@@ -221,7 +221,7 @@ class Check:
             return []
         initial = decode_versions(self.expectations.initial_versions)
         autoscalers = self.cluster.all("horizontalpodautoscalers.autoscaling")
-        current, originals = snapshot_of(self.cluster), self.expectations.originals
+        current, originals = snapshot_of(self.cluster, self.expectations.opened), self.expectations.originals
         changes = list(disallowed_changes(initial, current, self.criteria.changes, autoscalers))
         namespaces = {self.expectations.namespace, *(key_of(obj).namespace for obj in originals)}
         if not changes and "default" not in namespaces:

@@ -38,7 +38,7 @@ UNTRACKED_DIRECTIVES = frozenset({"Before", "Requires", "StartLimitInterval", "S
 UNTRACKED_OPTIONS = frozenset({"config", "bootstrap-kubeconfig", "v", "logging.verbosity"})
 
 
-def machine_objects(cluster: VirtualCluster) -> Iterator[Obj]:
+def machine_objects(cluster: VirtualCluster, now: float) -> Iterator[Obj]:
     """Yield the objects of the control plane and of every machine."""
     rows = list(Component.objects.filter(cluster=cluster.cluster))
     states = dict(EtcdMember.objects.filter(cluster=cluster.cluster).values_list("name", "state"))
@@ -47,11 +47,11 @@ def machine_objects(cluster: VirtualCluster) -> Iterator[Obj]:
     components = _halted(states, restarts=cluster.cluster.is_kubeadm)
     yield _object("ControlPlane", "cluster", {"components": components, "partitions": partitions})
     for node in (row.node for row in rows if row.kind == "node"):
-        yield from _objects_on(node, cluster, {row.kind: row.state for row in rows if row.node == node})
+        yield from _objects_on(node, cluster, {row.kind: row.state for row in rows if row.node == node}, now)
 
 
-def _objects_on(node: str, cluster: VirtualCluster, states: Mapping[str, str]) -> Iterator[Obj]:
-    files, settings, now = NodeFiles(cluster.host.volumes, node), cluster.host.disks[node].settings, cluster.now()
+def _objects_on(node: str, cluster: VirtualCluster, states: Mapping[str, str], now: float) -> Iterator[Obj]:
+    files, settings = NodeFiles(cluster.host.volumes, node), cluster.host.disks[node].settings
     installed = packages.installed(files.read(paths.DPKG_STATUS))
     machine = {
         "power": states["node"],

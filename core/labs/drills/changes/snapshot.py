@@ -3,7 +3,7 @@
 import base64
 import re
 import zlib
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 
 import orjson
@@ -59,12 +59,9 @@ def api_objects(cluster: VirtualCluster) -> Iterator[Obj]:
                 yield _without_assigned_values(obj | {"kind": row.kind})
 
 
-SOURCES: list[Callable[[VirtualCluster], Iterable[Obj]]] = [api_objects, machine_objects]
-
-
-def snapshot_of(cluster: VirtualCluster) -> Snapshot:
-    """Return the fields that the cluster has now."""
-    objects = (obj for source in SOURCES for obj in source(cluster))
+def snapshot_of(cluster: VirtualCluster, opened: float | None = None) -> Snapshot:
+    """Return the fields that the cluster has now. Certificates are judged at `opened`, so their age is no change."""
+    objects = [*api_objects(cluster), *machine_objects(cluster, cluster.now() if opened is None else opened)]
     return {"/".join((obj["kind"], *key_of(obj))): field_values(_content(obj)) for obj in objects}
 
 
