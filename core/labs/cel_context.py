@@ -15,6 +15,7 @@ from django.db.models import QuerySet
 from core.journal.reading import after, of_kinds
 from core.kube.resources import CHATTER
 from core.labs.attribution import Attribution
+from core.labs.etcd_snapshots import snapshot_keys
 from core.labs.expression_mismatch import Explanation, explain
 from core.labs.expressions import Expression, NotYet, stored_name
 from core.labs.inputs import Inputs
@@ -165,6 +166,10 @@ class CelContext:
         """Return the nodes whose kubelet was upgraded without a drain."""
         records = KernelTable.objects.filter(cluster=self.moment.cluster, name=Drained.key).values_list("node", "data")
         return sorted(node for node, row in records if not Drained(**row).at_upgrade)
+
+    def read_snapshots(self) -> dict[str, list[str]]:
+        """Return the keys in the saved etcd snapshots."""
+        return snapshot_keys(self.moment.cluster.pk)
 
     def read_fsync(self) -> dict[str, float]:
         """Return the seconds that an fsync of each etcd member takes."""

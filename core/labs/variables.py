@@ -72,6 +72,11 @@ VARIABLES = {
         "The nodes that were not cordoned, or had Pods that a drain evicts, when their kubelet last changed its version",
         lambda context, _: context.read_undrained(),
     ),
+    "snapshots": Variable(
+        map_of(STRING, list_of(STRING)),
+        "The keys in each file in `/opt` that `etcdctl snapshot save` wrote, by `NODE:PATH`, for up to 20 files",
+        lambda context, _: context.read_snapshots(),
+    ),
     "answers": Variable(
         map_of(STRING, DYN),
         "The student's answers, by the `name` of the question",
