@@ -225,7 +225,8 @@ class Check:
         changes = list(disallowed_changes(initial, current, self.criteria.changes, autoscalers))
         namespaces = {self.expectations.namespace, *(key_of(obj).namespace for obj in originals)}
         if not changes and "default" not in namespaces:
-            changes += misplaced_objects(initial, current, "default")
+            definitions = self.cluster.all("customresourcedefinitions.apiextensions.k8s.io")
+            changes += misplaced_objects(initial, current, "default", definitions)
         if "secrets" not in self.rails.allow:
             changes += exposed_secrets(initial, api_objects(self.cluster), originals)
         return changes

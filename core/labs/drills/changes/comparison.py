@@ -8,7 +8,7 @@ from core.kube.objects import Obj, key_of
 from core.labs.drills.changes import rules
 from core.labs.drills.changes.entries import Entry
 from core.labs.drills.changes.fields import NAME, FieldValues, match_end, readable_path
-from core.labs.drills.changes.snapshot import Snapshot, Versions
+from core.labs.drills.changes.snapshot import BUILT_IN_KINDS, Snapshot, Versions
 from core.labs.drills.guard_rails import SENTENCES
 from core.language import noted
 
@@ -51,11 +51,18 @@ def disallowed_changes(
             yield Change(reference, sentence.format(kind=kind, name=name, field=path and readable_path(path)))
 
 
-def misplaced_objects(initial: Versions, current: Snapshot, namespace: str) -> Iterator[Change]:
-    """Yield the new objects that affect a namespace which the exercise does not use. They belong to no goal."""
+def misplaced_objects(
+    initial: Versions, current: Snapshot, namespace: str, definitions: Iterable[Obj]
+) -> Iterator[Change]:
+    """Yield the new objects that affect a namespace which the exercise does not use. They belong to no goal.
+
+    An object of a kind that the learner has defined affects nothing.
+    """
+    added = (each for each in definitions if f"CustomResourceDefinition//{key_of(each).name}" not in initial)
+    own_kinds = {each["spec"]["names"]["kind"] for each in added} - BUILT_IN_KINDS
     for key in sorted(current.keys() - initial.keys()):
         kind, found_in, name = key.split("/", 2)
-        if found_in == namespace and not _is_free(kind, current[key]):
+        if found_in == namespace and kind not in own_kinds and not _is_free(kind, current[key]):
             yield Change("", ADDED.format(kind=kind, name=f"{namespace}/{name}"))
 
 
