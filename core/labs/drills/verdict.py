@@ -11,6 +11,7 @@ from core.kube.objects import Obj, controller_of, key_of
 from core.kube.pods import is_finished, is_ready
 from core.kube.podsummary import summary
 from core.kube.requests import Request
+from core.kube.times import parse_timestamp
 from core.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.labs.drills.baseline import Setting, regressions, settings_of
 from core.labs.drills.changes.comparison import Change, disallowed_changes, misplaced_objects
@@ -42,6 +43,7 @@ NOT_READY = noted("A workload does not have all of its Pods ready and up to date
 RESTARTS = noted("A container was restarted or replaced during the check.")
 OVERLOAD = "overload"
 RAILS = "rails"
+ROLLOUT_WAIT = 60  # additional seconds for a workload that the learner has created
 CHANGES_MAX = 5  # that a verdict names
 STAGES = {
     OVERLOAD: noted("This does not count as a repair:"),
@@ -279,6 +281,8 @@ class Check:
             is_ready = self._is_ready()
             may_recover = not is_ready and NOT_READY not in self.workload_problems
             left = deadline + (BACK_OFF if may_recover else 0) - self.cluster.now()
+            if left < 1 and self._is_new_workload_starting():
+                left = deadline + ROLLOUT_WAIT - self.cluster.now()
             if left < 1:
                 self._fail(list(self._unmet(pending)))
                 return self._report_workloads([] if is_ready else [NOT_READY])
@@ -336,6 +340,17 @@ class Check:
 
     def _is_ready(self) -> bool:
         return all(is_rolled_out(*each) for each in self._workloads())
+
+    def _is_new_workload_starting(self) -> bool:
+        """Return whether a new workload that `changes` names has not finished its rollout."""
+        return any(
+            entry.selects(f"{kind.lower()}/{key_of(obj).name}")
+            and parse_timestamp(obj["metadata"]["creationTimestamp"]) >= int(self.expectations.opened)
+            and not is_rolled_out(obj | {"kind": kind}, self.cluster.all("pods", key_of(obj).namespace))
+            for kind in ("Deployment", "StatefulSet", "DaemonSet")
+            for obj in self.cluster.all(f"{kind.lower()}s.apps")
+            for entry in self.criteria.changes or ()
+        )
 
     def _restarts(self) -> dict[str, int]:
         """Return the number of restarts of each ready Pod, by uid."""
