@@ -56,6 +56,7 @@ def sentences(before, after, *entries, key=KEY):
         ("- {", "- {name: second, image: nginx}\n        - {", "image", "containers[second].name"),
         ("nginx", "nginx, command: [sh]", "* containers", "command"),
         ("nginx", "nginx, command: [sh]", "command", None),
+        ("nginx", "nginx, lifecycle: {postStart: {exec: {command: [sh]}}}", "* command", "postStart.exec.command"),
         ("nginx", "nginx, resources: {limits: {cpu: 1}}", "", None),
         ("nginx", "nginx, resources: {limits: {cpu: 1}}", "* -limits", "limits.cpu"),
         ("nginx", "nginx, resources: {limits: {cpu: 1m}}", "", "limits.cpu"),

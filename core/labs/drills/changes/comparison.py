@@ -120,6 +120,8 @@ def _decision(path: str, entries: Sequence[Entry]) -> bool | None:
     """Return whether a field may change, or None if that depends on the change. The last pattern that matches wins."""
     restricted = _deepest(rules.RESTRICTED, path)
     for pattern, allows in reversed([each for entry in entries for each in entry.patterns]):
+        if allows and pattern == "command" and match_end(rules.START_HOOK, path):
+            continue
         end = match_end(pattern, path)
         if end and (end >= restricted or not allows):
             return allows

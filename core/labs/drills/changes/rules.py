@@ -29,6 +29,9 @@ HARMLESS_IF_ADDED = _words("metadata.labels readinessProbe livenessProbe startup
 PROBE_COMMAND = "*Probe.exec"
 """An added probe with a command is not harmless, because it can do the work of a repair."""
 
+START_HOOK = "lifecycle.postStart"
+"""The word `command` does not allow the command of this hook, which can rewrite the files of an application."""
+
 RESTRICTED = _words("""
     containers.*.command containers.*.args initContainers lifecycle
     hostNetwork hostPID hostIPC hostPath hostPort privileged capabilities.add shareProcessNamespace
