@@ -119,7 +119,7 @@ class Machine:
             env=self.environment,
             capture_output=True,
             text=True,
-            timeout=MIGRATION_SECONDS if "migrate" in arguments else 60,
+            timeout=MIGRATION_SECONDS if {"migrate", "restore"} & set(arguments) else 60,
             check=False,
         )
         assert not check or done.returncode == 0, done.stdout + done.stderr
