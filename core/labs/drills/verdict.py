@@ -16,6 +16,7 @@ from core.labs.drills.access.snapshot import AccessState, lazy_snapshot
 from core.labs.drills.baseline import Setting, regressions, settings_of
 from core.labs.drills.changes.comparison import Change, disallowed_changes, misplaced_objects
 from core.labs.drills.changes.exposure import exposed_secrets
+from core.labs.drills.changes.ports import with_initial_port_forms
 from core.labs.drills.changes.snapshot import api_objects, decode_versions, snapshot_of
 from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.labs.drills.goal_tester import Finding, GoalTester
@@ -224,13 +225,15 @@ class Check:
         initial = decode_versions(self.expectations.initial_versions)
         autoscalers = self.cluster.all("horizontalpodautoscalers.autoscaling")
         current, originals = snapshot_of(self.cluster, self.expectations.opened), self.expectations.originals
+        objects = list(api_objects(self.cluster))
+        current = with_initial_port_forms(initial, current, objects, self.cluster.all("pods"))
         changes = list(disallowed_changes(initial, current, self.criteria.changes, autoscalers))
         namespaces = {self.expectations.namespace, *(key_of(obj).namespace for obj in originals)}
         if not changes and "default" not in namespaces:
             definitions = self.cluster.all("customresourcedefinitions.apiextensions.k8s.io")
             changes += misplaced_objects(initial, current, "default", definitions)
         if "secrets" not in self.rails.allow:
-            changes += exposed_secrets(initial, api_objects(self.cluster), originals)
+            changes += exposed_secrets(initial, objects, originals)
         return changes
 
     def _report_changes(self, changes: list[Change]) -> list[str]:

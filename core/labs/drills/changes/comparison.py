@@ -7,7 +7,7 @@ from typing import NamedTuple
 from core.kube.objects import Obj, key_of
 from core.labs.drills.changes import rules
 from core.labs.drills.changes.entries import Entry
-from core.labs.drills.changes.fields import NAME, FieldValues, match_end, readable_path
+from core.labs.drills.changes.fields import NAME, FieldValues, field_values, match_end, readable_path
 from core.labs.drills.changes.snapshot import BUILT_IN_KINDS, Snapshot, Versions
 from core.labs.drills.guard_rails import SENTENCES
 from core.language import noted
@@ -97,6 +97,8 @@ def _disallowed_field(
     for path in sorted(set(fields).union(*earlier)):
         if any(each.get(path) == fields.get(path) for each in earlier):
             continue
+        if _is_default_annotation(path, earlier, fields):
+            continue
         is_allowed = _decision(path, entries)
         if is_allowed is None:
             is_allowed = _is_harmless(path, earlier, fields.get(path)) or _is_scaling(
@@ -105,6 +107,13 @@ def _disallowed_field(
         if not is_allowed:
             return path
     return ""
+
+
+def _is_default_annotation(path: str, earlier: list[FieldValues], fields: FieldValues) -> bool:
+    """Return whether a class only states that it is not the default, or no longer states that."""
+    values = (None, *field_values({"kind": "", "value": "false"}).values())
+    is_unset = fields.get(path) in values and any(each.get(path) in values for each in earlier)
+    return is_unset and path.endswith("/is-default-class")
 
 
 def _with_container_name_of(original: FieldValues, fields: FieldValues) -> FieldValues:
@@ -139,6 +148,8 @@ def _is_harmless(path: str, earlier: list[FieldValues], value: str | int | None)
         return False
     if _deepest(rules.HARMLESS, path):
         return True
+    if path.endswith(".spec.terminationGracePeriodSeconds") and value == rules.DEFAULT_GRACE_PERIOD:
+        return any(each.get(path) in rules.SHORT_GRACE_PERIODS for each in earlier)
     end = _deepest(rules.HARMLESS_IF_ADDED, path)
     if not end or match_end(rules.PROBE_COMMAND, path):
         return False

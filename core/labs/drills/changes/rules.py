@@ -24,6 +24,10 @@ HARMLESS = _words("""
 MINIMUMS = {"resources.limits.cpu": 10, "revisionHistoryLimit": 1}
 """A lower value is not harmless. CPU is in millicores."""
 
+DEFAULT_GRACE_PERIOD = 30
+SHORT_GRACE_PERIODS = range(1, 6)
+"""These seconds only speed up an exercise. A learner who writes the workload again may leave them out."""
+
 HARMLESS_IF_ADDED = _words("metadata.labels readinessProbe livenessProbe startupProbe")
 """A solution may add a label, or a whole probe."""
 
