@@ -2,6 +2,9 @@
 
 import pytest
 
+from core.apiserver.http import health
+from core.apiserver.http.directory import Directory
+from core.apiserver.server import ApiServer
 from core.kube.resources import SERVED
 from tests.http.client import Client
 
@@ -105,6 +108,12 @@ def test_verbose_health_names_its_checks(api: Client) -> None:
     assert "[+]etcd ok" in lines
     assert lines[-1] == "readyz check passed"
     assert "[+]etcd excluded: ok" in api.get("/readyz?verbose&exclude=etcd").body.decode()
+
+
+def test_server_stays_ready_while_its_cache_lags_a_write(cluster, clock):
+    entry = Directory(lambda name: ApiServer(cluster.pk, clock.now)).find("test")
+    entry.cluster.revision = entry.server.cache.revision + 1
+    assert health.answer(entry, "readyz", "", False, []).body == b"ok"
 
 
 def test_openapi_index_points_to_documents(api: Client) -> None:

@@ -21,9 +21,8 @@ def etcd(entry: Entry) -> str:
 
 
 def informer_sync(entry: Entry) -> str:
-    """The watch cache follows the store."""
-    behind = entry.cluster.revision - entry.server.cache.revision
-    return f"the watch cache is {behind} revisions behind" if behind > 0 else ""
+    """Fails until the watch cache has its first objects. As in Kubernetes, a later lag does not count."""
+    return "" if entry.server.cache.revision else "the watch cache has not synced yet"
 
 
 def bootstrap_roles(entry: Entry) -> str:
