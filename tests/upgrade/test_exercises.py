@@ -229,7 +229,10 @@ def test_a_drill_gets_the_behavior_that_shows_its_symptom(name):
 @pytest.mark.long
 @pytest.mark.parametrize(("release", "passes"), [("", True), ("0.1.0", True), ("0.2.0", False)])
 def test_an_earlier_drill_has_no_guard_rails_of_the_cluster(tmp_path, release, passes):
-    drill = DrillLab(read_lab(copy_with_release(DRILLS / "37-service-unreachable", tmp_path, release), seed=1))
+    folder = copy_with_release(DRILLS / "37-service-unreachable", tmp_path, release)
+    lesson = folder / "lesson.md"
+    lesson.write_text(re.sub(r"changes:\n(  - .*\n)+", "", lesson.read_text()))  # these releases have no such key
+    drill = DrillLab(read_lab(folder, seed=1))
     broken = set_up_drill(drill.lab.beginning, drill.scripts, 1, START)
     with broken.restore() as cluster:
         cluster.play(drill.scripts.repairs[0])
