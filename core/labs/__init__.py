@@ -25,7 +25,7 @@ The kinds of exercise register themselves in `kinds.py`, which also lists the pa
     expression_mismatch     what an unmet goal found and expected: a `mismatch`, written by `expression_text`
 
 May import: `apimachinery`, `apiserver`, `chaos_mesh`, `client`, `controllers`, `dashboard`, `engine`, `faults`, `glossary`,
-`impairments`, `incidents`, `journal`, `kernel`, `kits`, `kube`, `kubeadm`, `kubectl`, `language`, `models`, `network`,
-`processes`, `programs`, `readmodel`, `resilience`, `runtime`, `workstation`.
+`impairments`, `incidents`, `journal`, `kernel`, `kits`, `kube`, `kubeadm`, `kubectl`, `kubelet`, `language`, `models`,
+`network`, `processes`, `programs`, `readmodel`, `resilience`, `runtime`, `workstation`.
 Start with: `kinds.py`.
 """
