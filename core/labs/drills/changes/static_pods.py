@@ -31,7 +31,7 @@ def _component_fields(spec: Obj, files: NodeFiles, now: float) -> Obj:
     """A path in a flag stands for the node's file, wherever the container mounts it."""
     container, *others = spec["containers"]
     program, *arguments = container.get("command") or [""]
-    arguments += container.get("args") or ()
+    arguments += container.get("args") or []
     volumes = {each["name"]: each["hostPath"]["path"] for each in spec.get("volumes") or () if each.get("hostPath")}
     mounts = [each for each in container.get("volumeMounts") or () if each["name"] in volumes]
     sources = {
