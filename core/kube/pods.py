@@ -72,6 +72,12 @@ def is_finished(pod: Obj) -> bool:
     return phase_of(pod) in FINISHED
 
 
+def is_awaited(pod: Obj) -> bool:
+    """Return whether a drain waits until the Pod is gone."""
+    owner = controller_of(pod)
+    return not (is_finished(pod) or is_mirror(pod) or (owner is not None and owner["kind"] == "DaemonSet"))
+
+
 def grace_period(spec: Obj) -> int:
     """Seconds that its containers get to end by themselves, when nobody says otherwise."""
     return int(spec.get("terminationGracePeriodSeconds", GRACE_SECONDS))

@@ -23,8 +23,8 @@ from core.journal.events import DrainTurned
 from core.journal.happening import Happening
 from core.journal.reading import newest
 from core.kube.errors import ApiError, NotFound
-from core.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of
-from core.kube.pods import is_finished, is_mirror, node_of
+from core.kube.objects import Obj, annotations_of, is_deleting, key_of
+from core.kube.pods import is_awaited, node_of
 from core.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
 from core.language import noted, noted_n
 from core.models import Cluster
@@ -175,12 +175,6 @@ def evict_pods(execute: Execute, pods: Sequence[Obj]) -> dict[str, str]:
 def is_evictable(pod: Obj) -> bool:
     """Whether it runs, and something else than its node decides where."""
     return is_awaited(pod) and not is_deleting(pod)
-
-
-def is_awaited(pod: Obj) -> bool:
-    """Whether a drain is not over before it is gone."""
-    owner = controller_of(pod)
-    return not (is_finished(pod) or is_mirror(pod) or (owner is not None and owner["kind"] == "DaemonSet"))
 
 
 def eviction(pod: Obj) -> Request:

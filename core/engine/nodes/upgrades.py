@@ -6,9 +6,8 @@ The record is not among the node's files, so no command can write it. Checkpoint
 from dataclasses import replace
 
 from core.apiserver.store.watchcache import WatchCache
-from core.engine.injection.node_drain import is_awaited
 from core.kube.objects import Obj, is_deleting, key_of
-from core.kube.pods import node_of
+from core.kube.pods import is_awaited, node_of
 from core.runtime.disk import Disk
 from core.runtime.records import Drained, KubeletStart
 from core.runtime.systemd.records import Settings

@@ -4,12 +4,11 @@ from collections import defaultdict
 from dataclasses import dataclass, field, replace
 
 from core.engine.analysis.runner import Runner
-from core.engine.injection.node_drain import is_awaited
 from core.faults import NothingToDo
 from core.incidents.objects import selects
 from core.kube.errors import ApiError
 from core.kube.objects import Obj, annotations_of, controller_of, key_of, labels_of
-from core.kube.pods import containers_of, grace_period, node_of, workload_of
+from core.kube.pods import containers_of, grace_period, is_awaited, node_of, workload_of
 from core.kube.selectors import matches
 from core.language import noted
 from core.resilience import injection
