@@ -1,8 +1,8 @@
 """Who can reach whom: the ports that NetworkPolicies allow between workloads, built-in servers and other addresses."""
 
 from collections import defaultdict
-from collections.abc import Iterator
-from functools import cache
+from collections.abc import Callable, Iterator
+from functools import cache, partial
 
 from core.dashboard.matrices.model import (
     ALL,
@@ -45,7 +45,8 @@ def connection_matrix(view: ClusterView, filters: Filters) -> Matrix:
     """Raises TooComplex."""
     reachability = Reachability(view.objects.all(POLICIES), view.objects.all("namespaces"))
     peers = dict([*_workloads(view, reachability), *_addresses(reachability)])
-    cell_of = cache(_cell)
+    reasons_of = cache(lambda direction, side: tuple(_reasons(direction, side)))
+    cell_of = cache(partial(_cell, reasons_of))
     return build_matrix(peers, peers, lambda source, target: cell_of(reachability.between(source, target)), filters)
 
 
@@ -82,12 +83,12 @@ def _addresses(reachability: Reachability) -> Iterator[tuple[Heading, Profile]]:
     yield Heading(tr("Outside"), tr("other addresses")), rest
 
 
-def _cell(connection: Connection) -> Cell:
+def _cell(reasons_of: Callable[[str, Side], tuple[Reason, ...]], connection: Connection) -> Cell:
     ports, egress, ingress = connection
     blocking = [name for side in (egress, ingress) if not side.ports for name in side.isolating]
     deciding = blocking or [name for name, _ in (*egress.allowing, *ingress.allowing)]
     cause = listed(name.partition("/")[2] for name in deciding)
-    reasons = (*_reasons(EGRESS, egress), *_reasons(INGRESS, ingress))
+    reasons = reasons_of(EGRESS, egress) + reasons_of(INGRESS, ingress)
     if not ports:
         return Cell(NONE, tr("blocked"), cause, reasons)
     return Cell(ALL if ports == ALL_PORTS else SOME, _text(ports), cause, reasons)
