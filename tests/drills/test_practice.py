@@ -7,11 +7,12 @@ from markdown_it import MarkdownIt
 
 from core.engine.clock import ManualClock
 from core.labs.drills import jobs, practice
-from core.labs.drills.timeline import timeline_of
+from core.labs.drills.timeline import read_timeline, timeline_of
 from core.labs.drills.verdict import Verdict
 from core.labs.loading.registry import lab_named
 from core.labs.runs.attempts import Attempt
 from core.labs.runs.progress import Progress
+from core.language import speaking
 from core.models import Cluster, LabRun
 from tests.drills.test_runs import NAME, Learner, broken_cluster
 from tests.workstation.learner import learner_at
@@ -88,6 +89,9 @@ def test_link_starts_nothing_and_the_debrief_lists_what_the_learner_did(client, 
     assert (entries[0].time, entries[3].text) == ("−0:30", markup)
     assert f"{learner.values['namespace']}/{learner.values['app']}" in entries[4].text
     assert "scheduler" in entries[6].text
+    render = read_timeline(learner.run)
+    with speaking("de"):
+        assert render() == timeline_of(learner.run) != entries
     assert "&lt;b&gt;[x](y)" in page
     blocks = MarkdownIt().parse(client.get(f"{learner.url}post-mortem.md").text)
     assert [(block.type, block.content) for block in blocks if "heading" in block.content] == [("fence", f"{markup}\n")]

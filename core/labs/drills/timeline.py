@@ -1,7 +1,8 @@
 """The timeline of a debrief: the injection, the first symptom, what the learner did, and the recovery."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from functools import partial
 
 import orjson
 from django.db.models import Q
@@ -42,6 +43,8 @@ TITLES = {
 }
 IN_TASK = {"opened": "started", "reported": "started", "recovery": "completed"}
 OF_INCIDENT = ("injection", "manifests", "symptom", "unrepaired")
+
+Text = str | Callable[[], str]  # a function, if the text depends on the language
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,10 +88,15 @@ def record_start(run: LabRun, drill: DrillLab) -> None:
 
 def timeline_of(run: LabRun) -> list[Entry]:
     """Return the entries up to the debrief, or up to now, in the order in which they happened."""
+    return read_timeline(run)()
+
+
+def read_timeline(run: LabRun) -> Callable[[], list[Entry]]:
+    """Query the database, and return a function that renders the entries in the current language."""
     opened, ended = record_of(run.steps[Ticket.kind]).began, _end_of(run)
     events = list(run.events.order_by("pk"))
     kinds = {event.kind for event in events}
-    found = [
+    found: list[tuple[int, str, float, Text]] = [
         *((event.revision, _kind_of(event), event.time, event.text) for event in events),
         (0, "opened" if DrillEvent.Kind.SYMPTOM in kinds else "reported", opened.time, ""),
         *_history(run, opened, ended),
@@ -98,7 +106,11 @@ def timeline_of(run: LabRun) -> list[Entry]:
         found.append((ended.revision, "unrepaired", ended.time, ""))
     if result_of(run).is_task:
         found = [(at, IN_TASK.get(kind, kind), time, text) for at, kind, time, text in found if kind not in OF_INCIDENT]
-    return [Entry(kind, time - opened.time, text) for _, kind, time, text in found]
+    return lambda: [Entry(kind, time - opened.time, _render(text)) for _, kind, time, text in found]
+
+
+def _render(text: Text) -> str:
+    return text if isinstance(text, str) else text()
 
 
 def _end_of(run: LabRun) -> Mark:
@@ -111,16 +123,16 @@ def _kind_of(event: DrillEvent) -> str:
     return "manifests" if event.kind == DrillEvent.Kind.INJECTION and not event.text else event.kind
 
 
-def _history(run: LabRun, opened: Mark, ended: Mark) -> Iterator[tuple[int, str, float, str]]:
+def _history(run: LabRun, opened: Mark, ended: Mark) -> Iterator[tuple[int, str, float, Text]]:
     """Yield the writes of people, from any client, the fault buttons that they used, and the last reset."""
     during = {"cluster_id": run.cluster_id, "revision__gt": opened.revision, "revision__lte": ended.revision}
     writes = Revision.objects.filter(**during).exclude(resource__in=CHATTER).exclude(actor="")
     rows = writes.filter(OF_CLIENTS).annotate(ends=Q(value__contains='"deletionTimestamp"'))
     columns = "revision", "time", "actor", "resource", "key", "version", "ends"
     for revision, time, *write in rows.order_by("revision").values_list(*columns)[:WRITES_MAX]:
-        yield revision, "write", time, sentence(written(*write))
+        yield revision, "write", time, partial(sentence, written(*write))
     for entry in JournalEntry.objects.filter(**during, kind=Continued.kind):
         yield entry.revision, "reset", entry.time, ""
     buttons = JournalEntry.objects.filter(cluster_id=run.cluster_id, kind=Intervened.kind, seq__lte=ended.seq)
     for entry in buttons[:WRITES_MAX]:
-        yield entry.revision, "button", entry.time, retold(entry.data.get("message", ""))
+        yield entry.revision, "button", entry.time, partial(retold, entry.data.get("message", ""))

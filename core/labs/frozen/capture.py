@@ -7,7 +7,7 @@ from core.kernel.inodes import Tree
 from core.labs.drills.results import goal_fields, is_drill
 from core.labs.drills.session import PASSED
 from core.labs.drills.steps import Repair
-from core.labs.drills.timeline import Entry, timeline_of
+from core.labs.drills.timeline import Entry, read_timeline
 from core.labs.drills.verdict import Verdict
 from core.labs.frozen import home
 from core.labs.frozen.reports import in_each_language, reports_of
@@ -35,7 +35,8 @@ def capture(student: Student, cluster: Cluster, run: LabRun | None, task: ExamTa
     submission.exercise, submission.edition, submission.steps = run.lab, run.edition, run.steps
     submission.has_teacher_faults = run.has_teacher_faults
     if is_drill(run):
-        submission.timelines = in_each_language(lambda: [asdict(entry) for entry in timeline_of(run)])
+        render_timeline = read_timeline(run)
+        submission.timelines = in_each_language(lambda: [asdict(entry) for entry in render_timeline()])
     if lab := exercise_of(submission):
         submission.exercise_digest = lab.edition
         submission.points = points_on_scale(run, lab, student.classroom.scale)

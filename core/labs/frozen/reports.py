@@ -36,7 +36,8 @@ def in_each_language(render: Callable[[], T]) -> dict[str, T]:
 def reports_of(submission: FrozenSubmission, lab: Lab, findings: Findings | None = None) -> dict[str, Json]:
     """Return the report in each language. `findings` has the goals of a lab's open steps, by step id."""
     if lab.drill:
-        return in_each_language(lambda: _drill_report(submission, lab))
+        session = FrozenSession(submission, lab)
+        return in_each_language(lambda: _drill_report(submission, lab, session))
     return in_each_language(lambda: _lab_report(submission, lab, findings or {}))
 
 
@@ -64,9 +65,8 @@ def _stored_findings(step: Step, *, is_met: bool) -> list[Finding]:
     return [Finding(clause.say, status) for clause in step.wants] if isinstance(step, ActStep) else []
 
 
-def _drill_report(submission: FrozenSubmission, lab: Lab) -> Json:
-    session, say = FrozenSession(submission, lab), lab.translations.say
-    drill = session.drill
+def _drill_report(submission: FrozenSubmission, lab: Lab, session: FrozenSession) -> Json:
+    drill, say = session.drill, lab.translations.say
     goals = [
         _goal(goal.name, goal.status, goal.mismatch)
         | {"feedback": goal.text, "reason": goal.reason, "points": goal.points if drill.card.is_task else 0}

@@ -30,13 +30,16 @@ def graded_files(submission: FrozenSubmission) -> Tree:
     return decode_files(submission.steps.get(Repair.kind, {}).get("files", {}))
 
 
+def _live_run_id(submission: FrozenSubmission) -> int | None:
+    return LabRun.objects.filter(cluster=submission.source_id or 0).values_list("pk", flat=True).first()
+
+
 class FrozenSession(DrillSession):
     """The staff's view of a drill. Use it only to read and to evaluate."""
 
     def __init__(self, submission: FrozenSubmission, lab: Lab) -> None:
-        live = LabRun.objects.filter(cluster=submission.source_id or 0).values_list("pk", flat=True)
         run = LabRun(  # a check needs the live run only to undo what an instructor did before the end
-            pk=live.first() if submission.has_teacher_faults else None,
+            pk=_live_run_id(submission) if submission.has_teacher_faults else None,
             cluster=Cluster(pk=submission.source_id),
             lab=submission.exercise,
             edition=submission.edition,
