@@ -13,7 +13,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from core.engine.history.clusterfile import BadFile, Header, examine, read, write
+from core.engine.history.clusterfile import BadFile, Header, examine, read, read_header, write
 from core.engine.history.clusterfile.layout import OF_THE_CLUSTER, PARTS, VERSION, fields_of
 from core.engine.history.forks import pack, unpack
 from core.engine.lifecycle import checkpoint
@@ -68,6 +68,13 @@ def plain(found):
 def spelled(value):
     """PostgreSQL has spaces in its JSON."""
     return json.loads(value) if str(value)[:1] in ("{", "[") else value
+
+
+def test_header_alone_agrees_with_the_whole_file(lines):
+    header, whole = read(packed(lines))
+    alone, state = read_header(packed(lines[:1]))
+    assert (alone, state.time, state.parts) == (header, whole.time, {})
+    assert state.cluster.with_values(created_at=None) == whole.cluster.with_values(created_at=None)
 
 
 def test_every_part_of_a_cluster_is_in_the_file():

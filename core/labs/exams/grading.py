@@ -5,7 +5,7 @@ import logging
 
 from django.db import transaction
 
-from core.engine.history.clusterfile import BadFile, read
+from core.engine.history.clusterfile import BadFile, read, read_header
 from core.engine.lifecycle.checkpoint import Checkpoint
 from core.labs.drills.session import NOT_EVALUATED, DrillSession, lab_of
 from core.labs.drills.verdict import OVERLOAD, Verdict
@@ -71,12 +71,14 @@ def _final_verdict(task: ExamTask) -> Verdict:
 
 def _check(task: ExamTask, session: DrillSession, snapshot: bytes) -> Verdict:
     """Return the verdict, and store it for the debrief. Raises JobStalled."""
+    early = early_verdict(task, session, snapshot)
+    parse = read_header if early else read  # storing an exam's verdict needs only the time and the revision
     try:
-        _, state = read(io.BytesIO(snapshot))
+        _, state = parse(io.BytesIO(snapshot))
     except BadFile as error:
         logger.warning("Cannot read %s: %s", task, error)
         return Verdict(NOT_EVALUATED)
-    verdict = early_verdict(task, session, snapshot) or _evaluate(session, state)
+    verdict = early or _evaluate(session, state)
     if task.run is not None:
         live = DrillSession(task.run, session.drill.lab)
         live.store(verdict, state, counts=True)

@@ -91,7 +91,7 @@ def tasks_to_review(student_id: int) -> QuerySet[ExamTask]:
 
 def result_of_exam(exam: Exam) -> ExamResult:
     """Return the result so far."""
-    kind, tasks = FORMATS[exam.name], list(exam.tasks.defer("state"))
+    kind, tasks = FORMATS[exam.name], list(exam.tasks.defer("state", "early_check"))
     weights = WEIGHTS[kind.curriculum]
     domains = [
         (tr(DOMAINS[domain]), weights.get(domain, 0), _points([task for task in tasks if task.domain == domain]))

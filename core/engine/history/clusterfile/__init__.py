@@ -20,7 +20,7 @@ Start with: `reading.py`.
 
 from core.engine.history.clusterfile.consistency import examine
 from core.engine.history.clusterfile.layout import SUFFIX, Header
-from core.engine.history.clusterfile.reading import BadFile, Source, read, unpacked
+from core.engine.history.clusterfile.reading import BadFile, Source, read, read_header, unpacked
 from core.engine.history.clusterfile.writing import opening, packed, parts, write
 
 __all__ = [
@@ -33,6 +33,7 @@ __all__ = [
     "packed",
     "parts",
     "read",
+    "read_header",
     "unpacked",
     "write",
 ]

@@ -39,7 +39,7 @@ from core.language import noted
 from core.models import Cluster, Container, ImageRecord, VolumeContent
 from core.models.fields import escape
 
-__all__ = ["PLAIN_MAX", "BadFile", "Source", "WrongValue", "read", "taker", "unpacked"]
+__all__ = ["PLAIN_MAX", "BadFile", "Source", "WrongValue", "read", "read_header", "taker", "unpacked"]
 
 LINE_MAX = 4 * 1024 * 1024  # bytes; an object has 1.5 MiB at most
 FILES_LINE_MAX = 64 * 1024 * 1024  # of a container or a volume, whose bytes can take six characters each
@@ -118,6 +118,13 @@ def read(file: Source) -> tuple[Header, Checkpoint]:
     if len(parts) < len(PARTS):
         raise BadFile(CUT_OFF)
     return header, Checkpoint(time, cluster, parts)
+
+
+def read_header(file: Source) -> tuple[Header, Checkpoint]:
+    """Parse only the first line. The checkpoint has the time and the cluster's row, and no parts. Raises BadFile."""
+    lines = _Lines(unpacked(file))
+    header, time, row = _header(lines.next())
+    return header, Checkpoint(time, _cluster(lines, row, time), {})
 
 
 def unpacked(file: Source) -> Iterator[bytes]:
