@@ -1,5 +1,6 @@
 """`changes` allows the listed and the harmless changes, and no others."""
 
+import json
 from copy import deepcopy
 from dataclasses import replace
 
@@ -9,7 +10,7 @@ import yaml
 from core.kits.attachment import attach_to_cluster, kit_configmaps
 from core.kits.storage import store
 from core.kube.resources import SERVED
-from core.labs.drills.changes.comparison import disallowed_changes
+from core.labs.drills.changes.comparison import disallowed_changes, misplaced_objects
 from core.labs.drills.changes.entries import parse_entry
 from core.labs.drills.changes.fields import field_values
 from core.labs.drills.changes.validation import entry_errors
@@ -153,3 +154,37 @@ sleep 2
 echo '{"apiVersion": "example.com/v1", "kind": "Service", "metadata": {"name": "kubernetes"}}' | kubectl create -f -"""
     [verdict] = verdicts(drill_in(tmp_path, "drill", "changes: ['customresourcedefinition/* *']"), create)
     assert verdict.problems == ()
+
+
+@pytest.mark.parametrize(("scope", "count"), [("default", 0), ("default.a.example", 0), ("default.b.example", 1)])
+def test_only_the_learners_own_kind_is_free_in_another_namespace(scope, count):
+    own = {"metadata": {"name": "backups.a.example"}, "spec": {"group": "a.example", "names": {"kind": "Backup"}}}
+    assert len(list(misplaced_objects({}, {f"Backup/{scope}/daily": {}}, "default", [own]))) == count
+
+
+def define_backups(group: str) -> str:
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    definition = {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": f"backups.{group}"},
+        "spec": {
+            "group": group,
+            "scope": "Namespaced",
+            "names": {"kind": "Backup", "plural": "backups"},
+            "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
+        },
+    }
+    backup = {"apiVersion": f"{group}/v1", "kind": "Backup", "metadata": {"name": "daily"}, "size": 1}
+    return " && sleep 2 && ".join(f"echo '{json.dumps(each)}' | kubectl create -f -" for each in (definition, backup))
+
+
+@pytest.mark.django_db(transaction=True)
+def test_custom_kinds_of_one_name_are_compared_separately(tmp_path):
+    setup = f"== setup\n> {define_backups('a.example')}\n> {define_backups('b.example')}"
+    edits = "kubectl patch backups.a.example daily --type=merge -p 'size: 2'; kubectl delete backups.b.example daily"
+    [verdict] = verdicts(drill_in(tmp_path, "drill", "changes: []", setup), edits)
+    assert verdict.problems == (
+        "The ticket does not need your change to the field size of the Backup daily.",
+        "The Backup daily no longer exists.",
+    )

@@ -17,7 +17,7 @@ from core.labs.drills.baseline import Setting, regressions, settings_of
 from core.labs.drills.changes.comparison import Change, disallowed_changes, misplaced_objects
 from core.labs.drills.changes.exposure import exposed_secrets
 from core.labs.drills.changes.ports import with_initial_port_forms
-from core.labs.drills.changes.snapshot import api_objects, decode_versions, snapshot_of
+from core.labs.drills.changes.snapshot import api_objects, decode_versions, format_of, snapshot_of
 from core.labs.drills.delays import PROBE_DELAY_MAX, probe_delay
 from core.labs.drills.goal_tester import Finding, GoalTester
 from core.labs.drills.goals import Criteria, Goal
@@ -224,8 +224,9 @@ class Check:
             return []
         initial = decode_versions(self.expectations.initial_versions)
         autoscalers = self.cluster.all("horizontalpodautoscalers.autoscaling")
-        current, originals = snapshot_of(self.cluster, self.expectations.opened), self.expectations.originals
-        objects = list(api_objects(self.cluster))
+        format_number, originals = format_of(self.expectations.initial_versions), self.expectations.originals
+        current = snapshot_of(self.cluster, self.expectations.opened, format_number)
+        objects = list(api_objects(self.cluster, format_number))
         current = with_initial_port_forms(initial, current, objects, self.cluster.all("pods"))
         changes = list(disallowed_changes(initial, current, self.criteria.changes, autoscalers))
         namespaces = {self.expectations.namespace, *(key_of(obj).namespace for obj in originals)}

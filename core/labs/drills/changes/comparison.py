@@ -28,7 +28,7 @@ def disallowed_changes(
     initial: Versions, current: Snapshot, entries: Sequence[Entry], autoscalers: Sequence[Obj] = ()
 ) -> Iterator[Change]:
     """Yield at most one change for each object."""
-    autoscaled = set(map(_target_of, autoscalers))
+    autoscaled = {key for each in autoscalers for key in _target_keys(each)}
     for key in sorted(initial.keys() | current.keys()):
         versions, fields = initial.get(key, [None]), current.get(key)
         if fields in versions:
@@ -59,16 +59,20 @@ def misplaced_objects(
     An object of a kind that the learner has defined affects nothing.
     """
     added = (each for each in definitions if f"CustomResourceDefinition//{key_of(each).name}" not in initial)
-    own_kinds = {each["spec"]["names"]["kind"] for each in added} - BUILT_IN_KINDS
+    own_kinds = {(each["spec"]["names"]["kind"], each["spec"]["group"]) for each in added}
+    own_kinds |= {(kind, "") for kind, _ in own_kinds if kind not in BUILT_IN_KINDS}  # as format 1 has them
     for key in sorted(current.keys() - initial.keys()):
-        kind, found_in, name = key.split("/", 2)
-        if found_in == namespace and kind not in own_kinds and not _is_free(kind, current[key]):
+        kind, scope, name = key.split("/", 2)
+        found_in, _, group = scope.partition(".")
+        if found_in == namespace and (kind, group) not in own_kinds and not _is_free(kind, current[key]):
             yield Change("", ADDED.format(kind=kind, name=f"{namespace}/{name}"))
 
 
-def _target_of(autoscaler: Obj) -> str:
-    target = autoscaler["spec"]["scaleTargetRef"]
-    return f"{target['kind']}/{key_of(autoscaler).namespace}/{target['name']}"
+def _target_keys(autoscaler: Obj) -> list[str]:
+    """Return the target's key without and with its group."""
+    target, namespace = autoscaler["spec"]["scaleTargetRef"], key_of(autoscaler).namespace
+    group = (target.get("apiVersion") or "").partition("/")[0]
+    return [f"{target['kind']}/{scope}/{target['name']}" for scope in (namespace, f"{namespace}.{group}")]
 
 
 def _may_delete(fields: FieldValues, entries: Sequence[Entry]) -> bool:

@@ -24,10 +24,17 @@ from core.labs.runner.virtual_cluster import VirtualCluster
 from core.runtime.descriptions.configmaps import KIT, SHARED_NAMESPACE
 
 Snapshot = dict[str, FieldValues]
-"""The fields of each object, by `Kind/namespace/name`."""
+"""The fields of each object, by `Kind/scope/name`. The scope is the namespace, with `.GROUP` for a custom kind."""
 
 Versions = dict[str, list[FieldValues | None]]
 """The versions of each object that count as unchanged. None means that the object can be absent."""
+
+FORMAT = 2
+"""The format in which a new run stores its versions. A check describes the cluster in the format of its run.
+
+In format 1, a scope has a group only if the custom kind has the name of a built-in one, such as Knative's Service.
+`tests/upgrade/test_versions.py` fails if a change needs a new format.
+"""
 
 BUILT_IN_KINDS = frozenset(row.kind for row in SERVED)
 UNTRACKED = frozenset({"Event", "Lease", "IPAddress", "CSINode", "VolumeAttachment", "CertificateSigningRequest"})
@@ -48,20 +55,21 @@ KUBEADM_CONFIG = ("kube-system", "kubeadm-config")
 (BUILT_IN_RBAC,) = BOOTSTRAPPING
 
 
-def api_objects(cluster: VirtualCluster) -> Iterator[Obj]:
-    """Yield the objects that users write."""
+def api_objects(cluster: VirtualCluster, format_number: int) -> Iterator[Obj]:
+    """Yield the objects that users write, each with its scope in place of its namespace."""
     for name, row in cluster.look().registry.by_name.items():
         for obj in () if row.kind in UNTRACKED or row.stored_as else cluster.all(name):
-            if isinstance(row, CustomResource) and row.kind in BUILT_IN_KINDS:  # such as Knative's Service
-                scope = f"{key_of(obj).namespace}.{row.group}"  # so that it cannot hide a built-in object
+            if isinstance(row, CustomResource) and (format_number > 1 or row.kind in BUILT_IN_KINDS):
+                scope = f"{key_of(obj).namespace}.{row.group}"
                 yield obj | {"kind": row.kind, "metadata": obj["metadata"] | {"namespace": scope}}
             elif not _is_maintained(row.kind, obj):
                 yield _without_assigned_values(obj | {"kind": row.kind})
 
 
-def snapshot_of(cluster: VirtualCluster, opened: float | None = None) -> Snapshot:
+def snapshot_of(cluster: VirtualCluster, opened: float | None = None, format_number: int = FORMAT) -> Snapshot:
     """Return the fields that the cluster has now. Certificates are judged at `opened`, so their age is no change."""
-    objects = [*api_objects(cluster), *machine_objects(cluster, cluster.now() if opened is None else opened)]
+    now = cluster.now() if opened is None else opened
+    objects = [*api_objects(cluster, format_number), *machine_objects(cluster, now)]
     return {"/".join((obj["kind"], *key_of(obj))): field_values(_content(obj)) for obj in objects}
 
 
@@ -74,12 +82,17 @@ def encode_versions(before_setup: Snapshot, opened: Snapshot) -> str:
     for key, fields in opened.items():
         if any(path.endswith(f".{DELETION}") for path in fields):
             versions[key].append(None)
-    return base64.b64encode(zlib.compress(orjson.dumps(versions))).decode()
+    return f"{FORMAT}:{base64.b64encode(zlib.compress(orjson.dumps(versions))).decode()}"
 
 
 def decode_versions(text: str) -> Versions:
     """Read the result of `encode_versions`."""
-    return dict(orjson.loads(zlib.decompress(base64.b64decode(text))))
+    return dict(orjson.loads(zlib.decompress(base64.b64decode(text.rpartition(":")[2]))))
+
+
+def format_of(text: str) -> int:
+    """Return the format of stored versions. Format 1 has no number."""
+    return int(text.rpartition(":")[0] or 1)
 
 
 def _is_maintained(kind: str, obj: Obj) -> bool:
