@@ -8,6 +8,7 @@
     access/                         the goals that compare connections and permissions
     changes/                        the objects and fields that a solution may change
     goal_tester, reasons            testing one goal, and saying why it is not met
+    mount_paths                     the normalized mount paths that a goal reads
     random_values, tampering/       what keeps a learner from predicting or deceiving a check
     home_files                      the workstation's files that a set-up provides and a check reads
     baseline, delays, exemptions    the guard rails of the whole cluster, such as "no node is cordoned"

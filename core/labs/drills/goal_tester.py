@@ -11,6 +11,7 @@ from core.labs.drills.access.comparison import access_difference
 from core.labs.drills.access.snapshot import AccessState
 from core.labs.drills.goals import OUTSIDE, Criteria, Goal
 from core.labs.drills.home_files import checked_files
+from core.labs.drills.mount_paths import NormalizedMountsContext
 from core.labs.drills.random_values import RandomValues
 from core.labs.drills.reasons import error_in, readable, why_no_pod
 from core.labs.drills.script import Script
@@ -91,7 +92,8 @@ class GoalTester:
 
     def _ask(self, expression: Expression) -> tuple[bool, Finding]:
         assert self.since is not None, "it is set if a goal has an expression"
-        context = CelContext(self.cluster.look(), self.since)
+        context_type = CelContext if self.criteria.changes is None else NormalizedMountsContext
+        context = context_type(self.cluster.look(), self.since)
         with suppress(NotYet):
             if context.ask(expression) is True:
                 return True, None
