@@ -13,7 +13,9 @@ from core.labs.drills.session import DrillSession, lab_of
 from core.labs.drills.starting import start_drill
 from core.labs.loading.loader import read_lab, source_texts
 from core.labs.loading.registry import DRILLS, drill_catalog, lab_catalog
+from core.labs.loading.translatable import texts_of
 from core.labs.parsing.fields import BadLab
+from tests.drills.proving import FOLDERS
 
 SAMPLE = DRILLS / "37-service-unreachable"
 FILES = {
@@ -152,3 +154,10 @@ def test_errors_name_their_place(tmp_path, name, old, new, error):
 
 def test_translator_sees_the_variables():
     assert any("`{{namespace}}` refuses connections on port {{port}}" in text.words for text in source_texts(SAMPLE))
+
+
+@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
+def test_translator_sees_every_text_of_a_built_in_exercise(folder):
+    lab = read_lab(folder)
+    extracted = {lab.drill.variant.fill(text.words) for text in source_texts(folder)}
+    assert {text.words for text in texts_of(lab)} <= extracted

@@ -147,17 +147,26 @@ def source_texts(folder: Path) -> list[Text]:
     lab = read_lab(folder)
 
     def texts_with(lesson: str) -> list[Text]:
-        return texts_of(replace(lab, steps=read_steps(lesson, like=lab.steps)))
+        """The lab is valid, so ignore an error that only a variable's stand-in causes, such as an invalid port."""
+        reader = _reader_like(lab.steps)
+        steps = reader.read(lesson)
+        if any(isinstance(step, Broken) for step in steps):
+            reader.problems.raise_any()
+        return texts_of(replace(lab, steps=steps))
 
     return formats()[lab.kind].source_texts(lab, text_of(folder / LESSON), texts_with)
 
 
 def read_steps(text: str, *, is_strict: bool = True, like: tuple[Step, ...] = ()) -> tuple[Step, ...]:
     """Parse the text of `lesson.md`, with the step classes of `like`, without looking for pictures. Raises BadLab."""
-    reader = LessonReader(Problems(), is_strict, step_classes={step.kind: type(step) for step in like})
+    reader = _reader_like(like, is_strict=is_strict)
     steps = reader.read(text)
     reader.problems.raise_any()
     return steps
+
+
+def _reader_like(steps: tuple[Step, ...], *, is_strict: bool = True) -> LessonReader:
+    return LessonReader(Problems(), is_strict, step_classes={step.kind: type(step) for step in steps})
 
 
 def read_objects(place: str, text: str, line: int) -> tuple[Obj, ...]:

@@ -88,8 +88,3 @@ def _draw(names: list[str], choices: Any, chance: random.Random) -> list[Any]:
     if len(choices) < len(names):
         raise ValueError(f"must have at least {len(names)} values")
     return chance.sample(choices, len(names))
-
-
-def has_stand_in(text: str) -> bool:
-    """Return whether a text has one of the numbers that replace variables while messages are extracted."""
-    return str(FIRST_STAND_IN // 1000) in text

@@ -8,7 +8,6 @@ from core.apiserver.access.permissions import Permission
 from core.labs.drills.access.connection_rules import EVERY_NAMESPACE
 from core.labs.drills.access.workloads import read_workload
 from core.labs.parsing.fields import Fields
-from core.labs.parsing.variants import has_stand_in
 
 PERMISSIONS_MAX = 500  # in one list
 
@@ -72,7 +71,7 @@ def _entry(fields: Fields) -> Iterator[Permission]:
             qualified, slash, subresource = text.partition("/")
             plural, _, group = qualified.partition(".")
             permission = Permission(verb, group, f"{plural}{slash}{subresource}", namespace, name)
-            if not in_namespace(permission, "default").has_effect and not has_stand_in(f"{verb} {text}"):
+            if not in_namespace(permission, "default").has_effect:
                 advice = "give the plural and group, as in deployments.apps, and `namespace: '*'` for the cluster scope"
                 fields.report(f"no request needs {verb!r} on {text!r} there; {advice}", "resources")
             yield permission
