@@ -35,7 +35,8 @@ def read(name):
 
 
 @pytest.mark.parametrize("name", ["sample", *(STATES if IS_SOAK else ())])
-def test_every_reader_works(name, wall_clock):
+def test_every_reader_works(name, wall_clock, settings):
+    settings.HELM = "/nonexistent/helm"  # two tasks require it, but no reader runs it
     wall_clock.time = START
     if name in STATES:
         read(name)
