@@ -147,26 +147,21 @@ def source_texts(folder: Path) -> list[Text]:
     lab = read_lab(folder)
 
     def texts_with(lesson: str) -> list[Text]:
-        """The lab is valid, so ignore an error that only a variable's stand-in causes, such as an invalid port."""
-        reader = _reader_like(lab.steps)
-        steps = reader.read(lesson)
-        if any(isinstance(step, Broken) for step in steps):
-            reader.problems.raise_any()
-        return texts_of(replace(lab, steps=steps))
+        # The lab is valid, but the number that replaces a variable is not a valid port, path or label.
+        return texts_of(replace(lab, steps=read_steps(lesson, like=lab.steps, checks_values=False)))
 
     return formats()[lab.kind].source_texts(lab, text_of(folder / LESSON), texts_with)
 
 
-def read_steps(text: str, *, is_strict: bool = True, like: tuple[Step, ...] = ()) -> tuple[Step, ...]:
+def read_steps(
+    text: str, *, is_strict: bool = True, like: tuple[Step, ...] = (), checks_values: bool = True
+) -> tuple[Step, ...]:
     """Parse the text of `lesson.md`, with the step classes of `like`, without looking for pictures. Raises BadLab."""
-    reader = _reader_like(like, is_strict=is_strict)
+    reader = LessonReader(Problems(), is_strict, step_classes={step.kind: type(step) for step in like})
     steps = reader.read(text)
-    reader.problems.raise_any()
+    if checks_values or any(isinstance(step, Broken) for step in steps):
+        reader.problems.raise_any()
     return steps
-
-
-def _reader_like(steps: tuple[Step, ...], *, is_strict: bool = True) -> LessonReader:
-    return LessonReader(Problems(), is_strict, step_classes={step.kind: type(step) for step in steps})
 
 
 def read_objects(place: str, text: str, line: int) -> tuple[Obj, ...]:
