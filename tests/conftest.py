@@ -4,6 +4,7 @@ import gc
 import sys
 import time
 from collections.abc import Iterator
+from unittest.mock import patch
 
 import pytest
 from django.db import connection
@@ -65,6 +66,16 @@ def no_cached_api_servers() -> None:
 
     servers._servers.clear()
     client._directory._entries.clear()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def no_background_wakeups() -> Iterator[None]:
+    """The test process has no Redis, so these threads would log a warning during whichever test runs later."""
+    with (
+        patch("core.processes.wakeups.on_commit", autospec=True),
+        patch("core.processes.tasks.timers", autospec=True),
+    ):
+        yield
 
 
 @pytest.fixture(autouse=True)

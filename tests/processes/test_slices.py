@@ -28,7 +28,6 @@ def ids(monkeypatch, wall_clock):
     monkeypatch.setattr(unit_of_work, "monotonic", lambda: 0.0)
     monkeypatch.setattr(driver_cache, "slice_time", lambda: 0.0)
     monkeypatch.setattr(tasks, "line", Mock)
-    monkeypatch.setattr(tasks, "timers", Mock())
     monkeypatch.setattr(tasks, "backoffs", RoleBackoffs())
     Cluster.objects.update(guest=True, clock_base=START, clock_anchor=wall_clock.time)
     ids = [world.cluster.pk for world in worlds]
