@@ -10,7 +10,8 @@ from core.kube.errors import ApiError, StoreTimeout
 from core.models import Cluster, RoleState
 
 BUSY_WAIT = 30.0  # wall seconds for which a request waits at most because the server is behind
-TOLERANCE = 1.0  # seconds that the clock may lose before a request waits longer
+TOLERANCE = 1.0  # seconds that the clock may lose before an error blames the server
+TIMEOUT_TOLERANCE = 0.04  # seconds by which etcd may time out early; the dashboard shows tenths
 SERVER_BUSY = "cluster-viz: the server is too busy to run the cluster on time; the cluster may not be at fault"
 CONTROL_PLANE = "control-plane"
 
@@ -23,19 +24,19 @@ class HostDelay:
         self._cluster_id, self._now = cluster_id, now
         self._began, self._revision = now(cluster), cluster.revision
 
-    def has_lost_time(self, waited: float) -> bool:
+    def has_lost_time(self, waited: float, tolerance: float = TOLERANCE) -> bool:
         """Whether the clock has waited for a worker, and has not yet advanced as it should in `waited` wall seconds.
 
         A clock that is faster than real time only has to keep up with real time.
         """
         cluster = Cluster.read(self._cluster_id)
-        expected = (waited - TOLERANCE) * min(cluster.speed, 1.0)
+        expected = (waited - tolerance) * min(cluster.speed, 1.0)
         return self._now(cluster) - self._began < expected and has_workers(cluster)
 
     def explains(self, error: ApiError, patience: float) -> bool:
         """Whether a server that keeps up might have avoided the error within `patience` seconds."""
         if isinstance(error, StoreTimeout):
-            return self.has_lost_time(patience)
+            return self.has_lost_time(patience, TIMEOUT_TOLERANCE)
         state = _control_plane(Cluster.read(self._cluster_id))
         if state is None:
             return False

@@ -10,7 +10,7 @@ from core.apiserver.section.host_delay import SERVER_BUSY, HostDelay
 from core.apiserver.section.webhook_calls import StoredDispatcher
 from core.faults import act
 from core.kube.requests import ADMIN, Request
-from core.models import Cluster, RoleState, WebhookCall
+from core.models import Cluster, JournalEntry, RoleState, WebhookCall
 from tests.webhooks.cluster import configure, creation, hook, names
 from tests.world import World
 
@@ -80,15 +80,19 @@ def test_a_controller_that_is_down_is_the_clusters_fault(world):
     assert (answer.code, SERVER_BUSY in answer.message, seconds) == (403, False, 1)
 
 
-@pytest.mark.parametrize(
-    ("held_for", "is_paused", "expected"),
-    [(0, False, (7, False)), (10, False, (16, False)), (99, False, (30, True)), (99, True, (7, False))],
-    ids=["on time", "held for a while", "held", "paused"],
-)
-def test_an_etcd_timeout_takes_cluster_time(world, held_for, is_paused, expected):
+def lose_quorum(world):
     for member in ("etcd-0", "etcd-1"):
         act(world.cluster, "kill", member, now=world.clock.now)
     world.run(10)
+
+
+@pytest.mark.parametrize(
+    ("held_for", "is_paused", "expected"),
+    [(0, False, (7, False)), (10, False, (17, False)), (99, False, (30, True)), (99, True, (7, False))],
+    ids=["on time", "held for a while", "held", "paused"],
+)
+def test_an_etcd_timeout_takes_cluster_time(world, held_for, is_paused, expected):
+    lose_quorum(world)
     Cluster.objects.update(paused=is_paused)
 
     def tick(second):
@@ -97,6 +101,20 @@ def test_an_etcd_timeout_takes_cluster_time(world, held_for, is_paused, expected
     answer, seconds = submit(world, creation(), tick)
     assert answer.message.startswith("etcdserver: request timed out")
     assert (seconds, SERVER_BUSY in answer.message) == expected
+
+
+@pytest.mark.parametrize("lost", [0.02, 0.06, 0.9])
+def test_the_journal_never_shows_an_etcd_timeout_before_seven_seconds(world, lost):
+    lose_quorum(world)
+    Cluster.objects.update(watched_until=1e12)
+
+    def tick(second):
+        world.clock.time += 1 - lost * (second == 1)
+
+    submit(world, creation(), tick)
+    answered = JournalEntry.objects.filter(kind="request").latest("seq").data
+    assert answered["code"] == 500
+    assert 7 <= round(answered["waited"], 1) < 8
 
 
 def test_a_webhook_that_no_worker_calls_is_not_skipped(world):
