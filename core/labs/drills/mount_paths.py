@@ -1,4 +1,4 @@
-"""Shows expressions each `mountPath` as the kubelet resolves it, so that its spelling does not decide a goal."""
+"""Normalizes each `mountPath` that an expression reads, so that its spelling does not decide a goal."""
 
 from posixpath import normpath
 from typing import Any

@@ -51,7 +51,10 @@ TIME_IS_UP = phrase("The exam has ended.")
 UNAVAILABLE = phrase("the drill {name!r} was removed or has an error; your results are kept")
 
 check_scored = Signal()
-"""Sent with `session`, `state` and `home` in the transaction that stores a check which earns more than any before it."""
+"""Sent with `session`, `state` and `home` in the transaction that stores a check which earns more than any before it.
+
+In an exam, `state` has no parts, so a receiver must not store it.
+"""
 
 
 class DrillSession:
