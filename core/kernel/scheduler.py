@@ -1,8 +1,8 @@
 """Runs the processes of a cluster's containers in order of virtual time.
 
 Only processes that others can notice have a timer. A *lazy* process writes nothing but its log, so it runs when something
-else touches its Pod, or when a reader asks. Ties go to the lower container id and pid. The order therefore follows from
-the stored state, and does not depend on when the kernel was loaded or read.
+else touches its Pod, or when a reader asks. Ties go to the lower start order, container id and pid. The order therefore
+follows from the stored state, and does not depend on when the kernel was loaded or read.
 """
 
 import logging
@@ -25,7 +25,7 @@ from core.kernel.spec import Mount
 from core.kernel.state import OUTSIDE, Process
 from core.kernel.streams import first_of
 from core.kernel.tables import KernelTables
-from core.kernel.task import Pod, Task
+from core.kernel.task import Pod, Task, Timer
 from core.kube.errors import StaleState
 
 logger = logging.getLogger(__name__)
@@ -172,9 +172,9 @@ class Kernel(KernelTables):
         if limit is not None and task.memory_in_use() >= limit:
             processes.end_task(self, task, SIGNALED + Signal.KILL, OOM_KILLED)
 
-    def _find(self, timer: tuple[int, str, int], *, lazy: bool) -> tuple[Task, Process] | None:
+    def _find(self, timer: Timer, *, lazy: bool) -> tuple[Task, Process] | None:
         """Return the process of a timer, unless it was rescheduled or has ended."""
-        wake, task_id, pid = timer
+        wake, _, task_id, pid = timer
         task = self.tasks.get(task_id)
         process = task.processes.get(pid) if task is not None else None
         if task is None or process is None or process.wake != wake or process.lazy != lazy or process.stopped:

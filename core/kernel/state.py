@@ -253,6 +253,7 @@ class TaskState:
     pools        the connections that its processes keep, by `Call.pool`
     cpu_busy_until   when its CPU will have served the single requests that it has taken
     cpu_spent_until  the quota that they have spent (`throttling.Run`)
+    start_order  its place among the running containers of its Pod
     """
 
     init: int = 0
@@ -284,6 +285,7 @@ class TaskState:
     cpu_spent_until: int = 0
     cpu_throttled: int = 0
     startup: Startup | None = None
+    start_order: int = 0
 
     @classmethod
     def from_row(cls, row: Row) -> Self:

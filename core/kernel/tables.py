@@ -12,7 +12,7 @@ from core.kernel.limits import LOG_LINES, NOTICES_MAX, SAMPLE_PERIOD, SAMPLES_PE
 from core.kernel.load_state import Flow
 from core.kernel.spec import Spec
 from core.kernel.state import OUTSIDE, Process, TaskState
-from core.kernel.task import Pod, Task
+from core.kernel.task import Pod, Task, Timer
 
 FILES = "files"  # the event that a process waits for until a file changes
 
@@ -51,7 +51,7 @@ class KernelTables(ABC):
         self.requests: dict[tuple[str, str], Task] = {}  # sockets with new input for a built-in server
         self.exit_handlers: dict[tuple[str, int], Callable[[int], None]] = {}
         self.outside = Task(OUTSIDE, Pod(OUTSIDE, "", "", ""), TaskState(), _no_spec)
-        self._timers: list[tuple[int, str, int]] = []
+        self._timers: list[Timer] = []
 
     def set_speed(self, speed: float) -> None:
         """Sample repeated loops less often on a fast clock, so that their cost to the host does not grow with it."""
@@ -142,7 +142,8 @@ class KernelTables(ABC):
 
     def _enqueue(self, task: Task, process: Process) -> None:
         if process.wake is not None:
-            heappush(task.pod.lazy if process.lazy else self._timers, (process.wake, task.id, process.pid))
+            timer = process.wake, task.state.start_order, task.id, process.pid
+            heappush(task.pod.lazy if process.lazy else self._timers, timer)
 
     @abstractmethod
     def set_flows(self, task: Task, process: Process, flows: list[Flow]) -> None:

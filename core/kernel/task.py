@@ -14,12 +14,14 @@ from core.kernel.state import Listener, OpenFile, Process, TaskState
 
 ANY_ADDRESS, LOOPBACK = "0.0.0.0", "127."
 
+Timer = tuple[int, int, str, int]  # the wake time, the task's start order and id, and the pid
+
 
 @dataclass(slots=True, eq=False)
 class Pod:
     """The containers of one sandbox, which share an address and their ports.
 
-    id     of the sandbox;  name  `namespace/name`;  lazy  a heap of its lazy processes: (wake, task, pid)
+    id     of the sandbox;  name  `namespace/name`;  lazy  a heap of its lazy processes
     """
 
     id: str
@@ -29,7 +31,7 @@ class Pod:
     host_network: bool = False
     shares_pids: bool = False
     tasks: dict[str, "Task"] = field(default_factory=dict)
-    lazy: list[tuple[int, str, int]] = field(default_factory=list)
+    lazy: list[Timer] = field(default_factory=list)
 
     def listeners(self) -> Iterator[tuple["Task", Listener]]:
         """Yield the listening sockets of all containers."""

@@ -149,6 +149,7 @@ class Tasks:
             command_line(container_image(config), config),
         )
         self.kernel.enter(task.pod, now)
+        state.start_order = max((each.state.start_order + 1 for each in task.pod.tasks.values()), default=0)
         try:
             if not (message := "" if program else self._start_error(container, task)):
                 words = [from_text(word) for word in argv]
