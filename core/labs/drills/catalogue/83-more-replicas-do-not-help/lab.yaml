@@ -33,7 +33,7 @@ spec:
           image: cluster-viz.dev/shop/catalog:1.0
           env: [{name: QUEUE, value: "128"}]
           resources: {requests: {cpu: 160m, memory: 96Mi}, limits: {cpu: 160m, memory: 192Mi}}
-          readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3}
+          readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3, failureThreshold: 10}
 ---
 apiVersion: apps/v1
 kind: Deployment
