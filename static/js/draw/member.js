@@ -26,13 +26,14 @@ export function drawMember(pen, state, member, ring, moment) {
     if (up && member.timer && !stands) drawTimeout(inside, member.timer, x, y, ring.rim - 2, moment);
     if (stands) drawTally(inside, state, member, ring);
     inside.circle('disc', x, y, r, 'disc');
-    drawName(inside, member, x, y, r);
+    drawName(inside, state, member, x, y, r);
   }, faultAttributes(state, member));
 }
 
 /** Its letter and its name, as far as they fit; the lanes have both. */
-function drawName(pen, member, x, y, r) {
-  const fits = (baseline) => width(member.name, 'small strong') <= 2 * Math.sqrt(Math.max(0, (r - 2) ** 2 - baseline ** 2));
+function drawName(pen, state, member, x, y, r) {
+  const widest = Math.max(...state.members.map(({ name }) => width(name, 'small strong'))); // so that all members look alike
+  const fits = (baseline) => widest <= 2 * Math.sqrt(Math.max(0, (r - 2) ** 2 - baseline ** 2));
   if (fits(15)) {
     pen.text('letter', x, y + 1, letter(member), 'letter middle');
     pen.text('name', x, y + 14.5, member.name, 'small strong sign middle');
