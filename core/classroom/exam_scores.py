@@ -2,10 +2,23 @@
 
 from dataclasses import asdict
 
+from core.classroom.grade_history import Reason, logging_regrade
 from core.classroom.grades import Submission, improvements
 from core.engine.clock import WallClock
 from core.labs.exams.results import result_of_exam, tasks_to_review
-from core.models import Student
+from core.models import FrozenSubmission, GradeChange, Student
+
+
+def record_result(student: Student) -> None:
+    """Store the score after an exam's last check. If a regrade has changed it, add that to the history."""
+    is_regrade = student.frozen_submissions.values_list("reason", flat=True).last() == FrozenSubmission.Reason.REGRADE
+    regrades = student.classroom.changes.filter(student=None, action=GradeChange.Action.REGRADE)
+    if not is_regrade or (regrade := regrades.order_by("pk").last()) is None:
+        rebuild(student.pk)
+        return
+    with logging_regrade(student, Reason(regrade.author, regrade.note)):
+        rebuild(student.pk)
+        student.refresh_from_db()
 
 
 def rebuild(student_id: int) -> None:

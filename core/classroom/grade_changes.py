@@ -177,7 +177,8 @@ def regrade(assignment: Classroom, reason: Reason, *, scales_manual_grades: bool
         outdated = drill_regrading.outdated(assignment, lab) if lab and lab.drill else []
         has_exam_checks = assignment.kind == "exam" and regrading.queue(assignment)
         if outdated or has_exam_checks or (assignment.edition, assignment.scale) != (edition, scale):
-            entry = log_change(assignment, Action.REGRADE, reason, f"…/{maximum:g} → …/{choice.maximum:g}")
+            detail = "" if maximum == choice.maximum else f"…/{maximum:g} → …/{choice.maximum:g}"
+            entry = log_change(assignment, Action.REGRADE, reason, detail)
             drill_regrading.mark(outdated, assignment.edition, entry)
         if assignment.kind != "exam":
             _recompute_scores(assignment, choice.maximum, reason)

@@ -201,6 +201,6 @@ def _on_saved_run(instance: LabRun, update_fields: Collection[str] | None, **_: 
 @receiver(score_changed)
 def _on_changed_score(sender: object, student: Student, **_: Any) -> None:
     if sender is Exam:
-        exam_scores.rebuild(student.pk)
+        exam_scores.record_result(student)
     else:
         record(student)
