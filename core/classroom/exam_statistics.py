@@ -81,6 +81,12 @@ def without_results(assignment: Classroom, tasks: Sequence[ExamTask]) -> dict[st
     return {name: _title(name, labs.get(name)) for name in names}
 
 
+def reopened_students(assignment: Classroom) -> list[str]:
+    """Return the names of those whose exam is running again, so that its tasks have no results."""
+    exams = Exam.objects.filter(student__classroom=assignment, ended=None).exclude(first_ended=None)
+    return sorted(exams.values_list("student__enrollment__name", flat=True))
+
+
 def count_students(tasks: Sequence[ExamTask]) -> int:
     """Return the number of students who have one of these tasks."""
     return len({task.exam.student_id for task in tasks})

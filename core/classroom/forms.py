@@ -98,7 +98,7 @@ class Count(forms.Field):
         if not value:
             return None
         if not value.isdecimal() or len(value) > DIGITS_MAX:
-            raise forms.ValidationError(tr("IDs, counts and column numbers must be non-negative integers"))
+            raise forms.ValidationError(tr("minutes, counts, IDs and column numbers must be non-negative integers"))
         return int(value)
 
 

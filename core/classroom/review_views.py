@@ -76,8 +76,9 @@ def _exam_works(student: Student) -> list[Work]:
 
 
 def _task_work(student: Student, task: ExamTask) -> Work:
-    if task.outcome != ExamTask.Outcome.OPEN and (submission := latest_submission(student, task)):
+    if submission := latest_submission(student, task):
         work = _frozen(submission)
+        work["is_reopened"] = task.exam.ended is None
     else:
         work = _current(student, task.run.cluster) if task.run else {}
         work["is_missing"] = task.outcome not in (ExamTask.Outcome.OPEN, ExamTask.Outcome.SKIPPED)

@@ -131,6 +131,7 @@ def class_results(request: HtmxHttpRequest, code: str, number: int) -> HttpRespo
         "students": exam_statistics.count_students(tasks),
         "tasks": exam_statistics.by_task(tasks, assignment.edition),
         "without_results": sorted(exam_statistics.without_results(assignment, tasks).items()),
+        "reopened": exam_statistics.reopened_students(assignment),
         "topics": exam_statistics.by_topic(tasks),
         "is_held": holds_debriefs(assignment, WallClock().wall()),
         "can_act": configures(visitor_of(request), course),

@@ -1,6 +1,6 @@
 // Shows the time that is left in an exam, and opens the results when it has ended. The server keeps and enforces the deadline.
 const SYNC = 20_000; // milliseconds between two requests
-const RETRY = 2000; // the same, once the time is up and during a pause
+const RETRY = 2000; // the same, during a pause, and once the time is up or the page has dropped the timer
 const SHORT = 300; // seconds from which the timer is red
 
 const timer = document.getElementById('exam-timer');
@@ -27,6 +27,6 @@ setInterval(() => {
   const left = Math.max(0, Math.ceil(pausedAt ?? (deadline - Date.now()) / 1000));
   timer.textContent = new Date(1000 * left).toISOString().slice(11, 19);
   timer.classList.toggle('tone-bad', left <= SHORT);
-  if (Date.now() - asked > (left && !pausedAt ? SYNC : RETRY)) sync();
+  if (Date.now() - asked > (left && !pausedAt && timer.isConnected ? SYNC : RETRY)) sync();
 }, 500);
 addEventListener('pageshow', ({ persisted }) => persisted && sync());

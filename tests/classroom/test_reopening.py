@@ -1,6 +1,7 @@
 """Reopening and regrading an exam. Both start from the frozen submission, whatever the student has done since."""
 
 import pytest
+from django.urls import reverse
 
 from core.classroom import courses
 from core.engine.clock import WallClock
@@ -35,6 +36,7 @@ def test_a_student_continues_after_the_closing_date_and_is_not_late(work):
     page = work.open()
     address = create_service()
     end(work)
+    assert "The exam has ended" in work.browser.post(f"{page}tasks/1", follow=True).text
     pass_due_date()
     work.configure(due=in_hours(-2), closes=in_hours(-1), debriefs_open=in_hours(-1))
     handed_in, spent = grades()[0].handed_in, grades()[0].seconds
@@ -50,6 +52,7 @@ def test_a_student_continues_after_the_closing_date_and_is_not_late(work):
     assert "Task 2 of 2" in work.browser.post(f"{page}tasks/2", follow=True).text
     task_page = work.browser.post(f"{page}tasks/1", follow=True).text
     assert ("Flag for later" in task_page, "Until the debrief" in task_page) == (True, True)
+    assert "The exam has ended" not in task_page
     write_answer(address)
     end(work)
     assert_grade(work, 0.5)
@@ -62,8 +65,15 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     write_answer("later")
     work.change("reopen", minutes=10)
     assert results(work)[0] == ("open", "", "")
+    student, code = Student.objects.get(), Course.objects.get().code
+    review = text_of(work.teacher, reverse("review-run", args=[code, student.pk]))
+    assert "The exam is reopened" in review
+    assert "Frozen submission" in review
+    class_results = reverse("exam-results", args=[code, student.classroom_id])
+    assert f"until they are graded again: {student.name}" in text_of(work.teacher, class_results)
     end(work)
     assert_grade(work, 0.5)
+    assert "until they are graded again" not in text_of(work.teacher, class_results)
 
     work.change("reopen", minutes=10)
     work.configure("drop", name=TASK, note="Unclear")
@@ -121,12 +131,16 @@ def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
     lesson, goal = (next(DRILLS.glob(f"*{TASK}")) / "lesson.md").read_text(), "name: The file has the cluster IP\n"
     for weight, points in ((3, 2), (1, 1.5)):
         upload_task(work.teacher, {"unseen/lesson.md": lesson.replace(goal, f"{goal}    points: {weight}\n")})
-        work.configure("regrade")
+        work.configure("regrade", note=f"Weight {weight}")
         ending.end_due_exams()
         outcomes()
         assert_grade(work, points)
         assert grades()[0].minutes_late == 0
-    assert "Goals: 1 of 4 points" in text_of(work.browser, work.browser.post(f"{work.open()}tasks/1").url)
+    history = GradeChange.objects.filter(action="regrade").exclude(student=None).order_by("pk")
+    assert list(history.values_list("note", "detail")) == [("Weight 3", "1.5/4 → 2/4"), ("Weight 1", "2/4 → 1.5/4")]
+    debrief = text_of(work.browser, work.browser.post(f"{work.open()}tasks/1").url)
+    assert "Goals: 0.5 of 2 points" in debrief
+    assert "weight 1" in debrief
     work.configure("regrade")
     assert list(Student.objects.get().frozen_submissions.values_list("reason", flat=True)) == [
         "exam",
