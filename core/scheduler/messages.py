@@ -25,6 +25,12 @@ def histogram(verdicts: Iterable[Status]) -> Counter[str]:
     return Counter(reason for verdict in verdicts for reason in verdict.reasons)
 
 
+def node_count_of(message: str) -> int:
+    """Return the `total` of a message from `unavailable`, or 0 for any other message."""
+    found = re.match(r"0/(\d{1,9}) nodes are available", message)
+    return int(found[1]) if found else 0
+
+
 def reasons_of(message: str) -> dict[str, int]:
     """The reasons that `unavailable` listed in a pod's condition, each with its number of nodes."""
     listed = re.match(r"\d+/\d+ nodes are available: (\d.+?)\.(?: |$)", message)

@@ -7,7 +7,7 @@ from core.kube.objects import Key, annotations_of, condition, is_deleting
 from core.kube.pods import is_finished, node_of
 from core.kube.storage import CLAIMS, CLASSES, SELECTED_NODE, WAITS_FOR_CONSUMER, claims_of, class_of, is_bound
 from core.language import tr, trc, trn
-from core.scheduler.messages import reasons_of
+from core.scheduler.messages import node_count_of, reasons_of
 from core.scheduler.queue import UNSCHEDULABLE_MAX
 from core.scheduler.scheduler import Scheduler
 from core.why import preemption
@@ -131,7 +131,8 @@ def decided(view: View, pod: Thing) -> Answer:
     past = next(iter(view.journal(Decided, most=1, pod=str(pod.key))), None)
     if past is None:
         return answer(PENDING, *clauses, then=next_try(view, pod, None), because=because)
-    total = int(message.partition(" ")[0].removeprefix("0/"))
+    if not (total := node_count_of(message)):
+        return answer(PENDING, *clauses, then=next_try(view, pod, past.age), because=because)
     looked = trn(
         "The scheduler checked {count} node {ago}, and it was not suitable",
         "The scheduler checked {count} nodes {ago}, and none was suitable",

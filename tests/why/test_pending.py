@@ -7,6 +7,7 @@ import pytest
 from core.journal.events import BackedOff, Decided, Intervened
 from core.kube.objects import Obj
 from core.kube.taints import DISK_PRESSURE, UNREACHABLE
+from core.why.asking import ask
 from tests.builders import PodBuilder, make_node, make_pod
 from tests.dashboard.scene import NOW, past, scene
 from tests.volumes import claiming, make_claim, make_class
@@ -267,3 +268,11 @@ def test_pod_whose_node_affinity_matches_no_node_says_so() -> None:
     pod["spec"]["affinity"] = {"nodeAffinity": required}
     text, _ = asked(scene(pod, NODE), POD)
     assert "It requires a node with the labels that its node affinity specifies, and no node matches." in text
+
+
+@pytest.mark.parametrize("message", ["no nodes available to schedule pods", "binding rejected", "1/x"])
+def test_a_message_without_a_number_of_nodes_is_quoted(message):
+    pod = tried(make_pod("web"))
+    pod["status"]["conditions"][0]["message"] = message
+    chain = ask(scene(pod, journal=[past(Decided("default/web"), age=12)]), POD)
+    assert [clause.text for clause in chain.clauses] == [f"The scheduler found no suitable node: {message}."]
