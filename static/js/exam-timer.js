@@ -3,13 +3,22 @@ const SYNC = 20_000; // milliseconds between two requests
 const RETRY = 2000; // the same, during a pause, and once the time is up or the page has dropped the timer
 const SHORT = 300; // seconds from which the timer is red
 
-const timer = document.getElementById('exam-timer');
-const { timer: url, results, seconds } = timer.dataset;
-let deadline = Date.now() + 1000 * seconds;
-let asked = Date.now();
+let timer = null;
+let deadline = 0;
+let asked = 0;
 let pausedAt = null; // the seconds that are left while the class is paused
 
+/** The page of an ended exam gets its timer when an instructor reopens the exam. */
+function findTimer() {
+  const shown = document.getElementById('exam-timer');
+  if (!shown || shown === timer) return;
+  timer = shown;
+  asked = Date.now();
+  deadline = asked + 1000 * timer.dataset.seconds;
+}
+
 async function sync() {
+  const { timer: url, results } = timer.dataset;
   asked = Date.now();
   try {
     const response = await fetch(url);
@@ -23,10 +32,13 @@ async function sync() {
   }
 }
 
+findTimer();
 setInterval(() => {
+  findTimer();
+  if (!timer) return;
   const left = Math.max(0, Math.ceil(pausedAt ?? (deadline - Date.now()) / 1000));
   timer.textContent = new Date(1000 * left).toISOString().slice(11, 19);
   timer.classList.toggle('tone-bad', left <= SHORT);
   if (Date.now() - asked > (left && !pausedAt && timer.isConnected ? SYNC : RETRY)) sync();
 }, 500);
-addEventListener('pageshow', ({ persisted }) => persisted && sync());
+addEventListener('pageshow', ({ persisted }) => persisted && timer && sync());

@@ -96,6 +96,18 @@ def correct_task(teacher):
     expect(teacher.locator("tr", has_text="0.5 → 1.25")).to_contain_text(re.compile(rf"owner[\s\S]*{REASON}"))
 
 
+def reopen_while_the_task_is_open(teacher, student, exam, review):
+    student.goto(exam)
+    press(student, "Debrief")
+    expect(student.locator("#lab")).to_contain_text("The exam has ended")
+    teacher.goto(review)
+    press(teacher, "Change the grade")
+    teacher.get_by_label("Minutes from now").fill("10")
+    save(teacher, "Reopen the exam")
+    timer = student.locator("#exam-timer")
+    expect(timer).not_to_have_text(timer.inner_text())
+
+
 def test_a_correction_of_the_graded_work_arrives_everywhere_and_is_not_late():
     server = Machine("--no-demo", environment={"CLUSTER_VIZ_HOSTS": "class.example"})
     url = f"http://127.0.0.1:{server.port}"
@@ -147,4 +159,5 @@ def test_a_correction_of_the_graded_work_arrives_everywhere_and_is_not_late():
         assert download(teacher, "Results as CSV", "outcome", "goals_met", "points") == [("reviewed", "1", "1.25")]
         eventually(lambda: canvas.points() == moodle.points() == {"u1": (1.25, 2)})
         assert (canvas.late(), canvas.attempts, canvas.submitted) == (set(), {"u1": 1}, {"u1": submitted})
+        reopen_while_the_task_is_open(teacher, student, exam, review)
         assert "Traceback" not in server.log()
