@@ -40,7 +40,7 @@ def configure(assignment: Classroom, names: list[str], minutes: int | None, labs
     if minutes is not None and not 1 <= minutes <= MINUTES_MAX:
         raise BadRequest(tr("the time limit must be from 1 to {most} minutes", most=MINUTES_MAX))
     with turn(), transaction.atomic():
-        row = Classroom.objects.select_for_update().get(pk=assignment.pk)
+        row = Classroom.objects.select_for_update(no_key=True).get(pk=assignment.pk)
         if is_fixed(row):
             raise BadRequest(tr("the exam can no longer change, because a student has started it or has a grade"))
         row.exam_tasks, row.exam_minutes = names, minutes

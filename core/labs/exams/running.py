@@ -97,7 +97,7 @@ def start_exam(
 
 def _has_changed(assignment: Classroom) -> bool:
     """Lock the assignment, and return whether its tasks or minutes have changed since it was read."""
-    row = Classroom.objects.select_for_update().get(pk=assignment.pk)
+    row = Classroom.objects.select_for_update(no_key=True).get(pk=assignment.pk)
     return (row.exam_tasks, row.exam_minutes) != (assignment.exam_tasks, assignment.exam_minutes)
 
 
