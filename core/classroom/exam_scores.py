@@ -9,9 +9,10 @@ from core.labs.exams.results import result_of_exam, tasks_to_review
 from core.models import FrozenSubmission, GradeChange, Student
 
 
-def record_result(student: Student) -> None:
+def record_result(student: Student, exam_id: int | None) -> None:
     """Store the score after an exam's last check. If a regrade has changed it, add that to the history."""
-    is_regrade = student.frozen_submissions.values_list("reason", flat=True).last() == FrozenSubmission.Reason.REGRADE
+    submissions = student.frozen_submissions.filter(task__exam=exam_id)
+    is_regrade = submissions.values_list("reason", flat=True).last() == FrozenSubmission.Reason.REGRADE
     regrades = student.classroom.changes.filter(student=None, action=GradeChange.Action.REGRADE)
     if not is_regrade or (regrade := regrades.order_by("pk").last()) is None:
         rebuild(student.pk)

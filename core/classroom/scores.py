@@ -199,8 +199,8 @@ def _on_saved_run(instance: LabRun, update_fields: Collection[str] | None, **_: 
 
 
 @receiver(score_changed)
-def _on_changed_score(sender: object, student: Student, **_: Any) -> None:
+def _on_changed_score(sender: object, student: Student, exam_id: int | None = None, **_: Any) -> None:
     if sender is Exam:
-        exam_scores.record_result(student)
+        exam_scores.record_result(student, exam_id)
     else:
         record(student)

@@ -34,7 +34,7 @@ KINDS = tuple(paths_of("activity").values())
 """The dotted path of each kind, in the order in which an instructor sees them."""
 
 score_changed = Signal()
-"""Send it with `student=` when a score changes although no `LabRun` is saved, such as when an exam ends."""
+"""Send it with `student=` when a score changes although no `LabRun` is saved. An exam adds `exam_id=`."""
 
 
 @dataclass(frozen=True, slots=True)
