@@ -20,7 +20,7 @@ from core.labs.exams.grading import UNDECIDED
 from core.labs.exams.results import checked_points, points_of_task, result_of_exam, title_of_task
 from core.labs.frozen.capture import capture
 from core.labs.frozen.session import exercise_of
-from core.models import Cluster, ExamTask, FrozenSubmission, Student, latest_submission
+from core.models import Cluster, Exam, ExamTask, FrozenSubmission, Student, latest_submission
 
 Work = dict[str, Any]
 LISTED = ("student", "task", "attempt", "reason", "time", "points", "source_id")
@@ -71,8 +71,14 @@ def _graded_works(student: Student, submissions: list[FrozenSubmission]) -> list
 
 def _exam_works(student: Student) -> list[Work]:
     """Return the tasks of every attempt, the best attempt first."""
-    exams = sorted(student.exams.order_by("attempt"), key=lambda exam: -result_of_exam(exam).total.earned)
+    exams = sorted(student.exams.order_by("attempt"), key=lambda exam: -_points_of(student, exam))
     return [_task_work(student, task) for exam in exams for task in exam.tasks.defer("state")]
+
+
+def _points_of(student: Student, exam: Exam) -> float:
+    """A reopened attempt keeps its stored points."""
+    stored: dict[float | None, float] = {each["time"]: each["points"] for each in student.submissions}
+    return stored.get(exam.handed_in, result_of_exam(exam).total.earned)
 
 
 def _task_work(student: Student, task: ExamTask) -> Work:
