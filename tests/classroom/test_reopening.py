@@ -67,13 +67,13 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     assert results(work)[0] == ("open", "", "")
     student, code = Student.objects.get(), Course.objects.get().code
     review = text_of(work.teacher, reverse("review-run", args=[code, student.pk]))
-    assert "The exam is reopened" in review
+    assert "The exam was reopened" in review
     assert "Frozen submission" in review
     class_results = reverse("exam-results", args=[code, student.classroom_id])
-    assert f"until they are graded again: {student.name}" in text_of(work.teacher, class_results)
+    assert f"These students have one: {student.name}" in text_of(work.teacher, class_results)
     end(work)
     assert_grade(work, 0.5)
-    assert "until they are graded again" not in text_of(work.teacher, class_results)
+    assert "These students have one" not in text_of(work.teacher, class_results)
 
     work.change("reopen", minutes=10)
     work.configure("drop", name=TASK, note="Unclear")
