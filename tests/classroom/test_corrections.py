@@ -238,4 +238,4 @@ def test_a_reopened_exam_is_listed_as_work_to_do(work):
 def test_the_review_does_not_attribute_a_reopening_to_the_student(work):
     take_exam(work)
     work.change("reopen", minutes=5)
-    assert "The cluster was restored" in text_of(work.teacher, review_url(work))
+    assert "The cluster was restored" in text_of(work.teacher, f"{review_url(work)}?current")

@@ -78,7 +78,8 @@ def test_a_built_in_exam_task_is_checked_again_only_on_request(upgrade):
     upgrade(PASSED)
     assert points_after_jobs(work) == "1.5"
     assert regrade(work) == "2"
-    assert GradeChange.objects.get(action="regrade").note == "Wrong goal"
+    history = GradeChange.objects.filter(action="regrade").order_by("pk")
+    assert list(history.values_list("note", "detail")) == [("Wrong goal", ""), ("Wrong goal", "1.5/2 → 2/2")]
 
 
 @pytest.mark.parametrize(("first", "is_archived"), [(PARTIAL, False), (FAILED, True)])
