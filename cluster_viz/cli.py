@@ -11,6 +11,7 @@ WINDOWS = "cluster-viz does not run on Windows itself; install and run it inside
 PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS", "CLUSTER_VIZ_IMAGES")
 START_GC_THRESHOLD = 200_000  # importing leaves no garbage to collect
 INTERRUPTED = 130  # the exit code that a shell reports after Ctrl-C
+BROKEN_PIPE = 141  # the same, after SIGPIPE
 
 
 def main() -> None:
@@ -19,6 +20,11 @@ def main() -> None:
         sys.exit(WINDOWS)
     try:
         call_with_reserve(_execute, list(sys.argv))
+        if sys.stdout:
+            sys.stdout.flush()
+    except BrokenPipeError:  # the reader, such as `head`, has seen enough
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        sys.exit(BROKEN_PIPE)
     except KeyboardInterrupt:
         sys.exit(INTERRUPTED)
 

@@ -25,12 +25,7 @@ def temporary_data() -> Iterator[None]:
         raise refuse(f"cannot create a temporary folder ({error.strerror}); set TMPDIR to a writable one") from None
     with directory as folder:
         os.environ.update({DATA: folder, "DATABASE_URL": "sqlite://:memory:", "REDIS_URL": f"unix://{folder}/unused"})
-        try:
-            yield
-            sys.stdout.flush()
-        except BrokenPipeError:  # the reader, such as `head`, has seen enough
-            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-            sys.exit(SIGNALED + signal.SIGPIPE)
+        yield
 
 
 def _exit_on_signals() -> None:
