@@ -136,9 +136,9 @@ def test_way_back_leads_to_the_cluster_as_it_was(short: Path) -> None:
 
 
 PASSING = """# Passing states
-# The script never pauses the clock.
+# Each scene ends in another way.
 
-> cluster --members 1 --workers 1
+> cluster --members 1 --workers 1 --pause-scenes yes
 
 > speed 10
 > run 5s
@@ -160,7 +160,7 @@ PASSING = """# Passing states
 
 
 @pytest.mark.django_db(transaction=True)
-def test_scene_of_any_script_holds_until_the_presenter_moves_on(short: Path) -> None:
+def test_scene_holds_until_the_presenter_moves_on(short: Path) -> None:
     short.write_text(PASSING)
     play, hand = shown(read_script(short))
     settle(play, hand)
@@ -183,6 +183,47 @@ def test_scene_of_any_script_holds_until_the_presenter_moves_on(short: Path) -> 
     hand.pace(1)  # the presenter resumes the clock
     play.follow()
     assert hand.speed == 1
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("option", ["", " --pause-scenes no"])
+def test_without_pauses_only_the_script_sets_the_speed(short: Path, option: str) -> None:
+    short.write_text(PASSING.replace(" --pause-scenes yes", option))
+    play, hand = shown(read_script(short))
+    for scene in range(3):
+        settle(play, hand)
+        assert hand.speed == 10
+        play.go_on(scene)
+    play.go_back(3)
+    assert hand.speed == 10
+
+
+@pytest.mark.parametrize(
+    ("line", "pauses"),
+    [
+        ("> parts etcd", True),
+        ("> level permissions", True),
+        ("> layout ticket", True),
+        ("> stress-cpu pod/default/web 500m", True),
+        ("> within 5s size(undrained) == 0", True),
+        ("> let count = size(snapshots)", True),
+        ("> kubectl apply -f -\n| apiVersion: chaos-mesh.org/v1alpha1", True),
+        ("# Two [[term:cronjob|CronJobs]].", True),
+        ("> kill node/worker-2", False),
+        ("> level traffic", False),
+        ("> kubectl create configmap parts", False),
+        ("> let snapshots = 'undrained'", False),
+        ("# isolate the parts of a [[term:Pod|sidecar]].", False),
+    ],
+)
+def test_new_syntax_pauses_scenes_unless_the_header_decides(short: Path, line: str, pauses: bool) -> None:
+    for option, expected in (("", pauses), ("--pause-scenes yes", True), ("--pause-scenes no", False)):
+        short.write_text(SHORT.replace("# Fourth.", f"{line}\n# Fourth.").replace("> cluster", f"> cluster {option}"))
+        assert (read_script(short).hold_delay(1) is not None) == expected
+
+
+def test_shipped_demos_state_that_their_scenes_pause() -> None:
+    assert [path.name for path in SHIPPED.glob("*.txt") if "--pause-scenes yes" not in path.read_text()] == []
 
 
 @pytest.mark.django_db(transaction=True)
@@ -216,6 +257,7 @@ WRONG: dict[str, tuple[tuple[str, str], str]] = {
     "no title": (("# A short one\n# For a test.\n", ""), "short.txt:1: a demo script must start with a title"),
     "no cluster": (("> cluster --members 1 --workers 0\n", "# None.\n"), "short.txt:4: the second paragraph must"),
     "a cluster that cannot be": (("--members 1", "--members 99"), "short.txt:4: etcd must have 1 to 7 members"),
+    "an invalid pause": (("--members 1", "--pause-scenes 1"), "short.txt:4: --pause-scenes must be yes or no"),
     "an unknown part": (("> kubectl", "> parts"), "short.txt:8: unknown part 'create'"),
     "an unknown word": (("> kubectl", "> dance"), "short.txt:8: unknown action 'dance'"),
     "a wrong expression": (("objects.configmaps", "things"), "short.txt:11: column"),

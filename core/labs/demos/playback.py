@@ -2,7 +2,8 @@
 
 Progress is stored after every action, so it survives a reload, a second window and a server restart. Several pages can
 follow one demo; a page claims the next action in the database row before it runs it. A scene with actions starts with a
-checkpoint, which going back restores. A finished scene holds: the clock pauses, so that its caption stays true.
+checkpoint, which going back restores. If the script pauses its scenes, a finished scene holds: the clock pauses, so that
+its caption stays true.
 """
 
 from dataclasses import asdict

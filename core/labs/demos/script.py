@@ -3,7 +3,7 @@
     # Leader election
     # A description for the card on the home page.
 
-    > cluster --members 5 --workers 1
+    > cluster --members 5 --workers 1 --pause-scenes yes
     | the initial objects, as a manifest
 
     > kill etcd-0
@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from core.engine.creation.clusters import BadCluster, check_shape
+from core.labs.demos.releases import has_new_term, is_new_command
 from core.labs.loading.loader import read_objects
 from core.labs.model.lab import Beginning
 from core.labs.parsing.fields import BadLab, text_of
@@ -31,6 +32,8 @@ from core.labs.runner.scenario import Exchange, parse
 from core.language import decimal
 
 SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
+PAUSE_OPTION = "--pause-scenes"
+OPTIONS = (*SHAPE, PAUSE_OPTION)
 FIRST_LEVEL = "internals"  # until a script names another; only this level draws everything that a caption can link to
 LETTERS = 17.0  # that an audience reads in a second
 PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
@@ -38,7 +41,8 @@ AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes ef
 
 NO_HEAD = "a demo script must start with a title line and a description, both as # comments"
 NO_CLUSTER = "the second paragraph must describe the cluster, as in `> cluster --members 3 --workers 2`"
-NO_SHAPE = f"`cluster` accepts {', '.join(SHAPE)}, each followed by a value"
+NO_SHAPE = f"`cluster` accepts {', '.join(OPTIONS)}, each followed by a value"
+INVALID_PAUSE = f"{PAUSE_OPTION} must be yes or no"
 NO_ACTS = "a demo script needs at least one scene"
 NO_CAPTION = "a scene must end with a caption"
 LATE = "the actions of a scene must come before its caption"
@@ -83,6 +87,7 @@ class Script:
     beginning: Beginning
     acts: tuple[DemoScene, ...]
     translations: Translations = field(default_factory=Translations, compare=False)
+    pauses_scenes: bool = True
 
     @cached_property
     def minutes(self) -> int:
@@ -96,6 +101,8 @@ class Script:
 
     def hold_delay(self, scene: int) -> float | None:
         """Return the cluster seconds from the last command until a finished scene holds, or None if it keeps running."""
+        if not self.pauses_scenes:
+            return None
         if self.speed_before(scene + 1) == 0:
             return 0.0
         for action in reversed([action for act in self.acts[: scene + 1] for action in act.actions]):
@@ -141,9 +148,14 @@ def read_script(path: Path) -> Script:
     if not acts:
         raise BadLab(path.name, wanted.line, NO_ACTS)
     title, about = caption(head[:1]), caption(head[1:])
-    script = Script(
-        path.stem, title, about, _beginning(path.name, wanted), tuple(_act(path.name, each) for each in acts)
-    )
+    options = _options(path.name, wanted)
+    beginning = _beginning(path.name, wanted, SHAPE | options)
+    scenes = tuple(_act(path.name, each) for each in acts)
+    if PAUSE_OPTION in options:
+        pauses = options[PAUSE_OPTION] == "yes"
+    else:
+        pauses = any(map(is_new_command, exchanges)) or any(has_new_term(scene.caption) for scene in scenes)
+    script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses)
     _check_names(path.name, script, acts)
     return script
 
@@ -153,12 +165,17 @@ def caption(remarks: list[Exchange]) -> str:
     return " ".join(line.lstrip("#").strip() for each in remarks for line in each.expected).strip()
 
 
-def _beginning(place: str, wanted: Exchange) -> Beginning:
-    words = wanted.command.split()[1:]
-    found = dict(zip(words[::2], words[1::2], strict=False))
-    if len(words) % 2 or found.keys() - SHAPE.keys():
-        raise BadLab(place, wanted.line, NO_SHAPE)
-    shape = SHAPE | found
+def _options(place: str, header: Exchange) -> dict[str, str]:
+    words = header.command.split()[1:]
+    options = dict(zip(words[::2], words[1::2], strict=False))
+    if len(words) % 2 or options.keys() - OPTIONS:
+        raise BadLab(place, header.line, NO_SHAPE)
+    if options.get(PAUSE_OPTION) not in (None, "yes", "no"):
+        raise BadLab(place, header.line, INVALID_PAUSE)
+    return options
+
+
+def _beginning(place: str, wanted: Exchange, shape: dict[str, Any]) -> Beginning:
     try:
         size = int(shape["--members"]), int(shape["--workers"]), shape["--profile"]
         check_shape(*size, layout=shape["--layout"])
