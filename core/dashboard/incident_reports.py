@@ -20,16 +20,19 @@ from core.incidents.explanations import explanation_of, steps_of
 from core.incidents.file_diffs import changed_lines, is_public
 from core.incidents.grouping import CauseState, Incident, incidents
 from core.incidents.problem import Problem, Source
+from core.incidents.repairs import protected_objects, removes_protected
 from core.incidents.step_times import step_times
 from core.incidents.tones import pods_with_failures, tones_of
 from core.incidents.undo import Outcome, Result, can_undo, is_overwritten
 from core.journal.sentences import actor_name
+from core.kube.objects import Key
 from core.language import marked, tr, trn
 from core.language.durations import span
 from core.models import Cluster
 from core.readmodel.cluster_view import ClusterView
 from core.runtime.records import FileEdit
 from core.why.spoken import some
+from core.why.subjects import address_of
 
 PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
 WITHOUT_CAUSE = {
@@ -47,6 +50,20 @@ RESULTS = {
         "Undoing this change is not enough: on a copy of the cluster, the incident still continues after {span}."
     ),
     Outcome.REFUSED: marked("This change could not be undone on a copy of the cluster: {message}"),
+    Outcome.STOPS_WORKLOAD: marked(
+        "Not a repair: on a copy of the cluster, undoing this change removes or stops {message}."
+    ),
+    Outcome.ADDS_PROBLEM: marked(
+        "Not a repair: on a copy of the cluster, undoing this change ends the incident, but {message} then fails."
+    ),
+}
+NO_REPAIR = {
+    Action.CREATE: marked(
+        "Undoing this change would only delete {kind} {name}. Fix the problem described below instead."
+    ),
+    Action.UPDATE: marked(
+        "Undoing this change would only stop {kind} {name}. Fix the problem described below instead."
+    ),
 }
 
 
@@ -104,6 +121,8 @@ def undoable_incident(view: ClusterView, cause_id: str) -> tuple[Incident, Chang
     """Return the current incident that a button of the pane refers to, and its cause. Raises NothingToDo."""
     for incident in incidents(view):
         if incident.cause and incident.cause.id == cause_id and can_undo(incident.cause):
+            if refusal := _undo_refusal(view, incident):
+                raise NothingToDo(refusal)
             return incident, incident.cause
     raise NothingToDo(tr("this change is not the cause of a current incident"))
 
@@ -120,6 +139,15 @@ def cause_text(incident: Incident) -> str:
 def result_text(result: Result) -> str:
     """Say what the test of a cause has shown."""
     return tr(RESULTS[result.outcome], span=span(result.seconds), message=result.message)
+
+
+def _undo_refusal(view: ClusterView, incident: Incident) -> str:
+    """Return why undoing the cause cannot be a repair, or an empty string if it can."""
+    cause = incident.cause
+    if cause is None or cause.action not in NO_REPAIR:
+        return ""
+    protected = protected_objects(view, [problem.subject for problem in incident.problems])
+    return tr(NO_REPAIR[cause.action], kind=cause.kind, name=cause.name) if removes_protected(cause, protected) else ""
 
 
 def _problem(problem: Problem) -> dict[str, str]:
@@ -176,13 +204,17 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
     steps = [_step(clause, _on_clock(view, time)) for clause, time in zip(clauses, times, strict=True)]
     if first.source == Source.REQUESTS and chain.clauses[0].proof.subject == first.subject:
         steps = steps[1:] or steps  # the first repeats the title
+    may_undo = may_work and not view.is_past and cause is not None and can_undo(cause)
+    refusal = _undo_refusal(view, incident) if may_undo else ""
     return {
         **incident_fields(view, incident, may_read_values=may_work),
         **_beginning(view, incident),
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),
         "is_test_only": bool(cause and (cause.edit or is_overwritten(view, cause))),
-        "can_test": may_work and not view.is_past and cause is not None and can_undo(cause),
+        "can_test": may_undo and not refusal,
+        "undo_refusal": refusal,
+        "cause_subject": address_of(cause.resource, Key(cause.namespace, cause.name)) if cause and refusal else "",
         "steps": steps,
         "upcoming": list(map(_step, upcoming)),
     }

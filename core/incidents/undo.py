@@ -1,13 +1,14 @@
-"""Tests a cause: undoes it on a copy of the cluster, runs the copy ahead, and checks whether the problems end.
+"""Tests a cause: undoes it on a copy of the cluster, runs the copy ahead, and checks whether that is a repair.
 
 The caller chooses the database. `undo_client.py` uses an in-memory one in a separate process.
 """
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from enum import StrEnum
 from functools import partial
+from itertools import chain, islice
 from math import inf
 from typing import Any, NamedTuple
 
@@ -17,13 +18,16 @@ from core.engine.loop.host import Host
 from core.faults import NothingToDo, UnknownTarget
 from core.incidents.changes import Action, Change, fields_of
 from core.incidents.component_inputs import UNIT_FILES
+from core.incidents.deadlines import NEVER
 from core.incidents.detection import detect
 from core.incidents.file_diffs import without_edit
+from core.incidents.problem import Problem
+from core.incidents.repairs import protected_objects, removes_protected, stopped_workloads
 from core.journal.effects import undo_of
 from core.journal.traffic import counted_between
 from core.kernel.encoding import to_text
 from core.kube.errors import ApiError
-from core.kube.objects import Obj, clone
+from core.kube.objects import Key, Obj, clone
 from core.kube.rates import parse_rate, rate_at
 from core.kube.requests import Request
 from core.kube.wellknown import LAST_APPLIED
@@ -36,6 +40,7 @@ from core.why.units import UNITS
 STEP, AHEAD = 15, 360  # virtual seconds; the longest back-off of a container is five minutes
 STEP_BUDGET = 20.0  # wall seconds
 HEALTHY_STEPS = 2  # in a row, because an overloaded or crashing Pod recovers briefly
+SETTLE_STEPS = 8  # after the recovery, in which a problem that the undo has added can still end
 KEPT_METADATA = ("name", "namespace", "labels", "annotations")
 
 
@@ -46,14 +51,23 @@ class Outcome(StrEnum):
     ENDS_ANYWAY = "ends anyway"
     CONTINUES = "continues"
     REFUSED = "refused"
+    STOPS_WORKLOAD = "stops workload"
+    ADDS_PROBLEM = "adds problem"
 
 
 class Result(NamedTuple):
-    """The outcome after `seconds` of virtual time. `message` says why the change could not be undone."""
+    """The outcome after `seconds` of virtual time. `message` has the error of the undo, or names what it harmed."""
 
     outcome: Outcome
     seconds: float = 0.0
     message: str = ""
+
+
+class _Sample(NamedTuple):
+    """The problems of a copy, by subject, after `seconds` of virtual time."""
+
+    seconds: float
+    problems: dict[str, Problem]
 
 
 def can_undo(change: Change) -> bool:
@@ -79,36 +93,81 @@ def is_overwritten(view: ClusterView, change: Change) -> bool:
 
 
 def try_undo(state: Checkpoint, change: Change, subjects: Collection[str]) -> Result:
-    """Run one copy without the change. If its subjects recover, run another with the change for as long."""
+    """Run one copy without the change. If its subjects recover, compare it with a control copy that keeps the change."""
+    copy = Runner.restore(state, "undone")
+    protected = protected_objects(_view_of(copy), subjects)
+    if removes_protected(change, protected):
+        return Result(Outcome.STOPS_WORKLOAD, message=f"{change.kind} {Key(change.namespace, change.name)}")
+    related = [each for each in change.related if can_undo(each) and not removes_protected(each, protected)]
     try:
-        result = _run(state, change, subjects, AHEAD)
+        for each in (change, *related):
+            _undo(copy, each)
     except (ApiError, UnknownTarget, OSError) as error:
         return Result(Outcome.REFUSED, message=str(error))
-    if result.outcome == Outcome.ENDS:
-        control = _run(state, None, subjects, int(result.seconds) + STEP * (HEALTHY_STEPS - 1))
-        return control._replace(outcome=Outcome.ENDS_ANYWAY) if control.outcome == Outcome.ENDS else result
-    return result
+
+    samples = _samples(copy)
+    recovery = _recovery(samples, subjects)
+    if not recovery:
+        return Result(Outcome.CONTINUES, copy.now() - state.time)
+    control = _samples(Runner.restore(state, "unchanged"))
+    unchanged = list(islice(control, round(recovery[-1].seconds / STEP)))
+    if unaided := _recovery(unchanged, subjects):
+        return Result(Outcome.ENDS_ANYWAY, unaided[0].seconds)
+
+    seconds = recovery[0].seconds
+    added = _added_problems(chain(recovery, samples), chain(unchanged[-HEALTHY_STEPS:], control))
+    if stopped := next(stopped_workloads(_view_of(copy).objects, protected), None):
+        return Result(Outcome.STOPS_WORKLOAD, seconds, stopped)
+    if failing := [problem for problem in added if problem.warn_at <= copy.now()]:
+        return Result(Outcome.ADDS_PROBLEM, seconds, failing[0].name)
+    return Result(Outcome.ENDS, seconds)
 
 
-def _run(state: Checkpoint, undone: Change | None, subjects: Collection[str], ahead: int) -> Result:
-    copy = Runner.restore(state, "undone" if undone else "unchanged")
-    for change in (undone, *filter(can_undo, undone.related)) if undone else ():
-        if change.edit:
-            _undo_edit(copy.host, change.name.partition(":")[0], change.edit)
-        elif change.resource:
-            undo_write(change, copy.execute)
-        for action in undo_actions(change):
-            with suppress(NothingToDo):  # it has ended already
-                copy.act(*action)
-    healthy_steps = 0
-    for seconds in copy.steps(range(STEP, ahead + 1, STEP), STEP_BUDGET):
+def _view_of(copy: Runner) -> ClusterView:
+    traffic = partial(counted_between, copy.cluster.pk, until=copy.now())
+    return replace(ClusterView.bare(Cluster.read(copy.cluster.pk)), now=copy.now(), traffic=traffic)
+
+
+def _samples(copy: Runner) -> Iterator[_Sample]:
+    """Run a copy one step further for each sample."""
+    for seconds in copy.steps(range(STEP, AHEAD + 1, STEP), STEP_BUDGET):
         copy.save()
-        traffic = partial(counted_between, copy.cluster.pk, until=copy.now())
-        view = replace(ClusterView.bare(Cluster.read(copy.cluster.pk)), now=copy.now(), traffic=traffic)
-        healthy_steps = 0 if any(problem.subject in subjects for problem in detect(view)) else healthy_steps + 1
-        if healthy_steps == HEALTHY_STEPS:
-            return Result(Outcome.ENDS, seconds - STEP * (HEALTHY_STEPS - 1))
-    return Result(Outcome.CONTINUES, copy.now() - state.time)
+        yield _Sample(seconds, {problem.subject: problem for problem in reversed(detect(_view_of(copy)))})
+
+
+def _recovery(samples: Iterable[_Sample], subjects: Collection[str]) -> list[_Sample]:
+    """Return the first HEALTHY_STEPS samples in a row in which no subject has a problem, if there are any."""
+    healthy: list[_Sample] = []
+    for sample in samples:
+        healthy = [*healthy, sample] if sample.problems.keys().isdisjoint(subjects) else []
+        if len(healthy) == HEALTHY_STEPS:
+            return healthy
+    return []
+
+
+def _added_problems(samples: Iterable[_Sample], control: Iterator[_Sample]) -> list[Problem]:
+    """Return the problems that the control copy does not have, and that do not end within SETTLE_STEPS."""
+    expected: set[str] = set()
+    added: list[list[Problem]] = []
+    for sample in islice(samples, SETTLE_STEPS):
+        if unchanged := next(control, None):  # the control copy can exceed its budget
+            expected.update(unchanged.problems)
+        added.append(
+            [each for each in sample.problems.values() if each.subject not in expected and each.warn_at < NEVER]
+        )
+        if len(added) >= HEALTHY_STEPS and not any(added[-HEALTHY_STEPS:]):
+            break
+    return list(chain(*added[-HEALTHY_STEPS:]))
+
+
+def _undo(copy: Runner, change: Change) -> None:
+    if change.edit:
+        _undo_edit(copy.host, change.name.partition(":")[0], change.edit)
+    elif change.resource:
+        undo_write(change, copy.execute)
+    for action in undo_actions(change):
+        with suppress(NothingToDo):  # it has ended already
+            copy.act(*action)
 
 
 def _undo_edit(host: Host, node: str, edit: FileEdit) -> None:

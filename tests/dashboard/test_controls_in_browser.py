@@ -65,11 +65,14 @@ def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machin
     expect(page.locator("#faults")).to_have_text("Healthy")
     cluster = machine.cluster(page.url.split("/")[4])
     services = f"{cluster.url}/api/v1/namespaces/default/services"
-    service = {"metadata": {"name": "typo"}, "spec": {"selector": {"app": "wbe"}, "ports": [{"port": 80}]}}
+    spec = {"type": "ExternalName", "externalName": "example.com"}
+    service = {"metadata": {"name": "typo"}, "spec": spec}
     cluster.session.post(services, json=service).raise_for_status()
+    service["spec"] = {"selector": {"app": "wbe"}, "ports": [{"port": 80}]}
+    cluster.session.put(f"{services}/typo", json=service).raise_for_status()
     expect(page.locator("#faults")).to_have_text("Incidents · 1", timeout=60_000)
     expect(page.locator("#fault-list")).to_contain_text("no ready endpoints")
-    expect(page.locator(".incident-cause")).to_contain_text("created Service typo")
+    expect(page.locator(".incident-cause")).to_contain_text("changed Service typo")
     expect(page.locator("#story-list")).to_be_hidden()
     button = page.get_by_role("button", name="Test this cause")
     button.press("Enter")
@@ -82,7 +85,6 @@ def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machin
     page.get_by_role("button", name="Event log").press("Enter")
     expect(page.locator("#story-list")).to_be_visible()
     page.locator("#incidents").get_by_role("button", name="Incidents · 1").press("Enter")
-    page.once("dialog", lambda dialog: dialog.accept())
     page.get_by_role("button", name="Undo this change").press("Enter")
     expect(page.locator("#faults")).to_have_text("Healthy")
     expect(page.locator(".incident")).to_contain_text("Resolved: Service default/typo")

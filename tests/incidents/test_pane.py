@@ -129,9 +129,9 @@ def test_the_line_leads_with_the_first_problem_of_the_pane():
     assert get(world).json()["subject"] == first["subject"]
 
 
-def undo(world: World, cause: Any) -> int:
+def undo(world: World, cause: Any, route: str = "undo-cause") -> int:
     with in_virtual_time(world):
-        url = f"/clusters/{world.cluster.name}/do/undo-cause"
+        url = f"/clusters/{world.cluster.name}/do/{route}"
         return Client(headers={"Host": "localhost"}).post(url, {"target": cause["id"]}).status_code
 
 

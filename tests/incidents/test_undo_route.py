@@ -12,9 +12,9 @@ from tests.world import World, played_once
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 
-def test_undoing_the_creation_of_a_job_deletes_its_pods():
-    kubectl(world := web_cluster(), "create job report --image=nginx:nope-x")
-    world.run(40)
+def test_undoing_the_creation_of_a_harmful_job_deletes_its_pods():
+    kubectl(world := shop(), "create job report --image=williamyeh/hey -- /hey -z 10m -c 200 http://cart/")
+    world.run(20)
     [incident] = agreed_incidents(world)
     assert 'hx-confirm="Delete Job report?"' in get(world).json()["pane"]
     assert undo(world, incident["cause"]) == 204
