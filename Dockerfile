@@ -7,7 +7,8 @@ RUN apt-get update \
 
 COPY . /usr/src/cluster-viz
 RUN python3 -m venv /opt/cluster-viz \
-    && /opt/cluster-viz/bin/pip install --no-cache-dir --prefer-binary /usr/src/cluster-viz
+    && /opt/cluster-viz/bin/pip install --no-cache-dir --prefer-binary \
+        --constraint /usr/src/cluster-viz/constraints.txt /usr/src/cluster-viz
 
 # A new volume takes the owner and mode of this directory.
 RUN useradd --uid 10001 --user-group --create-home cluster-viz \

@@ -18,7 +18,7 @@ BARE = "#!/bin/bash\nprintf '3.11.2\\nlacks the module ensurepip (Debian: apt in
 GOOD = """#!/bin/bash
 case "$1 $2" in
   "-m venv") rm -rf "$4"; mkdir -p "$4/bin"; cp "$0" "$4/bin/python" ;;
-  "-m pip") cat "${@: -1}" ;;
+  "-m pip") echo "$@"; cat "${@: -1}" ;;
   *) cat >/dev/null; echo 3.11.7 ;;
 esac
 """
@@ -32,6 +32,7 @@ def project(tmp_path: Path) -> Path:
     (folder / "bin").mkdir(parents=True)
     shutil.copy(ROOT / "bin" / "setup", folder / "bin")
     (folder / "requirements.txt").touch()
+    (folder / "constraints.txt").touch()
     return folder
 
 
@@ -152,3 +153,10 @@ def test_linked_environment_that_does_not_fit_is_not_emptied(project: Path):
     code, said = setup(project, {"python3": GOOD})
     assert (code, "is a link" in said) == (1, True)
     assert (elsewhere / "precious").exists()
+
+
+def test_changed_constraints_are_installed(project: Path):
+    setup(project, {"python3": GOOD})
+    (project / "constraints.txt").write_text("kombu==5.7.0\n")
+    code, output = setup(project, {"python3": GOOD})
+    assert (code, "--constraint constraints.txt" in output, "creating" in output) == (0, True, False)

@@ -51,7 +51,7 @@ def test_nothing_runs_as_root_and_the_password_has_no_default():
 def test_the_build_context_is_what_the_wheel_needs():
     lines = [line for line in (ROOT / ".dockerignore").read_text().splitlines() if not line.startswith("#")]
     hatch = PROJECT["tool"]["hatch"]
-    files = ["pyproject.toml", "requirements.txt", PROJECT["project"]["readme"]]
+    files = ["pyproject.toml", "requirements.txt", "constraints.txt", PROJECT["project"]["readme"]]
     wheel = hatch["build"]["targets"]["wheel"]
     needed = {*files, hatch["metadata"]["hooks"]["custom"]["path"], *wheel["only-include"], *wheel["force-include"]}
     assert lines[0] == "*"
