@@ -23,6 +23,7 @@ case "$1 $2" in
 esac
 """
 OPTIMIZED = GOOD.replace("  *)", '  "-c import sys, sysconfig"*) echo True ;;\n  *)')
+UV = '#!/bin/bash\necho "uv $*"\nexec downloaded -m venv --clear "${@: -1}"\n'
 
 
 @pytest.fixture
@@ -160,3 +161,23 @@ def test_changed_constraints_are_installed(project: Path):
     (project / "constraints.txt").write_text("kombu==5.7.0\n")
     code, output = setup(project, {"python3": GOOD})
     assert (code, "--constraint constraints.txt" in output, "creating" in output) == (0, True, False)
+
+
+@pytest.mark.parametrize("python", [SHIM, OLD, BARE], ids=["none", "old", "without venv"])
+def test_uv_is_named_and_then_used_without_a_supported_python(project: Path, python: str):
+    assert "Install uv" in setup(project, {"python3": python})[1]
+    programs = {"python3": python, "uv": UV, "downloaded": GOOD}
+    code, output = setup(project, programs)
+    assert (code, "--seed --python >=3.11,<3.15 .venv" in output, "pip install" in output) == (0, True, True)
+    assert setup(project, programs) == (0, "")
+
+
+def test_uv_replaces_neither_a_named_nor_a_supported_python(project: Path):
+    programs = {"python3": GOOD, "old": OLD, "uv": UV, "downloaded": GOOD}
+    assert setup(project, programs, PYTHON="old")[0] == 1
+    assert "creating .venv with python3" in setup(project, programs)[1]
+
+
+def test_a_failure_of_uv_ends_with_advice(project: Path):
+    code, output = setup(project, {"uv": "#!/bin/bash\nexit 2\n"})
+    assert (code, "uv failed too. Install Python" in output) == (1, True)
