@@ -181,3 +181,18 @@ def test_uv_replaces_neither_a_named_nor_a_supported_python(project: Path):
 def test_a_failure_of_uv_ends_with_advice(project: Path):
     code, output = setup(project, {"uv": "#!/bin/bash\nexit 2\n"})
     assert (code, "uv failed too. Install Python" in output) == (1, True)
+
+
+@pytest.mark.parametrize(
+    ("kernel", "file_system", "warns"),
+    [
+        ("6.6.87-microsoft-standard-WSL2", "9p", True),
+        ("4.4.0-Microsoft", "drvfs", True),
+        ("6.6.87-microsoft-standard-WSL2", "ext4", False),
+        ("6.1.0-amd64", "9p", False),
+    ],
+)
+def test_a_windows_drive_gets_a_warning(project: Path, kernel: str, file_system: str, warns: bool):
+    programs = {"uname": f"#!/bin/bash\necho {kernel}", "df": f"#!/bin/bash\necho Type; echo {file_system}"}
+    code, output = setup(project, {"python3": GOOD} | programs)
+    assert (code, "Windows drive" in output, "~/cluster-viz" in output) == (0, warns, warns)
