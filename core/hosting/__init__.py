@@ -2,7 +2,7 @@
 
 `forwarding.py` decides which forwarded requests to serve and which of their headers to trust. `bodies.py` reads a
 request body up to its route's limit (`limits.py`). `backup/` writes and restores backups. `clients.py` installs
-kubectl and Helm. See docs/deployment.md.
+kubectl and Helm, with a conda client that `python_packages.py` installs. See docs/deployment.md.
 
 May import: `apiserver`, `dashboard`, `engine`, `kits`, `labs`, `language`, `models`, `resilience`. Start with:
 `forwarding.py`.

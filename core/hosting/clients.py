@@ -8,6 +8,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from core.hosting.python_packages import ensure_importable
+
+RATTLER = "py-rattler==0.30.0"  # the conda client; too large to be a run-time dependency
 DOWNLOAD_SECONDS = 900
 START_SECONDS = 60
 
@@ -31,7 +34,8 @@ class InstallError(Exception):
 
 async def download_package(spec: str, prefix: Path, cache: Path) -> None:
     """Install a conda-forge package and its dependencies into `prefix`."""
-    import rattler  # large, and only an installation needs it
+    ensure_importable("rattler", RATTLER, cache / "rattler")
+    import rattler
 
     gateway = rattler.Gateway(cache_dir=cache / "repodata")
     host = rattler.VirtualPackage.detect()
@@ -44,7 +48,8 @@ def install_client(name: str, folder: Path) -> str:
     package = CLIENTS[name]
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        with TemporaryDirectory(dir=folder, prefix=".download-") as temporary:
+        # Some network file systems cannot delete rattler's library while it is loaded.
+        with TemporaryDirectory(dir=folder, prefix=".download-", ignore_cleanup_errors=True) as temporary:
             work = Path(temporary)
             download = download_package(package.spec, work / "prefix", work / "cache")
             asyncio.run(asyncio.wait_for(download, DOWNLOAD_SECONDS))

@@ -8,6 +8,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from core.hosting import clients
+from tests.machine import ROOT
 
 
 @pytest.fixture
@@ -52,3 +53,9 @@ def test_a_failure_keeps_the_earlier_programs(offer, settings, script, reason):
     with pytest.raises(CommandError, match=f"cannot install kubectl: {reason}"):
         call_command("install_clients")
     assert {path: path.read_text() for path in settings.CLIENTS_DIR.iterdir()} == before
+
+
+def test_rattler_is_no_run_time_dependency_and_has_the_tested_version():
+    run_time, _, tools = (ROOT / "requirements.txt").read_text().partition("\n\n")
+    assert "rattler" not in run_time
+    assert clients.RATTLER in tools.splitlines()
