@@ -6,6 +6,7 @@ memory. A browser must revalidate a path without a version (`no-cache`).
 
 import gzip
 import re
+from collections.abc import Iterator
 from functools import lru_cache
 from io import BytesIO
 from mimetypes import guess_type
@@ -22,7 +23,7 @@ from django.utils.http import http_date
 from django.views.static import was_modified_since
 
 from cluster_viz.paths import STATIC
-from core.dashboard.static_versions import VERSIONED, latest_snapshot, scan
+from core.dashboard.static_versions import VERSIONED, is_unchanged, latest_snapshot, scan, snapshot_for
 
 IMMUTABLE = "public, max-age=31536000, immutable"
 TEXTS = ("text/", "image/svg+xml", "application/json", "application/javascript")
@@ -71,9 +72,7 @@ class StaticFiles(ASGIStaticFilesHandler):
 
 async def send_versioned(version: str, name: str, scope: dict[str, Any], send: Any) -> None:
     """Send a file of the current version. Raises Http404 for another, so that a page never mixes two versions."""
-    snapshot = latest_snapshot()
-    if snapshot.version != version:
-        snapshot = scan()  # another web process may have seen a change first
+    snapshot = snapshot_for(version)
     if snapshot.version != version or name not in snapshot.stamps:
         raise Http404
     accepts_gzip = any(key == b"accept-encoding" and b"gzip" in value for key, value in scope["headers"])
@@ -88,9 +87,12 @@ def prepare(version: str, name: str, accepts_gzip: bool) -> Prepared:
     path = STATIC / name
     try:
         body = served_bytes(path)
+        is_current = all(map(is_unchanged, source_files(path)))
     except FileNotFoundError:
+        scan()
         raise Http404 from None
-    if scan().version != version:
+    snapshot = latest_snapshot() if is_current else scan()
+    if snapshot.version != version:
         raise Http404
     headers = {"Content-Type": content_type(path), "Cache-Control": IMMUTABLE, "Vary": "Accept-Encoding"}
     if accepts_gzip and headers["Content-Type"].startswith(TEXTS):
@@ -122,8 +124,15 @@ def served_bytes(path: Path) -> bytes:
 
 def modified_at(path: Path) -> float:
     """Return the last modification time of the file, or of a style sheet that it imports."""
+    return max(source.stat().st_mtime for source in source_files(path))
+
+
+def source_files(path: Path) -> Iterator[Path]:
+    """Yield the file, and the style sheets that it imports."""
+    yield path
     imported = IMPORT.findall(path.read_bytes()) if path.suffix == ".css" else []
-    return max([path.stat().st_mtime, *(modified_at(path.with_name(name.decode())) for name in imported)])
+    for name in imported:
+        yield from source_files(path.with_name(name.decode()))
 
 
 @lru_cache(maxsize=512)

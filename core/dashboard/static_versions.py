@@ -2,6 +2,9 @@
 
 The version is a directory, so relative imports and `url()` keep it without a build step. It is a hash of the contents,
 so all web processes agree on it, and a restart does not change it.
+
+A process scans the files once, because `stat` is slow on some file systems. Outside debug mode, it scans again only if a
+request shows that they were replaced while it ran.
 """
 
 import hashlib
@@ -9,6 +12,7 @@ import os
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -40,6 +44,23 @@ def latest_snapshot() -> Snapshot:
     return _latest or scan()
 
 
+def snapshot_for(version: str) -> Snapshot:
+    """Return the snapshot for a request. An unknown version causes one scan: another process may have seen a change."""
+    if (known := latest_snapshot().version) != version:
+        _scan_once(known, version)
+    return latest_snapshot()
+
+
+@lru_cache(maxsize=64)
+def _scan_once(known: str, requested: str) -> None:
+    scan()
+
+
+def is_unchanged(path: Path) -> bool:
+    """Return whether a file is as the last scan found it. Raises FileNotFoundError."""
+    return latest_snapshot().stamps.get(path.relative_to(STATIC).as_posix()) == _stamp(path.stat())
+
+
 def scan() -> Snapshot:
     """Look for changed files, and compute the version again if there are any."""
     global _latest
@@ -57,8 +78,11 @@ def _stamps(directory: str, prefix: str = "") -> Iterator[tuple[str, Stamp]]:
             if entry.is_dir():
                 yield from _stamps(entry.path, f"{prefix}{entry.name}/")
             else:
-                stat = entry.stat()
-                yield prefix + entry.name, (stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns)
+                yield prefix + entry.name, _stamp(entry.stat())
+
+
+def _stamp(stat: os.stat_result) -> Stamp:
+    return stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns
 
 
 def _version_of(names: list[str]) -> str:
@@ -84,7 +108,7 @@ class VersionedFinder(FileSystemFinder):
 
     def find(self, path: str, *args: Any, **options: Any) -> Any:
         """Find nothing under another version, so that a page never mixes the modules of two."""
-        if (versioned := VERSIONED.fullmatch(path)) and versioned[1] == scan().version:
+        if (versioned := VERSIONED.fullmatch(path)) and versioned[1] == snapshot_for(versioned[1]).version:
             path = versioned[2]
         return super().find(path, *args, **options)
 

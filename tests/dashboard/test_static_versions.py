@@ -2,6 +2,7 @@
 
 import gzip
 import re
+from unittest.mock import Mock
 
 import pytest
 from channels.testing import HttpCommunicator
@@ -25,6 +26,7 @@ def files(tmp_path, monkeypatch, settings):
     monkeypatch.setattr(static_versions, "STATIC", root)
     monkeypatch.setattr(static_versions, "_latest", None)
     static.prepare.cache_clear()
+    static_versions._scan_once.cache_clear()
     return root
 
 
@@ -55,16 +57,42 @@ async def test_an_edit_shows_in_the_next_page_and_never_under_the_old_version(fi
     old = prefix_in_page()
     (files / "js/lazy.js").write_text("edited")
     assert (await get(f"{old}/js/lazy.js"))[:2] == (404, "no-store")
-    (files / "js/lazy.js").write_text("edited again")
-    assert (await get(f"{prefix_in_page()}/js/lazy.js"))[2] == b"edited again"
+    assert (await get(f"{prefix_in_page()}/js/lazy.js"))[2] == b"edited"
     (files / "js/lazy.js").write_text("lazy")
-    assert prefix_in_page() == old
+    assert old == f"/static/{scan().version}"
+
+
+async def test_an_edit_of_an_imported_sheet_is_never_served_under_the_old_version(files):
+    (files / "css").mkdir()
+    (files / "css/all.css").write_text('@import "part.css";')
+    (files / "css/part.css").write_text("a {}")
+    old = prefix_in_page()
+    (files / "css/part.css").write_text("body {}")
+    assert (await get(f"{old}/css/all.css"))[0] == 404
+
+
+@pytest.mark.parametrize(("debug", "scans"), [(False, 1), (True, 2)])
+async def test_only_debug_mode_scans_for_each_page(files, monkeypatch, settings, debug, scans):
+    settings.DEBUG = debug
+    stamps = Mock(wraps=static_versions._stamps)
+    monkeypatch.setattr(static_versions, "_stamps", stamps)
+    for name in ("theme", "lazy"):
+        assert (await get(f"{prefix_in_page()}/js/{name}.js"))[0] == 200
+    assert [call.args[0] for call in stamps.call_args_list].count(str(files)) == scans
+
+
+async def test_a_page_of_an_earlier_release_causes_one_scan(files, monkeypatch):
+    scan()
+    monkeypatch.setattr(static_versions, "scan", Mock(wraps=scan))
+    for name in ("theme", "lazy"):
+        assert (await get(f"/static/v-000000000000/js/{name}.js"))[0] == 404
+    assert static_versions.scan.call_count == 1
 
 
 async def test_a_process_serves_a_version_that_another_saw_first(files, monkeypatch):
     before = scan()
     (files / "js/lazy.js").write_text("edited")
-    prefix = prefix_in_page()
+    prefix = f"/static/{scan().version}"
     monkeypatch.setattr(static_versions, "_latest", before)
     assert (await get(f"{prefix}/js/lazy.js"))[2] == b"edited"
 

@@ -3,6 +3,7 @@
 from html import escape
 
 from django import template
+from django.conf import settings
 from django.http import HttpRequest
 
 from core.dashboard.access.visitor import STUDENT, visitor_of
@@ -31,6 +32,7 @@ def iframe_code(source: str, title: str) -> str:
 
 @register.simple_tag
 def scan_static_files() -> str:
-    """Update the version of the static files, so that a reload shows an edit. Fragments skip this cost."""
-    scan()
+    """In debug mode, look for changed static files. Fragments skip this cost."""
+    if settings.DEBUG:
+        scan()
     return ""
