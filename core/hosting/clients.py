@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -9,6 +10,7 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from core.hosting.python_packages import ensure_importable
+from core.kube.definitions import RELEASE
 
 RATTLER = "py-rattler==0.30.0"  # the conda client; too large to be a run-time dependency
 DOWNLOAD_SECONDS = 900
@@ -63,6 +65,19 @@ def install_client(name: str, folder: Path) -> str:
     except Exception as error:  # rattler's errors have no common base class
         raise InstallError(str(error).strip().partition("\n")[0]) from None
     return version
+
+
+def skew_warning(kubectl_version: str) -> str:
+    """Return a warning if kubectl is more than one minor version from the API server, which Kubernetes does not support."""
+    client = re.match(r"v1\.(\d+)", kubectl_version)
+    server_minor = int(RELEASE.partition(".")[2])
+    if client is None or abs(int(client[1]) - server_minor) <= 1:
+        return ""
+    return (
+        f"Warning: kubectl {kubectl_version} is more than one minor version from the cluster's {RELEASE}, "
+        "so `kubectl version` warns of version skew, and newer features may be missing. Run this command again when "
+        f"conda-forge has a newer one, or set CLUSTER_VIZ_KUBECTL to a kubectl 1.{server_minor - 1} to 1.{server_minor + 1}."
+    )
 
 
 def _read_version(program: Path, package: ClientPackage) -> str:

@@ -33,10 +33,10 @@ def offer(settings, tmp_path, monkeypatch):
 def test_the_settings_find_an_installed_program_unless_a_variable_turns_it_off(offer, tmp_path, monkeypatch, capsys):
     monkeypatch.delenv("CLUSTER_VIZ_KUBECTL", raising=False)
     monkeypatch.setenv("CLUSTER_VIZ_HELM", "")
-    offer("echo 'Client Version: v1.2.3'")
+    offer("echo 'Client Version: v1.37.3'")
     call_command("install_clients")
     printed = capsys.readouterr()
-    assert "Installed kubectl v1.2.3" in printed.out
+    assert "Installed kubectl v1.37.3" in printed.out
     assert printed.err == "The terminal uses this helm only if you unset CLUSTER_VIZ_HELM.\n"
     code = "from cluster_viz.settings import HELM, KUBECTL; print([KUBECTL, HELM])"
     environment = os.environ | {"CLUSTER_VIZ_DATA": str(tmp_path)}
@@ -59,3 +59,11 @@ def test_rattler_is_no_run_time_dependency_and_has_the_tested_version():
     run_time, _, tools = (ROOT / "requirements.txt").read_text().partition("\n\n")
     assert "rattler" not in run_time
     assert clients.RATTLER in tools.splitlines()
+
+
+@pytest.mark.parametrize(("version", "warnings"), [("v1.34.3", 1), ("v1.35.0-dirty", 1), ("v1.36.0", 0)])
+def test_a_kubectl_outside_the_supported_skew_is_installed_with_a_warning(offer, settings, capsys, version, warnings):
+    offer(f"echo 'Client Version: {version}'")
+    call_command("install_clients")
+    assert capsys.readouterr().err.count("to a kubectl 1.36 to 1.38") == warnings
+    assert (settings.CLIENTS_DIR / "kubectl").exists()

@@ -6,7 +6,7 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from core.hosting.clients import CLIENTS, InstallError, install_client
+from core.hosting.clients import CLIENTS, InstallError, install_client, skew_warning
 from core.management.commands._command import ClusterCommand
 
 
@@ -22,6 +22,8 @@ class Command(ClusterCommand):
             except InstallError as error:
                 raise CommandError(f"cannot install {name}: {error}") from None
             self.stdout.write(f"Installed {name} {version} in {settings.CLIENTS_DIR}")
+            if name == "kubectl" and (warning := skew_warning(version)):
+                self.stderr.write(warning)
             variable = f"CLUSTER_VIZ_{name.upper()}"
             if variable in os.environ:
                 self.stderr.write(f"The terminal uses this {name} only if you unset {variable}.")
