@@ -126,3 +126,8 @@ LESSON_BUDGETS = {  # `make bench` does not run the lesson
     "lesson_console_s": BUDGETS["class_console_s"],
     "lesson_failed_requests": Budget(high=0),
 }
+
+# Bounds on this tree's figure divided by that of a release, by the release's commit.
+RELEASE_BUDGETS = {
+    "2f1a4656": {"first_start_cpu_s": Budget(high=0.75), "help_cpu_s": Budget(high=0.75)},
+}

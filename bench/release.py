@@ -11,7 +11,8 @@ from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 
-from bench import api, classroom, figures, lesson, neighbors, pods, shop, sizing
+from bench import api, classroom, figures, lesson, neighbors, pods, shop, sizing, start
+from bench.budgets import RELEASE_BUDGETS
 from bench.instance import Instance
 from bench.rounds import ROUNDS, Figures, Samples, alternate, new_samples, print_table, ratios
 from bench.usage import rss_mib, usage
@@ -47,6 +48,7 @@ BENCHMARKS = {
 
 def main() -> None:
     groups: dict[str, Callable[[Mapping[str, Path]], Samples]] = {
+        "start": partial(alternate, measure=start.figures),
         "pods": partial(_alternate, _pod_figures),
         "api": partial(_alternate, _api_figures),
         "class": partial(_alternate, _class_figures),
@@ -69,8 +71,20 @@ def main() -> None:
         sides = {OURS: ROOT, RELEASE: folder}
         for group in options.groups or [name for name in groups if name not in ON_REQUEST]:
             samples = groups[group](sides)
-            column = {figure: f"{ratio:.2f}" for figure, ratio in ratios(samples, OURS, RELEASE).items()}
+            column = _ratio_column(samples, options.release)
             print_table(samples, sides, f"{OURS} / {RELEASE}", column)
+
+
+def _ratio_column(samples: Samples, release: str) -> dict[str, str]:
+    """Return each ratio, with its budget if `release` is a commit that has one, or a folder named after that commit."""
+    name = Path(release).name
+    budgets = next((each for commit, each in RELEASE_BUDGETS.items() if name.startswith(commit[:7])), {})
+    column = {}
+    for figure, ratio in ratios(samples, OURS, RELEASE).items():
+        column[figure] = f"{ratio:.2f}"
+        if budget := budgets.get(figure):
+            column[figure] += f"  {budget.text}  {budget.verdict(ratio)}"
+    return column
 
 
 @contextmanager
