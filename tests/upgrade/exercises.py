@@ -17,7 +17,7 @@ from django.core.management import call_command
 
 from cluster_viz.paths import ROOT
 
-COMMITS = ("6d0b96d3", "aea12f78", "a43662dc")  # c56fe23 has no exercises
+COMMITS = ("6d0b96d3", "aea12f78", "a43662dc", "2f1a4656")  # c56fe23 has no exercises
 UPLOAD = "released"
 SUFFIX = "-x"  # an upload cannot have the name of a built-in exercise
 SEED = 1

@@ -1,4 +1,4 @@
-"""Writes a data folder and a backup with the code of 0.2.0, as fixtures:
+"""Writes a data folder and a backup with the code of 0.2.0 or later, as fixtures:
 
     cd RELEASE && PYTHONPATH=. python CHECKOUT/tests/upgrade/record_exam.py CHECKOUT/tests/upgrade/fixtures/COMMIT
 
@@ -81,6 +81,14 @@ def record_class():
     return Client(HTTP_HOST="localhost").get(f"/class/{course.code}/gradebook.csv?format=plain").content
 
 
+def clear_submission_keys():
+    """Since 0.3.0, the end of an exam freezes a submission, which has the signing key of its cluster."""
+    from core import models
+
+    if hasattr(models, "FrozenSubmission"):
+        models.FrozenSubmission.objects.update(signing_key="")
+
+
 def main(prefix):
     with tempfile.TemporaryDirectory() as folder:
         os.environ |= {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "CLUSTER_VIZ_DATA": folder}
@@ -91,6 +99,7 @@ def main(prefix):
 
         update_schema()
         Path(f"{prefix}-gradebook.csv").write_bytes(record_class())
+        clear_submission_keys()
         script = dump(Path(folder, "cluster-viz.sqlite3"))
         Path(f"{prefix}.sql.xz").write_bytes(lzma.compress(script.encode(), preset=9))
 

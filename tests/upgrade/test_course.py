@@ -35,11 +35,12 @@ pytestmark = [
 @pytest.fixture(scope="module")
 def migrated(migrated, tmp_path_factory):
     """Also accept a backup, which the `restore` command unpacks into a new data folder."""
-    folder = tmp_path_factory.mktemp("restored")
+    restored = tmp_path_factory.mktemp("restored")
 
     def migrate(release):
         if not release.endswith(".zip"):
             return migrated(release)
+        folder = restored / release
         if not (folder / DATABASE).exists():
             command = [sys.executable, ROOT / "manage.py", "restore", FIXTURES / release, "--data", folder]
             settings = {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "DATABASE_URL": ""}

@@ -2,6 +2,7 @@
 
 import base64
 import io
+import json
 
 import pytest
 from django.core.management import call_command
@@ -179,3 +180,64 @@ def test_a_task_submission_keeps_its_partial_credit():
     assert "2 of 3" in output.getvalue()
     assert "3 of 4" in output.getvalue()
     assert OTHER_EDITION in output.getvalue()  # the goals had no names in that release
+
+
+def output_of(*arguments):
+    output = io.StringIO()
+    call_command(*arguments, stdout=output)
+    return output.getvalue()
+
+
+def causes_in(name):
+    return {incident["subject"]: incident["cause"] for incident in json.loads(output_of("why", name, "--json"))}
+
+
+def test_an_exported_cluster_keeps_the_causes_of_its_incidents():
+    with (FIXTURES / "2f1a4656-rich.cvz").open("rb") as file:
+        cluster = forks.unpack(file)
+    assert (cluster.name, cluster.paused, cluster.revision, cluster.members.count()) == ("rich", True, 445, 3)
+    assert cluster.clock_base - cluster.started == pytest.approx(154, abs=1)
+    world = resume("rich")
+    pods, before = names(world, "pods"), containers(world)
+    assert [condition(pod, "Ready")["status"] for pod in world.all("pods")] == ["True"] * 4
+    assert {restarts for _, restarts in before.values()} == {0}
+    assert log(world, "keeper") == [f"tick {number}" for number in range(27)]
+
+    run(world, 60)
+
+    assert names(world, "pods") == pods
+    assert containers(world) == before
+    assert log(world, "keeper")[:36] == [f"tick {number}" for number in range(36)]
+    assert [condition(node, "Ready")["status"] == "True" for node in world.all("nodes")] == [True, True, False]
+    assert world.get("nodes", "", "worker-3")["spec"]["unschedulable"]
+    counts = counts_between(cluster.pk, world.now - 50, world.now - 10)
+    assert Outcome.SUCCESS not in {count.outcome for count in counts}
+    for service, rate in {"site": 20, "lossy": 10}.items():
+        requests = sum(count.requests for count in counts if count.service == f"default/{service}")
+        assert requests / 40 == pytest.approx(rate, rel=0.1)
+    assert containers(reimport(world, "again")) == before
+    for name in ("rich", "again"):
+        causes = causes_in(name)
+        assert causes.keys() == {"service/default/site", "service/default/lossy", "node/worker-3"}
+        assert causes["service/default/site"]["diff"] == [{"field": "spec.selector.app", "old": "site", "new": "sight"}]
+        assert "NetworkChaos lossy" in causes["service/default/lossy"]["actor"]
+        assert causes["node/worker-3"]["name"] == "worker-3:/var/lib/kubelet/config.yaml"
+        (edit,) = causes["node/worker-3"]["diff"]
+        assert [edit[side].rpartition("/")[2] for side in ("old", "new")] == ["containerd.sock", "missing.sock"]
+    files = on_workstation(world, "kubectl exec keeper -- cat /data/starts /data/note")
+    assert files.output.split() == ["started", "Grüße"]
+
+    assert on_workstation(world, "kubectl delete networkchaos lossy").status == 0
+    run(world, 40)
+    counts = counts_between(cluster.pk, world.now - 20, world.now)
+    assert {count.outcome for count in counts if count.service == "default/lossy"} == {Outcome.SUCCESS}
+
+
+def test_a_submission_of_a_network_policy_keeps_its_partial_credit():
+    path = FIXTURES / "2f1a4656-restrict-incoming-traffic-run.cvz"
+    with path.open("rb") as file:
+        found = grade(file)
+    assert (sum(row.tries for row in found.rows), sum(row.hints for row in found.rows)) == (1, 1)
+    output = output_of("lab", "grade", str(path))
+    assert "2 of 3" in output
+    assert "2 of 5" in output

@@ -1,4 +1,4 @@
-"""A data folder and a backup of 0.2.0 open with their kit, exam and editions. `record_exam.py` describes them."""
+"""Released data folders and backups open with their kit, exam and editions. `record_exam.py` describes them."""
 
 import csv
 import io
@@ -8,35 +8,44 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from core.classroom import runs
+from core.classroom import roster, runs
 from core.classroom.pinning import leniencies_of
 from core.engine.history import forks
 from core.kits.attachment import current_kit
 from core.kube.leniencies import CLOSED_PROBE_PORTS, leniencies_named
 from core.labs.drills.session import DrillSession
 from core.labs.drills.verdict import Check
+from core.labs.exams import grading
 from core.labs.runner.virtual_cluster import VirtualCluster, state_of
 from core.labs.runs.earlier_runs import select_missing_leniencies
 from core.labs.runs.result import lab_of
-from core.models import Classroom, Course, Exam, LabRun
+from core.models import Classroom, Course, Exam, ExamTask, FrozenSubmission, LabRun
 from tests.nodes.shell import on_workstation
 from tests.upgrade.clusters import FIXTURES, containers, resume, run
 from tests.upgrade.test_course import migrated  # noqa: F401
 
-BACKUP = "a43662dc-backup.zip"
-pytestmark = [pytest.mark.long, pytest.mark.parametrize("release", ["a43662dc", BACKUP])]
+RELEASE_0_2 = ["a43662dc", "a43662dc-backup.zip"]
+RELEASE_0_3 = ["2f1a4656", "2f1a4656-backup.zip"]
+pytestmark = pytest.mark.long
+each_release = pytest.mark.parametrize("release", [*RELEASE_0_2, *RELEASE_0_3])
+
+
+@pytest.fixture
+def commit(release):
+    return release.removesuffix("-backup.zip")
 
 
 @pytest.fixture(autouse=True)
-def started(database, settings, tmp_path):
+def started(database, commit, settings, tmp_path):
     settings.DATA_DIR = tmp_path / "data"
-    with zipfile.ZipFile(FIXTURES / BACKUP) as backup:
+    with zipfile.ZipFile(FIXTURES / f"{commit}-backup.zip") as backup:
         backup.extractall(settings.DATA_DIR, [name for name in backup.namelist() if name.startswith("editions/")])
     select_missing_leniencies()
 
 
-def test_the_exam_and_the_gradebook_are_unchanged():
-    released = list(csv.DictReader(io.StringIO((FIXTURES / "a43662dc-gradebook.csv").read_text("utf-8-sig"))))
+@each_release
+def test_the_exam_and_the_gradebook_are_unchanged(commit):
+    released = list(csv.DictReader(io.StringIO((FIXTURES / f"{commit}-gradebook.csv").read_text("utf-8-sig"))))
     assert float(released[0]["Total points"]) > 0
     exported = (
         Client().get(f"/class/{Course.objects.get().code}/gradebook.csv?format=plain").content.decode("utf-8-sig")
@@ -47,6 +56,7 @@ def test_the_exam_and_the_gradebook_are_unchanged():
     assert Client().get(reverse("exam", args=[exam.pk])).status_code == 200
 
 
+@pytest.mark.parametrize("release", RELEASE_0_2)
 def test_an_assignment_keeps_its_guard_rails_and_a_running_drill_its_closed_ports():
     later_rails = {"workarounds", "access-guard-rails"}
     assert {each.name for each in leniencies_of(Classroom.objects.get(kind="exam"))} == later_rails
@@ -58,6 +68,7 @@ def test_an_assignment_keeps_its_guard_rails_and_a_running_drill_its_closed_port
     assert set(Classroom.objects.exclude(kind="cluster").values_list("release", flat=True)) == {"0.2.0"}
 
 
+@each_release
 def test_the_cluster_of_the_task_keeps_running_with_the_kit():
     cluster = LabRun.objects.get(lab="publish-a-web-server").cluster
     assert cluster.leniencies == ""
@@ -72,6 +83,7 @@ def test_the_cluster_of_the_task_keeps_running_with_the_kit():
     assert "Tea is ready" in on_workstation(world, line).output
 
 
+@each_release
 def test_an_assigned_drill_of_the_first_release_passes_in_old_and_new_runs():
     old = LabRun.objects.get(lab="own-webhook")
     forks.go_back(old.cluster)
@@ -83,3 +95,31 @@ def test_an_assigned_drill_of_the_first_release_passes_in_old_and_new_runs():
             copy.play(session.drill.scripts.repairs[0])
             assert Check(copy, session.expectations()).run().problems == ()
     assert "webhook-certificates" in Client().get(f"/class/{assignment.code}/assignments/{assignment.pk}/").text
+
+
+@pytest.mark.parametrize("release", RELEASE_0_3)
+def test_a_frozen_exam_task_opens_and_gets_the_same_verdict_again():
+    submission = FrozenSubmission.objects.get(reason=FrozenSubmission.Reason.EXAM)
+    arguments = [Course.objects.get().code, submission.pk]
+    goals = [goal for step in submission.verdicts for goal in step["goals"]]
+    assert [goal["status"] for goal in goals] == ["passed", "passed", "wrong"]
+    assert "The file has the cluster IP" in Client().get(reverse("submission", args=arguments)).text
+    download = Client().get(reverse("submission-file", args=arguments))
+    forks.unpack(io.BytesIO(download.getvalue()), "copy")
+    assert containers(resume("copy"))
+
+    task = ExamTask.objects.filter(pk=submission.task_id)
+    verdict = task.values("outcome", "met", "credit").get()
+    assert verdict["credit"] == 0.75
+    task.update(outcome=ExamTask.Outcome.WAITING, met=[], credit=0)
+    FrozenSubmission.objects.update(is_pending=True)
+    grading.grade(submission.task_id)
+    assert task.values(*verdict).get() == verdict
+
+
+@pytest.mark.parametrize("release", RELEASE_0_3)
+def test_a_student_returns_to_an_open_assignment():
+    assignment = Classroom.objects.get(lab="own-webhook")
+    student = roster.join(assignment, "Student 1", assignment.course.enrollments.get().word)
+    assert student.cluster.run == LabRun.objects.get(lab="own-webhook")
+    assert Client().get(f"/clusters/{student.cluster.name}/lab/").status_code == 200

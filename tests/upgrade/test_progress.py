@@ -6,7 +6,7 @@ from core.dashboard.access.visitor import Visitor
 from core.labs.runs.attempts import Attempt
 from core.labs.runs.progress import Progress, progress_of
 from core.labs.runs.submissions import read_submission
-from core.models import Exam, LabRun
+from core.models import Classroom, Exam, LabRun
 from tests.upgrade.clusters import FIXTURES
 
 
@@ -24,6 +24,7 @@ def test_the_runs_of_each_release_count():
     assert (lab.first_try.total - lab.first_try.correct, lab.first_try.hints) == (1, 1)  # one wrong prediction
     assert item_in("drill", "aea12f78-service-unreachable-run.cvz").is_passed
     assert item_in("task", "a43662dc-publish-a-web-server-run.cvz").status == "failed"
+    assert item_in("task", "2f1a4656-restrict-incoming-traffic-run.cvz").status == "failed"
 
 
 @pytest.mark.long
@@ -33,3 +34,12 @@ def test_the_exam_of_a_stored_class_counts(database):
     progress = progress_of(Visitor(enrollment=exam.student.enrollment))
     assert progress.item("task", "publish-a-web-server").status == "failed"  # it has partial credit
     assert "service-unreachable" not in progress.seen  # it was never opened
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("release", ["2f1a4656"])
+def test_a_stored_exam_with_a_held_debrief_counts_once_it_opens(database):
+    visitor = Visitor(enrollment=Exam.objects.get().student.enrollment)
+    assert progress_of(visitor).item("task", "publish-a-web-server").status == "new"
+    Classroom.objects.update(holds_debriefs=False)
+    assert progress_of(visitor).item("task", "publish-a-web-server").status == "failed"
