@@ -138,3 +138,21 @@ def test_what_only_the_old_type_needed_goes(world, before, after, gone):
     ]
     assert not set(gone) & set(changed)
     assert after == "NodePort" or not any("nodePort" in port for port in changed["ports"])
+
+
+def test_a_refused_patch_lists_the_same_fields_as_kubernetes(world, refused):
+    """The expected fields are those that Kubernetes 1.34 reports."""
+
+    def fields(**spec):
+        patch = {"spec": spec | {"sessionAffinity": "x"}}
+        error = refused("patch", "services", "default", "web", patch, patch_type=PatchType.MERGE)
+        return [cause["field"].removeprefix("spec.") for cause in error.details["causes"]]
+
+    world.create("services", service("web", type="LoadBalancer", externalTrafficPolicy="Local", clusterIP="10.96.7.7"))
+    assert fields(clusterIP="None") == ["clusterIPs[0]", "clusterIPs[0]", "sessionAffinity"]
+    assert fields(clusterIP="10.96.0.1") == ["clusterIPs[0]", "sessionAffinity"]
+    assert fields(healthCheckNodePort=5) == ["healthCheckNodePort", "sessionAffinity"]
+    assert fields(clusterIPs=["10.96.7.7", "fd00::1"]) == ["ipFamilyPolicy", "clusterIPs[1]"]
+    assert fields(ipFamilyPolicy="RequireDualStack", ipFamilies=["IPv4", "IPv6"]) == ["ipFamilyPolicy", "ipFamilies[1]"]
+    assert fields(clusterIP="x") == ["clusterIPs[0]"]
+    assert fields(ports=[{"port": 80, "nodePort": 5}]) == ["ports[0].nodePort"]

@@ -27,7 +27,6 @@ A forbidden change to a Pod:
   - 'cause: peer \S+ Forbidden: (pod updates|spec is immutable|spec.persistentvolumesource is immutable)'
   - '^server .*peer (exit [12] .*Forbidden: (pod updates|spec is immutable)[^\n]*)\n.*\| ours \1'
 Several errors for one field:
-  - '^server .*peer exit [12] .*\* (spec\.clusterIPs\[0\]: [^\n]*may not change once set).*\| ours exit [12] .*\1$'
   - '=> (further cause|cause order|warning order)'
 Go types and values in messages:
   - 'peer .*cannot unmarshal.*\| ours .*cannot unmarshal'

@@ -256,10 +256,13 @@ def _update_causes(resource: Resource, new: Obj, old: Obj, subresource: str, who
         return
     if all(whole.get(name) == old.get(name) for name in (*whole, *old) if name not in ("metadata", "status")):
         return
-    yield from _new_faults(resource, new, old)
+    faults = _new_faults(resource, new, old)
     change = CHANGES.get(resource.name)
-    if change is not None:
-        yield from change(whole, old)
+    forbidden_changes = change(whole, old) if change else ()
+    if resource.name == "services":  # the order in which Kubernetes reports them
+        yield from chain(forbidden_changes, faults)
+    else:
+        yield from chain(faults, forbidden_changes)
 
 
 def _takes_any_finalizer(resource: Resource) -> bool:

@@ -73,7 +73,7 @@ def service(obj: Obj) -> Iterator[Cause]:
     yield from labels("spec.selector", spec.get("selector"))
     yield from _affinity(spec)
     if kind != "ExternalName":
-        yield from _cluster_ips(spec)
+        yield from cluster_ips(spec)
     for index, address in enumerate(spec.get("externalIPs") or ()):
         yield from reachable_address(f"spec.externalIPs[{index}]", address)
     yield from one_of("spec.type", kind, TYPES)
@@ -122,7 +122,8 @@ def _affinity(spec: Obj) -> Iterator[Cause]:
             yield invalid_value("spec.sessionAffinityConfig.clientIP.timeoutSeconds", seconds, AFFINITY_SECONDS)
 
 
-def _cluster_ips(spec: Obj) -> Iterator[Cause]:
+def cluster_ips(spec: Obj) -> Iterator[Cause]:
+    """Check that the cluster IPs and IP families are well formed and agree with each other."""
     addresses, families = spec.get("clusterIPs") or [], spec.get("ipFamilies") or []
     if spec.get("clusterIP") and addresses and addresses[0] != spec["clusterIP"]:
         yield invalid_value("spec.clusterIPs", addresses, FIRST_IP)

@@ -6,20 +6,19 @@ their own (`clusterips.py`).
 
 from typing import Any
 
-from core.apimachinery.validation.services import ONCE
+from core.apimachinery.causes import invalid, invalid_value
 from core.apiserver.section.batch import Batch
 from core.apiserver.strategies import clusterips, servicetypes
 from core.apiserver.strategies.base import Strategy
+from core.apiserver.strategies.ipfamilies import family_errors
 from core.kube.errors import ApiError, Invalid
 from core.kube.leniencies import FIELD_CHECKS
 from core.kube.objects import Obj
-from core.kube.packing import packed
 from core.kube.requests import Request
 from core.kube.services import HEADLESS
 
 TAKEN = "failed to allocate IP {ip}: provided IP is already allocated"
 OUT_OF_RANGE = "failed to allocate IP {ip}: the provided network does not match the current range"
-NEEDS_DUAL_STACK = "must be 'RequireDualStack' or 'PreferDualStack' when multiple cluster IPs are specified"
 PORT_TAKEN = "provided port is already allocated"
 PORT_OUT_OF_RANGE = "provided port is not in the valid range. The range of valid ports is {first}-{last}"
 
@@ -57,40 +56,28 @@ def allocate(new: Obj, old: Obj | None, batch: Batch) -> None:
 
 
 def _allocate_ip(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
-    if not spec.get("clusterIP"):
-        spec["clusterIP"] = (spec.get("clusterIPs") or [""])[0] or before.get("clusterIP") or ""
-    wanted = spec["clusterIP"]
-    if before.get("clusterIP") and wanted != before["clusterIP"]:
-        raise _invalid(new, "spec.clusterIPs[0]", f'["{wanted}"]', ONCE)
-    if not wanted:
+    """Validation refuses a changed address, together with the Service's other errors."""
+    _normalize_ips(spec, before)
+    causes = family_errors(spec, before)
+    if causes and not batch.apply_leniency(FIELD_CHECKS):
+        raise invalid("Service", new["metadata"].get("name", ""), causes)
+    if not spec["clusterIP"]:
         spec["clusterIP"] = clusterips.free(batch)
-    elif wanted != HEADLESS and not before.get("clusterIP"):
-        _check_ip(new, wanted, batch)
-    if wanted != HEADLESS or spec.get("selector"):
-        error = _dual_stack_error(new, spec, before)
-        if error is not None and not batch.apply_leniency(FIELD_CHECKS):
-            raise error
-    if (spec.get("clusterIPs") or [wanted]) == [wanted] or batch.apply_leniency(FIELD_CHECKS):
-        spec["clusterIPs"] = [spec["clusterIP"]]  # validation refuses any other list
+    elif spec["clusterIP"] != HEADLESS and not before.get("clusterIP"):
+        _check_ip(new, spec["clusterIP"], batch)
+    spec["clusterIPs"] = [spec["clusterIP"]]
     spec.setdefault("ipFamilies", ["IPv4"])
     spec.setdefault("ipFamilyPolicy", "SingleStack")
     spec.setdefault("internalTrafficPolicy", "Cluster")
 
 
-def _dual_stack_error(new: Obj, spec: Obj, before: Obj) -> Invalid | None:
-    """The cluster has only IPv4. A stored Service keeps the values that it has."""
-    addresses = spec.get("clusterIPs") or []
-    if len(addresses) == 2 and ":" in addresses[1]:
-        if spec.get("ipFamilyPolicy", "SingleStack") == "SingleStack":
-            return _invalid(new, "spec.ipFamilyPolicy", '"SingleStack"', NEEDS_DUAL_STACK)
-        return _invalid(new, "spec.clusterIPs[1]", packed(addresses).decode(), "IPv6 is not configured on this cluster")
-    if spec.get("ipFamilyPolicy") == "RequireDualStack" != before.get("ipFamilyPolicy"):
-        why = "this cluster is not configured for dual-stack services"
-        return _invalid(new, "spec.ipFamilyPolicy", '"RequireDualStack"', why)
-    families = spec.get("ipFamilies") or []
-    if "IPv6" in families and families != before.get("ipFamilies"):
-        return _invalid(new, f"spec.ipFamilies[{families.index('IPv6')}]", '"IPv6"', "not configured on this cluster")
-    return None
+def _normalize_ips(spec: Obj, before: Obj) -> None:
+    """A client can set either `clusterIP` or `clusterIPs`, and can omit both in an update."""
+    addresses = spec.get("clusterIPs") or [""]
+    address = spec.get("clusterIP") or addresses[0] or before.get("clusterIP") or ""
+    spec["clusterIP"] = address
+    if addresses in ([""], before.get("clusterIPs")):
+        spec["clusterIPs"] = [address] if address else []
 
 
 def _check_ip(new: Obj, wanted: str, batch: Batch) -> None:
@@ -99,9 +86,9 @@ def _check_ip(new: Obj, wanted: str, batch: Batch) -> None:
     except ValueError:
         return  # validation says so better
     if not inside:
-        raise _invalid(new, "spec.clusterIPs", f'["{wanted}"]', OUT_OF_RANGE.format(ip=wanted))
+        raise _invalid(new, "spec.clusterIPs", [wanted], OUT_OF_RANGE.format(ip=wanted))
     if clusterips.is_taken(wanted, batch):
-        raise _invalid(new, "spec.clusterIPs", f'["{wanted}"]', TAKEN.format(ip=wanted))
+        raise _invalid(new, "spec.clusterIPs", [wanted], TAKEN.format(ip=wanted))
 
 
 def _allocate_ports(new: Obj, spec: Obj, before: Obj, batch: Batch) -> None:
@@ -130,16 +117,16 @@ def _allocate_health_check(new: Obj, spec: Obj, before: Obj, batch: Batch) -> No
     known, asked = before.get("healthCheckNodePort"), spec.get("healthCheckNodePort")
     if not asked:
         spec["healthCheckNodePort"] = known or _free_port("TCP", taken, batch)
-    elif asked != known:
+    elif not known:  # validation refuses a change
         _check_port(new, "spec.healthCheckNodePort", ("TCP", asked), taken, batch)
 
 
 def _check_port(new: Obj, field: str, asked: tuple[str, int], taken: set[tuple[str, int]], batch: Batch) -> None:
     ports, number = batch.configuration.node_ports, asked[1]
     if number not in ports:
-        raise _invalid(new, field, str(number), PORT_OUT_OF_RANGE.format(first=ports[0], last=ports[-1]))
+        raise _invalid(new, field, number, PORT_OUT_OF_RANGE.format(first=ports[0], last=ports[-1]))
     if asked in taken:
-        raise _invalid(new, field, str(number), PORT_TAKEN)
+        raise _invalid(new, field, number, PORT_TAKEN)
 
 
 def _taken_ports(new: Obj, batch: Batch) -> set[tuple[str, int]]:
@@ -167,13 +154,5 @@ def _free_port(protocol: str, taken: set[tuple[str, int]], batch: Batch) -> int:
     return batch.random.choice(free)
 
 
-def _invalid(obj: Obj, field: str, value: str, why: str) -> Invalid:
-    name, message = obj["metadata"].get("name", ""), f"Invalid value: {value}: {why}"
-    return Invalid(
-        f'Service "{name}" is invalid: {field}: {message}',
-        details={
-            "name": name,
-            "kind": "Service",
-            "causes": [{"reason": "FieldValueInvalid", "message": message, "field": field}],
-        },
-    )
+def _invalid(obj: Obj, field: str, value: int | list[str], why: str) -> Invalid:
+    return invalid("Service", obj["metadata"].get("name", ""), [invalid_value(field, value, why)])

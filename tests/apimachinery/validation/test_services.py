@@ -185,8 +185,8 @@ SERVICE_CHANGES: Table = {
     ),
     "family": (
         {"spec.ipFamilies": ["IPv6"]},
-        'spec.clusterIPs[0]: Invalid value: "10.0.0.1": expected an IPv6 value as indicated by `ipFamilies[0]`',
         'spec.ipFamilies[0]: Invalid value: ["IPv6"]: may not change once set',
+        'spec.clusterIPs[0]: Invalid value: "10.0.0.1": expected an IPv6 value as indicated by `ipFamilies[0]`',
     ),
     "address gone": (
         {"spec.clusterIP": "", "spec.clusterIPs": []},
