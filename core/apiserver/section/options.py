@@ -1,10 +1,12 @@
 """The options of a write, checked before anything else is looked at: in the real server's words, whoever asks."""
 
+from collections.abc import Iterator
 from typing import Any
 
 import orjson
 
-from core.kube.errors import BadRequest, Invalid
+from core.apimachinery.causes import Cause, invalid
+from core.kube.errors import BadRequest
 from core.kube.requests import Request
 
 DELETE = "DeleteOptions"
@@ -36,27 +38,35 @@ def check(request: Request) -> None:
     kind = KINDS.get(request.verb)
     if kind is None or not (request.options or request.is_apply):
         return
-    given = request.options.get("dryRun")
+    causes = list(_policy_errors(request.options) if kind == DELETE else _manager_errors(request))
+    causes += _mode_errors(request.options)
+    if causes:
+        raise invalid(f"{kind}.meta.k8s.io", "", causes)
+    if kind == DELETE:
+        _check_deletion(request.options)
+
+
+def _mode_errors(options: dict[str, Any]) -> Iterator[Cause]:
+    given = options.get("dryRun")
     if given:
         values = [str(value) for value in given] if isinstance(given, list | tuple) else [str(given)]
         if values != ["All"] and given is not True:
             shown = "[" + ",".join(f'"{value}"' for value in values) + "]"
-            raise invalid(kind, "dryRun", "FieldValueNotSupported", DRY_RUN.format(value=shown))
-    mode = request.options.get("fieldValidation") or ""
+            yield Cause("dryRun", "FieldValueNotSupported", DRY_RUN.format(value=shown))
+    mode = options.get("fieldValidation") or ""
     if not isinstance(mode, str) or mode not in MODES:
-        raise invalid(kind, "fieldValidation", "FieldValueNotSupported", FIELD_VALIDATION.format(value=mode))
-    if kind == DELETE:
-        _check_deletion(request.options)
-    else:
-        _check_manager(kind, request)
+        yield Cause("fieldValidation", "FieldValueNotSupported", FIELD_VALIDATION.format(value=mode))
+
+
+def _policy_errors(options: dict[str, Any]) -> Iterator[Cause]:
+    policy = options.get("propagationPolicy")
+    if policy is not None and options.get("orphanDependents") is not None:
+        yield Cause("propagationPolicy", "FieldValueInvalid", BOTH_SET.format(value=policy))
+    if policy is not None and policy not in PROPAGATION:
+        yield Cause("propagationPolicy", "FieldValueNotSupported", POLICY.format(value=policy))
 
 
 def _check_deletion(options: dict[str, Any]) -> None:
-    policy = options.get("propagationPolicy")
-    if policy is not None and options.get("orphanDependents") is not None:
-        raise invalid(DELETE, "propagationPolicy", "FieldValueInvalid", BOTH_SET.format(value=policy))
-    if policy is not None and policy not in PROPAGATION:
-        raise invalid(DELETE, "propagationPolicy", "FieldValueNotSupported", POLICY.format(value=policy))
     grace = options.get("gracePeriodSeconds")
     if grace is not None and (type(grace) is not int or abs(grace) > GRACE_MAX):
         raise BadRequest(NO_SECONDS.format(value=grace))
@@ -64,27 +74,19 @@ def _check_deletion(options: dict[str, Any]) -> None:
         raise BadRequest(NO_OBJECT)
 
 
-def _check_manager(kind: str, request: Request) -> None:
+def _manager_errors(request: Request) -> Iterator[Cause]:
     manager = str(request.options.get("fieldManager") or "")
+    if request.is_apply and not manager:
+        yield Cause("fieldManager", "FieldValueRequired", NO_MANAGER)
+    if request.verb == "patch" and not request.is_apply and request.options.get("force") is not None:
+        yield Cause("force", "FieldValueForbidden", FORCED)
     if len(manager.encode()) > MANAGER_MAX:
-        raise invalid(kind, "fieldManager", "FieldValueTooLong", MANAGER_TOO_LONG)
+        yield Cause("fieldManager", "FieldValueTooLong", MANAGER_TOO_LONG)
     for index, character in enumerate(manager):
         if not character.isprintable():
             shown = orjson.dumps(manager).decode().replace("\\u00", "\\x")
             message = MANAGER_UNPRINTABLE.format(
                 value=shown, code=ord(character), position=len(manager[:index].encode())
             )
-            raise invalid(kind, "fieldManager", "FieldValueInvalid", message)
-    if request.is_apply and not manager:
-        raise invalid(kind, "fieldManager", "FieldValueRequired", NO_MANAGER)
-    if request.verb == "patch" and not request.is_apply and request.options.get("force") is not None:
-        raise invalid(kind, "force", "FieldValueForbidden", FORCED)
-
-
-def invalid(kind: str, field: str, reason: str, message: str) -> Invalid:
-    """Bad options of `kind`, in the real server's words."""
-    causes: list[dict[str, Any]] = [{"reason": reason, "message": message, "field": field}]
-    return Invalid(
-        f'{kind}.meta.k8s.io "" is invalid: {field}: {message}',
-        details={"group": "meta.k8s.io", "kind": kind, "causes": causes},
-    )
+            yield Cause("fieldManager", "FieldValueInvalid", message)
+            break
