@@ -118,6 +118,21 @@ def test_commands_of_a_local_cluster_say_what_they_ignore():
         )
 
 
+def test_docker_points_to_the_dashboard_for_a_node():
+    verbs = ("pause", "unpause", "restart", "start", "kill -s STOP", "rm -f", "logs", "inspect", "stats")
+    with learner_at(World(workers=1)) as shell:
+        assert_transcript(
+            shell,
+            *((f"docker {verb} worker-1", ".*worker-1 is a node.*dashboard.*", 1) for verb in verbs),
+            ("podman container pause worker-1", ".*worker-1 is a node.*", 1),
+            ("docker network disconnect kind worker-1", ".*worker-1 is a node.*", 1),
+            ("docker cp a worker-1:/a", ".*worker-1 is a node.*", 1),
+            ("docker pause web", "(?!.*is a node).*not simulated.*", 1),
+            ("docker ps >/dev/null", ".*kubectl get nodes.*", 0),
+            ("docker ps -q", "", 0),
+        )
+
+
 def test_ingress_of_another_controller():
     with learner_at(with_kit(World(workers=1), FILES)) as shell:
         assert_transcript(

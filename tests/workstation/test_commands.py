@@ -45,7 +45,7 @@ TRANSCRIPT = [  # what is typed, a pattern for all of its output, and its exit s
     ("cat <<'EOF'\n$ a \\ \nEOF", r"\$ a \\ \n", 0),
     ("help | head -1", r"This is a simulated bash.*\n", 0),
     ("history 2", r" +\d+  help \| head -1\n +\d+  history 2\n", 0),
-    ("docker ps", r"CONTAINER ID .*\n", 0),
+    ("docker ps", r"CONTAINER ID .*\ncluster-viz: nodes are not containers .*\n", 0),
     ("etcdctl get /", r"etcdctl: .*ssh control-plane-1\n", 127),
     ("which helm", r"/usr/local/bin/helm\n", 0),
 ]

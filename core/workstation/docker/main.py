@@ -14,6 +14,7 @@ from core.workstation.process import ClientProcess
 
 USAGE_ERROR = 125
 ARGUMENTS_MAX = 256
+CONTAINER_OPERANDS = ("CONTAINER", "CONTAINER...", "NAME...")
 NOT_SIMULATED = names(
     "attach builder buildx commit compose config container context cp create diff events export generate image import "
     "init kube machine manifest network node pause play plugin pod port rename restart scout search secret service "
@@ -136,6 +137,7 @@ async def docker(process: ClientProcess) -> int:
         return 0
     if words[0] in NOT_SIMULATED:
         message = str(not_simulated(" ".join([process.name, *words[:2]])))
+        message += await containers.node_hint(Client(process), words)
     else:
         message = f"{process.name}: unknown command: {process.name} {words[0]}"
     await process.write_error(f"{message}\n\nRun '{process.name} --help' for more information\n".encode())
@@ -167,7 +169,8 @@ async def run_command(process: ClientProcess, title: str, command: Command, argu
             return 0
         return await command.function(client, options) or 0
     except (DockerError, PullError) as error:
-        await client.warn(str(error))
+        hint = await containers.node_hint(client, arguments) if command.operands in CONTAINER_OPERANDS else ""
+        await client.warn(f"{error}{hint}")
         return error.status if isinstance(error, DockerError) else 1
 
 

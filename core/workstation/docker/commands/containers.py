@@ -2,6 +2,7 @@
 
 import asyncio
 import shlex
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 
@@ -21,7 +22,11 @@ from core.workstation.docker.nodes import node_names
 from core.workstation.ssh.client import ssh
 
 IS_NODE = (
-    "\ncluster-viz: {name} is a node, for which only docker exec works. To stop it, use its panel on the dashboard"
+    "\ncluster-viz: {name} is a node, for which only docker exec works. "
+    "To stop, start or inspect it, use its panel on the dashboard"
+)
+NODES_NOT_LISTED = (
+    "cluster-viz: nodes are not containers here. List them with kubectl get nodes, and stop them on the dashboard"
 )
 HEADINGS = {
     "ID": "CONTAINER ID",
@@ -42,10 +47,19 @@ def find_container(client: Client, name: str) -> LocalContainer | None:
     )
 
 
-async def _get(client: Client, name: str) -> LocalContainer:
+async def node_hint(client: Client, arguments: Sequence[str]) -> str:
+    """Return a line to add to an error if the command treats a node as a container, as kind and k3d allow."""
+    nodes = await node_names(client)
+    for argument in arguments:
+        name = argument.partition(":")[0]  # docker cp takes NAME:PATH
+        if name in nodes and find_container(client, name) is None:
+            return IS_NODE.format(name=name)
+    return ""
+
+
+def _get(client: Client, name: str) -> LocalContainer:
     if (container := find_container(client, name)) is None:
-        hint = IS_NODE.format(name=name) if name in await node_names(client) else ""
-        raise daemon_error(f"No such container: {name}{hint}")
+        raise daemon_error(f"No such container: {name}")
     return container
 
 
@@ -57,6 +71,8 @@ async def list_containers(client: Client, options: Options) -> None:
     ]
     template = "{{.ID}}" if "quiet" in options else options.get("format")
     await client.print(*listing(rows[:1] if "latest" in options else rows, HEADINGS, template))
+    if not rows and not template:
+        await client.warn(NODES_NOT_LISTED)
 
 
 def _row(container: LocalContainer, now: float) -> dict[str, str]:
@@ -74,7 +90,7 @@ def _row(container: LocalContainer, now: float) -> dict[str, str]:
 
 async def logs(client: Client, options: Options) -> None:
     """Show the output of a container."""
-    container, tail = await _get(client, options.operands[0]), int(options.get("tail", "-1"))
+    container, tail = _get(client, options.operands[0]), int(options.get("tail", "-1"))
 
     def read() -> tuple[str, AttachStream | None]:
         if "follow" not in options or container.status is not None:
@@ -96,7 +112,7 @@ async def execute(client: Client, options: Options) -> int:
         flags = ("-qt" if tty else "-qT") + ("" if stdin else "n")
         client.process.args = [flags, name, "--", shlex.join(command)]
         return await ssh(client.process)
-    container = await _get(client, name)
+    container = _get(client, name)
 
     def start_command() -> ExecStream:
         if container.status is not None:
@@ -118,7 +134,7 @@ async def execute(client: Client, options: Options) -> int:
 async def start(client: Client, options: Options) -> None:
     """Start stopped containers."""
     for name in options.operands:
-        if (container := await _get(client, name)).status is not None:
+        if (container := _get(client, name)).status is not None:
             await client.call(container.start)
         await client.print(name)
 
@@ -126,7 +142,7 @@ async def start(client: Client, options: Options) -> None:
 async def stop(client: Client, options: Options) -> None:
     """Stop containers."""
     for name in options.operands:
-        container = await _get(client, name)
+        container = _get(client, name)
         await client.call(partial(container.signal, container.image.stop_signal))
         with suppress(TimeoutError):
             async with asyncio.timeout(int(options.get("timeout", "10"))):
@@ -138,7 +154,7 @@ async def stop(client: Client, options: Options) -> None:
 async def kill(client: Client, options: Options) -> None:
     """Kill containers."""
     for name in options.operands:
-        container = await _get(client, name)
+        container = _get(client, name)
         await client.call(container.kill)
         await client.print(name)
 
@@ -146,7 +162,7 @@ async def kill(client: Client, options: Options) -> None:
 async def remove(client: Client, options: Options) -> None:
     """Remove containers."""
     for name in options.operands:
-        container = await _get(client, name)
+        container = _get(client, name)
         if container.status is None and "force" not in options:
             raise daemon_error(
                 f'cannot remove container "{name}": container is running: stop the container before removing or force remove'
