@@ -34,8 +34,9 @@ def is_container_program(name: str) -> bool:
 def check_refusals(words: Sequence[str]) -> list[Problem]:
     """Return a problem if a program is known to refuse a command."""
     name, *args = words
-    runs_code = language_in(words) and not PI.fullmatch(" ".join(words))
-    if runs_code or PROGRAMS.get(name, "").endswith(REFUSING):
+    if (tool := language_in(words)) and not PI.search(" ".join(words)):
+        return [Problem(COMMAND, tool, tr(NO_PROGRAM))]
+    if PROGRAMS.get(name, "").endswith(REFUSING):
         return [Problem(COMMAND, name, tr(NO_PROGRAM))]
     operands = [found[0] for found in map(NAME.match, args) if found] if name in REFUSALS else []
     if operands and {"help", "--help", "-h"}.isdisjoint(args) and (message := REFUSALS[name](operands)):
