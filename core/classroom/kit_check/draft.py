@@ -1,25 +1,32 @@
 """Adds the entries that a course lacks to the text of its `kit.toml`. Pure."""
 
 import re
+import shlex
 import tomllib
 from collections.abc import Iterable, Mapping
 
 from core.classroom.kit_check.findings import CONTROLLER_ALIASES, IMAGE_ALIASES, NODE_ALIASES, PORT_ALIASES, Entry
-from core.kits.config import FILE_NAME, text_of
+from core.kits.config import FILE_NAME, text_of, toml_value
 from core.kits.kit import Kit
 from core.kube.aliases import CONTROLLERS
+from core.runtime.images import resolve
 
 ADVICE = {
     "git": 'Copy each repository into the kit, and uncomment its line. For the course itself, write ".".',
     "urls": "Download each file into the kit, and uncomment its line.",
     "helm": "Put the charts into each directory with helm pull, and uncomment its line.",
-    IMAGE_ALIASES: "Uncomment each image that works like the catalog's.",
+    IMAGE_ALIASES: "Uncomment each image that the simulated Ingress controller should replace.",
     CONTROLLER_ALIASES: "Uncomment each controller or class that the simulated controller should serve.",
     NODE_ALIASES: "Uncomment each node name that your course relies on.",
     PORT_ALIASES: "Uncomment each port that your course's cluster publishes on localhost.",
     "images": "Uncomment each image that your course relies on, and describe what it does.",
 }
 EXAMPLE = '# responses = [{ body = "Hello from $hostname\\n" }]\n'
+VENDOR_ENV = {name: {"MYSQL_ALLOW_EMPTY_PASSWORD": "yes"} for name in ("mariadb", "mysql")}
+"""A vendor's chart gives its replicas no root password."""
+MONGO_ENTRYPOINT = '#!/bin/sh\n[ "$1" = mongod ] && exec "$@" --dbpath /tmp\nexec "$@"\n'
+VENDOR_FILES = {"mongo": {"/usr/local/bin/docker-entrypoint.sh": MONGO_ENTRYPOINT}}
+"""A vendor's chart runs MongoDB as a user that cannot write to /data/db."""
 
 
 def draft_config(kit: Kit, entries: Iterable[Entry], ports: Mapping[str, set[int]]) -> str:
@@ -47,8 +54,19 @@ def _one_for_each_key(entries: Iterable[Entry]) -> list[Entry]:
 def _comment(entry: Entry, ports: list[int]) -> str:
     if entry.table != "images":
         return f"# {entry.assignment}\n"
+    if entry.value:
+        return f"\n# {entry}\n{_vendor_build(str(entry.value))}"
     declared = f"# ports = {ports}\n" if ports else ""
     return f"\n# {entry}\n{declared}{EXAMPLE}"
+
+
+def _vendor_build(original: str) -> str:
+    """A vendor's chart can start the server through /run.sh, which the catalog's image lacks."""
+    image = resolve(original)
+    command = shlex.join([*image.entrypoint, *image.cmd])
+    files = {"/run.sh": f'#!/bin/sh\nexec {command} "$@"\n'}
+    keys = {"behaves_as": original, "env": VENDOR_ENV.get(original), "files": files | VENDOR_FILES.get(original, {})}
+    return "".join(f"# {key} = {toml_value(value)}\n" for key, value in keys.items() if value)
 
 
 def _with_lines(text: str, table: str, lines: str) -> str:
