@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods
 
 from core.classroom.kit_check import findings
 from core.classroom.kit_check.findings import Finding, Report
-from core.classroom.kit_check.summary import summary_lines
+from core.classroom.kit_check.summary import ONLY_IMITATES, summary_lines
 from core.classroom.lookup import course_to_edit
 from core.dashboard.security import HtmxHttpRequest
 from core.kits.attachment import attach_to_class
@@ -38,7 +38,7 @@ REPORT_NAME, VERDICTS_NAME = "findings.txt", "verdicts.txt"
 def class_kit(request: HtmxHttpRequest, code: str) -> HttpResponse:
     """Show, replace or remove the kit. A bad upload leaves the current one in place."""
     course = course_to_edit(request, code)
-    context: dict[str, Any] = {"course": course}
+    context: dict[str, Any] = {"course": course, "only_imitates": ONLY_IMITATES}
     if request.method == "POST":
         try:
             _change_kit(request, course)
@@ -82,7 +82,8 @@ def _sections(report: Report) -> list[dict[str, Any]]:
     """Return a section for each kind, with a row for each problem, the most frequent one first."""
     places: dict[findings.Problem, list[Finding]] = {}
     for finding in report.findings:
-        places.setdefault(finding.problem._replace(effect=findings.Effect.ALWAYS), []).append(finding)
+        key = finding.problem._replace(effect=findings.Effect.ALWAYS, is_advisory=False)
+        places.setdefault(key, []).append(finding)
     sections = []
     for kind, title in SECTIONS.items():
         groups = sorted((group for problem, group in places.items() if problem.kind == kind), key=len, reverse=True)

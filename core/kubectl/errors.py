@@ -7,3 +7,7 @@ class Refused(ValueError):
 
 class Unverified(Exception):
     """The real kubectl may print something else than the built-in one, so it has to run the command."""
+
+
+class FlagRefused(Refused):
+    """The real program also refuses this flag."""

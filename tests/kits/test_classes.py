@@ -32,6 +32,8 @@ def test_the_page_reports_on_a_kit_and_keeps_it_after_a_bad_upload(client):
     assert "  <b>.md\n" in client.get(f"{PAGE}?download=verdicts.txt").text
     page = client.get(PAGE).text
     assert "No obstacle found" in page
+    assert 'Stand-in images: <span class="mono">acme/cart<' in page
+    assert "only imitates responses" in page
     assert "<b>.md" not in page
 
 

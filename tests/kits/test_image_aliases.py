@@ -1,8 +1,11 @@
 """A kit says which image a name stands for, and kubectl warns if a description may miss its image."""
 
+import re
+
 import pytest
 
-from tests.kits.course import with_kit
+from core.classroom.kit_check.report import check_kit
+from tests.kits.course import kit_of, with_kit
 from tests.kits.test_commands import assert_transcript
 from tests.workstation.learner import learner_at
 from tests.world import World
@@ -41,6 +44,23 @@ files = { "/run.sh" = "#!/bin/sh\\nexec redis-server --port $PORT" }
 """
     run = f"kubectl run r --image=acme/cache --command -- /run.sh; {READY}; kubectl exec r -- redis-cli -p 7000 ping"
     assert_with_kit(config, (run, ".*PONG\n", 0))
+
+
+def test_the_drafted_entry_starts_a_vendors_server():
+    as_user = """--overrides='{"spec": {"securityContext": {"runAsUser": 1001} } }'"""
+    run = (
+        "kubectl run r --image=bitnami/redis --command -- /run.sh --port 7000; kubectl run n --image=bitnami/nginx; "
+        f"kubectl run mysql --image=bitnami/mysql; kubectl run mongo --image=bitnami/mongodb {as_user}"
+    )
+    files = {"a.md": f"`{run}`"}
+    config = re.sub(r"(?m)^# (?!Uncomment)", "", check_kit(kit_of(files)).draft)
+    assert check_kit(kit_of(files | {"kit.toml": config})).findings == []
+    assert_with_kit(
+        config,
+        (f"{run}; {READY}; kubectl exec r -- redis-cli -p 7000 ping", ".*PONG\n", 0),
+        ("kubectl exec n -- curl -s localhost:8080", ".*Welcome to nginx.*", 0),
+        ("kubectl exec mysql -- true && kubectl exec mongo -- true", "", 0),
+    )
 
 
 def test_redis_client_reports_a_stand_in():

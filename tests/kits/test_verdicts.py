@@ -2,6 +2,7 @@
 
 import io
 import re
+from contextlib import nullcontext
 
 import pytest
 from django.core.management import call_command
@@ -10,7 +11,7 @@ from core.classroom.kit_check.report import check_kit
 from core.classroom.kit_check.summary import summary_lines
 from tests.kits.course import COURSE, RAW, REMOTE, kit_of
 
-CLEAR, ENTRIES, BLOCKED = "no-obstacle", "needs-entries", "cannot-work"
+CLEAR, ENTRIES, MISTAKE, BLOCKED = "no-obstacle", "needs-entries", "fails-on-kubernetes", "cannot-work"
 
 
 def pod(image, *fields):
@@ -54,9 +55,9 @@ def programs(settings):
     ("commands", "verdict"),
     [
         ("kubectl apply -f cart.yaml; kubectl get pods", CLEAR),
-        ("kubectl apply -f cart.yaml; kubectl logs cart", ENTRIES),
+        ("kubectl apply -f cart.yaml; kubectl logs cart", CLEAR),
         ("kubectl apply -f .; kubectl get pods", BLOCKED),
-        ("kubectl apply -f lab/cart.yaml; kubectl exec a -- sh -c 'wget -O- cart'", ENTRIES),
+        ("kubectl apply -f lab/cart.yaml; kubectl exec a -- sh -c 'wget -O- cart'", CLEAR),
         ("kubectl apply -f tools.yaml; kubectl exec a -- curl web", CLEAR),
         ("kubectl run a --image=acme/tools -- curl web", CLEAR),
         ("kubectl run a --image=centos:7; kubectl logs a", CLEAR),
@@ -65,15 +66,19 @@ def programs(settings):
         ("redis-cli ping", BLOCKED),
         ("minikube start; kubectl get nodes; minikube delete", CLEAR),
         ("kubectl apply -f https://example.org/a.yaml", ENTRIES),
-        ("kubectl apply -f old/", BLOCKED),
+        ("kubectl apply -f old/", MISTAKE),
         ("cat old/job.yaml", CLEAR),
-        ("cat old/job.yaml | kubectl apply -f -", BLOCKED),
-        ("cd ../other\nkubectl apply -f cart.yaml", BLOCKED),
-        (f"kubectl apply -f {RAW}/lab/old/job.yaml", BLOCKED),
-        ("kubectl apply -k overlay", BLOCKED),
+        ("cat old/job.yaml | kubectl apply -f -", MISTAKE),
+        ("cd ../other\nkubectl apply -f cart.yaml", MISTAKE),
+        (f"kubectl apply -f {RAW}/lab/old/job.yaml", MISTAKE),
+        ("kubectl apply -k overlay", MISTAKE),
         ("curl -LO https://example.org/tool-linux-amd64", BLOCKED),
-        ("# kubectl apply -f old/", BLOCKED),
+        ("# kubectl apply -f old/", MISTAKE),
         ("# kubectl apply -f old/\nkubectl get pods", CLEAR),
+        ("kubectl exec web ls", MISTAKE),
+        ("kubectl get pods --export", MISTAKE),
+        ("kubectl get pods --cache-dir=a", BLOCKED),
+        ("kubectl some-plugin run", BLOCKED),
         ("./setup.sh", BLOCKED),
         (f"curl -s {RAW}/lab/setup.sh | bash", BLOCKED),
         ("kubectl apply -f code.yaml", BLOCKED),
@@ -86,10 +91,26 @@ def test_a_verdict_follows_what_the_page_uses(commands, verdict):
     assert verdicts(COURSE | FILES | {"lab/README.md": page(commands)})["lab/README.md"] == verdict
 
 
-def test_a_page_that_shows_a_failed_probe_needs_the_behavior_of_its_image():
-    event = "Warning  Unhealthy  Liveness probe failed: timeout"
-    files = {f"{name}.md": page(f"kubectl run a --image={name}") + event for name in ("acme/cart", "nginx")}
-    assert verdicts(files) == {"acme/cart.md": ENTRIES, "nginx.md": CLEAR}
+@pytest.mark.parametrize("text", ["Open it in your browser.", "Browse to it.", "Liveness probe failed", "`curl a`"])
+def test_a_verdict_lists_the_stand_ins_whatever_the_page_says(text):
+    report = check_kit(kit_of({"a.md": page("kubectl run a --image=acme/cart") + text}))
+    lines = list(summary_lines(report))
+    assert lines[:3] == ["No obstacle found (1)", "  a.md", "    Stand-in images: acme/cart"]
+    assert "only imitates responses" in "".join(lines)
+
+
+def test_a_mistake_is_distinguished_from_the_other_obstacles_of_its_page():
+    files = {"a.md": page("kubectl exec a ls\nkubectl cordon node01"), "b.md": page("kubectl exec a ls\nflux check")}
+    first, second, _ = "\n".join([*summary_lines(check_kit(kit_of(files))), ""]).split("\n\n")
+    assert re.fullmatch(r"Also fails on Kubernetes.*a.md:2.*aliases.nodes.*", first, re.DOTALL)
+    assert re.fullmatch(r"Cannot work.*b.md:2.*\(also fails on Kubernetes\).*not simulated", second, re.DOTALL)
+
+
+@pytest.mark.parametrize(
+    "command", ['sh, -c, "pip install x; exec sleep 60"', 'bash, -c, "exec pip list"', "env, pip", "tini, --, pip"]
+)
+def test_a_finding_names_the_missing_program_and_not_its_launcher(command):
+    assert subjects({"a.yaml": pod("python", f"command: [{command}]")}) == ["pip"]
 
 
 @pytest.mark.parametrize(
@@ -143,22 +164,52 @@ def test_manifests_that_no_page_uses_get_a_verdict_for_their_folder():
         "a.md": page("kubectl apply -f used/a.yaml"),
         "used/a.yaml": OLD,
         "b/a.yaml": OLD,
+        "b/b.yaml": pod("nginx"),
         "c/a.yaml": pod("nginx"),
     }
-    assert verdicts(files) == {"a.md": BLOCKED, "b/": BLOCKED, "c/": CLEAR}
+    assert verdicts(files) == {"a.md": MISTAKE, "b/": CLEAR, "b/a.yaml": MISTAKE, "c/": CLEAR}
 
 
-def test_the_command_prints_verdicts_and_each_image_once_unless_you_ask_for_details(tmp_path):
-    def output(*flags):
+def test_piped_output_has_the_findings_and_then_the_verdicts(tmp_path):
+    def output(*flags, is_terminal=False):
+        text = io.StringIO()
+        text.isatty = lambda: is_terminal
         with pytest.raises(SystemExit, match=r"^1$"):
-            call_command("kit", "check", tmp_path, *flags, stdout=(text := io.StringIO()))
+            call_command("kit", "check", tmp_path, *flags, stdout=text)
         return text.getvalue().partition("# Draft")[0]
 
     for name in "abc":
         (tmp_path / f"{name}.md").write_text(page(f"kubectl run a --image=acme/cart:{name}"))
-    assert "No obstacle found (3)" in output()
-    assert re.findall(r".*acme/cart.*", output()) == ["     3  acme/cart"]
-    assert [line.split(": ")[0] for line in output("--details").strip().split("\n")] == ["a.md:2", "b.md:2", "c.md:2"]
+    findings, summary = output("--details"), output(is_terminal=True)
+    assert [line.split(": ")[0] for line in findings.strip().split("\n")] == ["a.md:2", "b.md:2", "c.md:2"]
+    assert summary.startswith("No obstacle found (3)")
+    assert "     3  acme/cart" in summary
+    assert output() == findings + summary
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "fails"),
+    [
+        ("a.md", page("kubectl run a --image=acme/cart"), True),
+        ("a.md", page("kubectl run a --image=ngnix"), True),
+        ("a.md", page("sudo snap install jq"), True),
+        ("a.md", page("minikube delete"), True),
+        ("a.yaml", "{{ if .Values.job }}\n" + OLD, True),
+        ("a.md", page("kubectl label node node01 disk=ssd"), True),
+        ("a.adoc", " $ terraform apply", True),
+        ("a.md", page("kubectl run a --image=wordpress"), False),
+        ("a.md", page("minikube kubectl -- run a --image=acme/cart"), False),
+        ("a.md", page("# kubectl run a --image=acme/cart"), False),
+        ("a.adoc", " $ kubectl run a --image=acme/cart", False),
+        ("a.yaml", "{{ if .Values.disk }}\napiVersion: v1\nstorageClassName: gp3", False),
+    ],
+)
+def test_the_check_fails_for_obstacles_and_for_the_findings_of_0_2_0(tmp_path, path, text, fails):
+    (tmp_path / path).write_text(text)
+    output = io.StringIO()
+    with pytest.raises(SystemExit, match=r"^1$") if fails else nullcontext():
+        call_command("kit", "check", tmp_path, stdout=output)
+    assert re.search(rf"^{path}:\d: ", output.getvalue(), re.MULTILINE)
 
 
 @pytest.mark.parametrize(
@@ -257,7 +308,14 @@ def test_a_container_can_clone_a_remote_of_the_kit():
 
 @pytest.mark.parametrize(
     "line",
-    ["drwxr-sr-x 2 root root 4096 Jan 1 data", "total 8", "this is the output of the pod", "web-1 1/1 Running 0 5s"],
+    [
+        "drwxr-sr-x 2 root root 4096 Jan 1 data",
+        "total 8",
+        "this is the output of the pod",
+        "web-1 1/1 Running 0 5s",
+        "and then run it",
+        "change replicas: 3",
+    ],
 )
 def test_output_and_prose_are_not_commands(line):
     assert subjects({"a.md": page(f"ls -l\n{line}")}) == []
@@ -270,7 +328,6 @@ KIND = "kind: Cluster\nnodes:\n- extraPortMappings:\n  - containerPort: 30000\n 
 @pytest.mark.parametrize(
     ("commands", "line"),
     [
-        ("kubectl run r --image=bitnami/redis:7.2; kubectl exec r -- redis-cli ping", '"bitnami/redis" = "redis"'),
         ("kubectl label node minikube a=b; kubectl drain worker-1", '"minikube" = "worker-2"'),
         ("k3d cluster create -p 9090:80@loadbalancer; curl localhost:9090", '"9090" = 80'),
         (f"cat > kind.yaml <<EOF\n{KIND}\nEOF\ncurl localhost:9090", '"9090" = 30000'),
@@ -320,12 +377,7 @@ def test_a_removed_api_group_has_no_operator():
 
 @pytest.mark.parametrize(
     ("text", "verdict"),
-    [
-        ("Work in the `lab/old` directory. Run `kubectl apply -f .`", BLOCKED),
-        ("Work in the folder `lab/old`. Run `kubectl apply -f .`", BLOCKED),
-        ("Run `kubectl apply -f .`\nThe solution is in the folder `lab/old`.", CLEAR),
-        ("Run `kubectl apply -f lab/cart.yaml`, and open the node port in your browser.", ENTRIES),
-    ],
+    [("Run `cd lab/old`.", MISTAKE), ("Ignore the folder `lab/old`.", CLEAR), ("Ignore `lab/old`.", CLEAR)],
 )
-def test_a_verdict_follows_steps_in_prose(text, verdict):
-    assert verdicts(FILES | {"a.md": text})["a.md"] == verdict
+def test_only_a_command_changes_the_directory(text, verdict):
+    assert verdicts(FILES | {"a.md": f"{text} Run `kubectl apply -f .`"})["a.md"] == verdict

@@ -24,6 +24,7 @@ from core.kubectl.cli.line import Refused
 from core.kubectl.cli.main import LOCAL
 from core.kubectl.cli.verbs.executing import NO_DASHES
 from core.kubectl.cli.verbs.table import check_supported
+from core.kubectl.errors import FlagRefused
 from core.kubectl.helm.main import parse_helm
 from core.kubectl.helm.references import OCI
 from core.kubectl.helm.repositories import constraint_of
@@ -52,6 +53,11 @@ COMMON_TOOLS = names(
     "stern terraform trivy vagrant velero yum"
 )
 """A line that starts with one of these is a command, even in a block that could be output."""
+NOT_PROGRAMS = names(
+    "add after also and before but change check configured copy create created delete deleted edit here it modify next "
+    "note now or output remove replace run save see the this to update use verify we when where with you"
+)
+"""These start a remark or a line of output in a block of commands."""
 DESKTOP_PROGRAMS = names("brew choco code open snap winget xdg-open")
 """They open or install something on the learner's computer. A missing program has a finding where it runs."""
 CLUSTER_LIFECYCLE = names("config delete profile stop")
@@ -68,7 +74,7 @@ def check_command(course: Course, words: tuple[str, ...], is_certain: bool, in_c
     if name not in simulated_programs() and not (in_container and is_container_program(name.rstrip("0123456789."))):
         is_command = (is_certain and PROGRAM_NAME.fullmatch(name)) or (name in COMMON_TOOLS and args)
         effect = Effect.NONE if name in DESKTOP_PROGRAMS else Effect.ALWAYS
-        is_missing = is_command and name not in course.commands
+        is_missing = is_command and name not in course.commands and name not in NOT_PROGRAMS
         return [Problem(COMMAND, name, tr(NO_PROGRAM), effect=effect)] if is_missing else []
     if name not in CHECKS:
         return check_refusals(words)
@@ -78,10 +84,13 @@ def check_command(course: Course, words: tuple[str, ...], is_certain: bool, in_c
     try:
         problems.extend(CHECKS[name](course, args))
     except (Refused, Failed, DockerError) as error:
-        problems.append(
-            Problem(COMMAND, name, str(error).removeprefix("error: ").removeprefix("cluster-viz: ").partition("\n")[0])
-        )
+        problems.append(_refusal(name, str(error), fails_on_kubernetes=isinstance(error, FlagRefused)))
     return problems
+
+
+def _refusal(program: str, error: str, *, fails_on_kubernetes: bool) -> Problem:
+    message = error.removeprefix("error: ").removeprefix("cluster-viz: ").partition("\n")[0]
+    return Problem(COMMAND, program, message, fails_on_kubernetes=fails_on_kubernetes)
 
 
 @cache
@@ -113,8 +122,8 @@ def _kubectl(course: Course, args: Sequence[str]) -> Iterator[Problem]:
         selects_context = command.verb == "config" and command.names[:1] in (("use-context",), ("use",))
         yield from _check_contexts(course, command.names[1:] if selects_context else command.listed("context"))
     if command.verb == "exec" and len(command.names) > 1 and not command.rest:
-        raise Failed(NO_DASHES)
-    if not (settings.KUBECTL or command.verb in ("", *LOCAL) or command.has("help")):
+        yield _refusal("kubectl", NO_DASHES, fails_on_kubernetes=True)
+    elif not (settings.KUBECTL or command.verb in ("", *LOCAL) or command.has("help")):
         check_supported(command.with_flags(dict.fromkeys((*RESOLVED_FLAGS, *CLUSTER_FLAGS, *USER_FLAGS), ())))
 
 

@@ -16,21 +16,23 @@ class Effect(Enum):
     """When a problem stops a learner."""
 
     ALWAYS = auto()
-    IF_OBSERVED = auto()  # on a page that reads responses or logs
+    IF_OPERATOR = auto()  # if the image is the operator of the page's custom resources
     NONE = auto()
 
 
 class Verdict(StrEnum):
-    """Whether a teacher can assign a page."""
+    """Whether a teacher can assign a page, from best to worst."""
 
     NO_OBSTACLE = "no-obstacle"
     NEEDS_ENTRIES = "needs-entries"
+    FAILS_ON_KUBERNETES = "fails-on-kubernetes"
     CANNOT_WORK = "cannot-work"
 
 
 TITLES = {
     Verdict.NO_OBSTACLE: marked("No obstacle found"),
     Verdict.NEEDS_ENTRIES: marked("Needs entries in kit.toml"),
+    Verdict.FAILS_ON_KUBERNETES: marked("Also fails on Kubernetes"),
     Verdict.CANNOT_WORK: marked("Cannot work as written"),
 }
 NEEDS_KUBEADM = marked("needs the kubeadm layout")
@@ -38,7 +40,10 @@ ONE_WORKER = marked("may need a single worker")
 
 
 class Entry(NamedTuple):
-    """A key of `kit.toml` that would solve a problem. `is_found` means that `value` is a path that the kit has."""
+    """A key of `kit.toml` that would solve a problem. `is_found` means that `value` is a path that the kit has.
+
+    In the table `images`, `value` is the catalog's equivalent of the image, if there is one.
+    """
 
     table: str
     key: str
@@ -55,13 +60,26 @@ class Entry(NamedTuple):
 
 
 class Problem(NamedTuple):
-    """Something that will not work. `message` is in the reader's language."""
+    """Something that will not work. `message` is in the reader's language.
+
+    fails_on_kubernetes  a real cluster refuses it too
+    is_advisory          it affects the exit code only if it is an obstacle
+    """
 
     kind: str
     subject: str
     message: str
     entry: Entry | None = None
     effect: Effect = Effect.ALWAYS
+    fails_on_kubernetes: bool = False
+    is_advisory: bool = False
+
+    @property
+    def verdict(self) -> Verdict:
+        """The verdict of a page that has no other obstacle."""
+        if self.fails_on_kubernetes:
+            return Verdict.FAILS_ON_KUBERNETES
+        return Verdict.NEEDS_ENTRIES if self.entry else Verdict.CANNOT_WORK
 
     @property
     def is_stand_in(self) -> bool:
@@ -82,11 +100,11 @@ class Finding(NamedTuple):
 
 
 class PageVerdict(NamedTuple):
-    """A page, or a folder with a final slash. `obstacles` are the findings that decide its verdict."""
+    """A page, a manifest, or a folder with a final slash. `obstacles` are the findings that decide its verdict."""
 
     path: str
     obstacles: list[Finding]
-    stand_ins: set[str]
+    stand_ins: list[str]
     needs_kubeadm: bool
     may_need_one_worker: bool
 
@@ -98,10 +116,9 @@ class PageVerdict(NamedTuple):
 
     @property
     def verdict(self) -> Verdict:
-        """The verdict that follows from the obstacles."""
-        if not self.obstacles:
-            return Verdict.NO_OBSTACLE
-        return Verdict.NEEDS_ENTRIES if all(each.problem.entry for each in self.obstacles) else Verdict.CANNOT_WORK
+        """The verdict of the worst obstacle."""
+        verdicts = (each.problem.verdict for each in self.obstacles)
+        return max(verdicts, key=list(Verdict).index, default=Verdict.NO_OBSTACLE)
 
 
 class Report(NamedTuple):
@@ -115,6 +132,20 @@ class Report(NamedTuple):
     skipped: dict[str, list[str]]
 
     @property
+    def has_failed(self) -> bool:
+        """Whether the command exits with 1.
+
+        Scripts rely on the exit codes of 0.2.0, so a finding that it did not report is an obstacle or is advisory.
+        """
+        has_obstacles = any(page.obstacles for page in self.pages)
+        return has_obstacles or any(not each.problem.is_advisory for each in self.findings)
+
+    @property
+    def suggests_descriptions(self) -> bool:
+        """Whether the draft has an entry for an image."""
+        return any(each.problem.kind == IMAGE and each.problem.entry for each in self.findings)
+
+    @property
     def pages_by_verdict(self) -> list[tuple[str, list[PageVerdict]]]:
         """The untranslated title of each verdict that occurs, with its pages."""
         groups = ((title, [page for page in self.pages if page.verdict == each]) for each, title in TITLES.items())
@@ -123,4 +154,4 @@ class Report(NamedTuple):
     @property
     def stand_ins(self) -> list[tuple[str, int]]:
         """Each image that runs as a stand-in, with the number of pages that use it, the most frequent one first."""
-        return Counter(name for page in self.pages for name in sorted(page.stand_ins)).most_common()
+        return Counter(name for page in self.pages for name in page.stand_ins).most_common()

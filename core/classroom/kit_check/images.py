@@ -62,12 +62,13 @@ def _check_pull(course: Course, reference: str) -> Iterator[Problem]:
     if found.description or found.alias or (found.image.known and not is_stand_in_server(found.image)):
         return
     has_no_server = found.image.application.get("is_base") or TOOLBOX.search(name)
-    effect = Effect.NONE if has_no_server else Effect.IF_OBSERVED
-    if equivalent := _equivalent(name):
+    effect = Effect.NONE if has_no_server else Effect.IF_OPERATOR
+    equivalent = _equivalent(name)
+    if equivalent == INGRESS:
         message, entry = tr(HAS_EQUIVALENT, name=equivalent), Entry(IMAGE_ALIASES, name, equivalent)
     else:
-        message, entry = tr(STAND_IN), Entry("images", name)
-    yield Problem(IMAGE, reference, message, entry, effect)
+        message, entry = tr(STAND_IN), Entry("images", name, equivalent)
+    yield Problem(IMAGE, reference, message, entry, effect, is_advisory=found.image.known)
 
 
 def _equivalent(name: str) -> str:
@@ -75,6 +76,8 @@ def _equivalent(name: str) -> str:
     last = name.rpartition("/")[2]
     if last in INGRESS_CONTROLLERS:
         return INGRESS
+    if name.endswith(("bitnami/nginx", "bitnamilegacy/nginx")):  # listens on 8080, without root
+        return "nginxinc/nginx-unprivileged"
     official = OFFICIAL_NAMES.get(last, last)
     with suppress(PullError):
         image = resolve(official)

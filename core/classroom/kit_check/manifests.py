@@ -11,7 +11,7 @@ from core.classroom.kit_check import aliases, remotes
 from core.classroom.kit_check.classes import check_storage_class
 from core.classroom.kit_check.containers import containers_in
 from core.classroom.kit_check.course import Course
-from core.classroom.kit_check.findings import API_VERSION, Effect, Problem
+from core.classroom.kit_check.findings import API_VERSION, COMMAND, NAME, Effect, Problem
 from core.classroom.kit_check.images import ANY_CONTAINER, check_image
 from core.kits.charts import text_field
 from core.kube.declarations import NOT_RESOURCES
@@ -76,7 +76,8 @@ def check_manifest_file(course: Course, path: str, text: str) -> Located:
         yield from _check_values(course, lines)
     elif "apiVersion" in text and CONDITION.match(text):  # a template that the chart's values can turn off
         for index, problem in check_objects(course, lines):
-            yield index, problem if problem.entry else problem._replace(effect=Effect.NONE)
+            optional = problem._replace(effect=Effect.NONE, is_advisory=problem.kind in (COMMAND, NAME))
+            yield index, problem if problem.entry else optional
     elif "apiVersion" in text or name in FILE_NAMES:
         yield from check_objects(course, lines)
 
@@ -121,7 +122,7 @@ def _check_type(course: Course, api_version: str, kind: str) -> Iterator[Problem
         return
     served = next((row for row in BUILT_IN.served if row.kind == kind and is_built_in), None)
     message = tr(OTHER_VERSION, version=served.api_version) if served else tr(NO_KIND)
-    yield Problem(API_VERSION, f"{api_version} {kind}", message)
+    yield Problem(API_VERSION, f"{api_version} {kind}", message, fails_on_kubernetes=is_built_in)
 
 
 def _check_resources(course: Course, lines: list[str]) -> Located:

@@ -8,12 +8,10 @@ import posixpath
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from heapq import merge
 from itertools import pairwise
 
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.pages import PAGES, SCRIPT, Page
-from core.classroom.kit_check.shell import Invocation
 from core.kits.charts import repository_charts, select
 from core.kits.folders import parents_of
 from core.kits.kit import join
@@ -22,7 +20,6 @@ from core.kubectl.cli.kustomize.loading import FILE_NAMES
 DOCKERFILES = ("dockerfile", "containerfile")
 INCLUDE = re.compile(r"^include::(?:[^\[\n$]*+\$)?([^\[\n]++)\[", re.MULTILINE)
 MENTION = re.compile(r"[`(]([\w./-]{1,200}\.ya?ml)[`)]")
-DIRECTORY = re.compile(r"`(\w[\w.-]{0,100}+/[\w./-]{1,200}+)`")
 RESOURCE = re.compile(r"""^ *+- ++(?:path: )?["']?([^\s"']++)""", re.MULTILINE)
 FILE_FLAGS = ("-f", "--filename", "-k", "--kustomize", "kustomize", "-Rf")
 USED_MAX, CANDIDATES_MAX = 500, 50  # files of one page, and files of one name
@@ -65,16 +62,16 @@ class References:
         text, directory = self._texts[path], posixpath.dirname(path)
         names = RESOURCE.findall(text) if posixpath.basename(path) in FILE_NAMES else INCLUDE.findall(text)
         if path in self._pages:
-            yield from self._named_in_commands(self._pages[path], directory, text)
+            yield from self._named_in_commands(self._pages[path], directory)
             if not self._pages[path].commands:  # a task that leaves the commands to the learner
                 names += MENTION.findall(text)
         for name in dict.fromkeys(names):
             yield from self._files(self._find(name, directory, directory), "kubectl")
 
-    def _named_in_commands(self, page: Page, home: str, text: str) -> Iterator[str]:
+    def _named_in_commands(self, page: Page, home: str) -> Iterator[str]:
         directory, seen = home, set()
         piped = {each.line for each in page.commands if each.words[0] in ("kubectl", "k") and "-" in each.words}
-        for command in merge(self._directory_changes(text), page.invocations, key=lambda each: each.line):
+        for command in page.invocations:
             program, *args = command.words
             if program == "cd" and args:
                 found = self._find(args[0], directory, home)
@@ -84,13 +81,6 @@ class References:
                     seen.add((program, name, directory))
                     found = self._chart(name) or self._find(name, directory, home)
                     yield from self._files(found, program, is_recursive=bool({"-R", "-Rf", "--recursive"} & {*args}))
-
-    def _directory_changes(self, text: str) -> Iterator[Invocation]:
-        """Yield a `cd` for each sentence that names a directory by its path in the kit."""
-        for number, line in enumerate(text.split("\n"), 1):
-            found = DIRECTORY.search(line) if "directory" in line or "folder" in line else None
-            if found and found[1].rstrip("/") in self._course.kit.directories:
-                yield Invocation(number, ("cd", found[1]), is_certain=False)
 
     def _chart(self, reference: str) -> str | None:
         prefix, _, name = reference.rpartition("/")

@@ -11,9 +11,9 @@ from core.classroom.kit_check.classes import missing_classes
 from core.classroom.kit_check.commands import check_command
 from core.classroom.kit_check.course import Course
 from core.classroom.kit_check.draft import draft_config
-from core.classroom.kit_check.findings import COMMAND, FILE, PORT_ALIASES, Finding, PageVerdict, Problem, Report
+from core.classroom.kit_check.findings import COMMAND, FILE, PORT_ALIASES, Effect, Finding, PageVerdict, Problem, Report
 from core.classroom.kit_check.manifests import check_manifest_file, check_objects, has_unpinned_volume
-from core.classroom.kit_check.pages import PAGES, SCRIPT, Page, is_in_other_format, read_page
+from core.classroom.kit_check.pages import ASCIIDOC, PAGES, SCRIPT, Page, is_in_other_format, read_page
 from core.classroom.kit_check.references import DOCKERFILES, References
 from core.classroom.kit_check.verdicts import Facts, facts_of, verdict_of
 from core.engine.files import BadText, decode_text, normalize_text
@@ -58,9 +58,9 @@ def check_kit(kit: Kit) -> Report:
         found = [*unreadable.pop(path, ()), *(Finding(path, *each) for each in dict.fromkeys(located))]
         facts[path] = facts_of(texts[path], pages.get(path), found)
         if path not in used and facts[path].has_steps:
-            uses.setdefault(f"{posixpath.dirname(path) or '.'}/", []).append(path)
+            uses.setdefault(_verdict_path(path, found), []).append(path)
     findings = [each for found in (*unreadable.values(), *(file.findings for file in facts.values())) for each in found]
-    findings.sort(key=lambda finding: (finding.path, finding.line))
+    findings = sorted(map(_with_advisory, findings), key=lambda finding: (finding.path, finding.line))
     verdicts = [
         verdict_of(path, [facts[each] for each in paths])
         for path, paths in sorted(uses.items())
@@ -69,6 +69,19 @@ def check_kit(kit: Kit) -> Report:
     draft = draft_config(kit, filter(None, (each.problem.entry for each in findings)), course.image_ports)
     skipped = _skipped(kit, texts, verdicts, references)
     return Report(len(facts), findings, draft, _notices(course, texts), verdicts, skipped)
+
+
+def _verdict_path(path: str, findings: list[Finding]) -> str:
+    """A manifest that no page uses shares the verdict of its folder, unless it has an obstacle that no entry removes."""
+    if any(each.problem.effect == Effect.ALWAYS and not each.problem.entry for each in findings):
+        return path
+    return f"{posixpath.dirname(path) or '.'}/"
+
+
+def _with_advisory(finding: Finding) -> Finding:
+    if finding.path.lower().endswith((*ASCIIDOC, SCRIPT)):
+        return finding._replace(problem=finding.problem._replace(is_advisory=True))
+    return finding
 
 
 def _course_of(kit: Kit, texts: Mapping[str, str], pages: Mapping[str, Page]) -> Course:
@@ -140,7 +153,8 @@ def _check_page(course: Course, check: CheckCommand, page: Page) -> Iterator[tup
         for problem in check(command.words, command.is_certain, command.in_container or has_shell):
             is_forwarded = forwards and problem.entry and problem.entry.table == PORT_ALIASES
             if not is_forwarded and (problem.kind != COMMAND or command not in mentions):
-                yield command.line, problem
+                is_advisory = command.is_indirect and problem.effect != Effect.ALWAYS
+                yield command.line, problem._replace(is_advisory=True) if is_advisory else problem
         has_shell = has_shell or not OPENS_SHELL.isdisjoint(command.words)
         forwards = forwards or "port-forward" in command.words
     for block in page.blocks:

@@ -15,6 +15,7 @@ ROOT_KUBECTL = re.compile(r"\s*+[#>] (?=kubectl )")
 PLAIN_KUBECTL = re.compile(r"[\s$]*+kubectl ")
 WITH_OPTION = re.compile(r"(?:[a-z][\w-]*+ ){1,3}--?[a-z]")
 CONTAINER_PROMPT = re.compile(r"\s*+/")
+UNCOMMON_PROMPT = re.compile(r"\s*+[/#>❯]")
 PLACEHOLDER = re.compile(r"<\w[^<>|]{0,60}(?<! )>|\{\{[^{}]{0,80}\}\}|`[^`]*`")
 SUBSTITUTION = re.compile(r"[$<]\(([^()]*)\)")
 HERE_DOCUMENT = re.compile(r"(?<!<)<<-? *['\"\\]?(\w+)")
@@ -28,7 +29,8 @@ LISTING_OR_SENTENCE = re.compile(
 YAML_OR_PROSE = re.compile(r'[\w.-]+:|[-A-Z"|][^\s=]*\s')
 ASSIGNMENT = re.compile(r"\w+=")
 BEFORE_COMMANDS = ("if", "then", "else", "elif", "while", "until", "do", "!", "{", "time")
-LAUNCHERS = ("env", "exec", "nohup", "sudo", "timeout", "watch", "xargs")
+PREFIXES = ("nohup", "sudo", "watch")
+LAUNCHERS = (*PREFIXES, "env", "exec", "timeout", "xargs")
 LAUNCHER_ARGUMENT = re.compile(r"[-\d{]|\.\d|\w+=")
 PROGRAM_DIRECTORY = re.compile(r"(?:/usr)?(?:/local)?/s?bin/")
 NESTING_MAX = 4
@@ -36,12 +38,16 @@ KEYWORDS = ("for", "done", "fi", "case", "esac", "function", "select")
 
 
 class Invocation(NamedTuple):
-    """The words of one simple command. A word with a `$` has an unknown value. Unless `is_certain`, it can be output."""
+    """The words of one simple command. A word with a `$` has an unknown value. Unless `is_certain`, it can be output.
+
+    `is_indirect` means that another program runs it, or that it follows one of the less common prompts.
+    """
 
     line: int
     words: tuple[str, ...]
     is_certain: bool
     in_container: bool = False
+    is_indirect: bool = False
 
 
 def invocations(block: Block) -> Iterator[Invocation]:
@@ -60,8 +66,9 @@ def invocations(block: Block) -> Iterator[Invocation]:
         is_shell = block.language in SHELLS or WITH_OPTION.match(text) is not None
         is_certain = has_prompts or (is_shell and not is_output)
         in_container = bool(prompt and CONTAINER_PROMPT.match(line))
+        is_indirect = bool(prompt and UNCOMMON_PROMPT.match(line))
         for words in _simple_commands(text) if not YAML_OR_PROSE.match(text) else ():
-            yield from with_nested(Invocation(number, words, is_certain, in_container))
+            yield from with_nested(Invocation(number, words, is_certain, in_container, is_indirect))
 
 
 def with_nested(command: Invocation, depth: int = 0) -> Iterator[Invocation]:
@@ -72,8 +79,11 @@ def with_nested(command: Invocation, depth: int = 0) -> Iterator[Invocation]:
         command = command._replace(words=(command.words[0][directory.end() :], *command.words[1:]))
     yield command
     is_exec = command.words[0] in ("kubectl", "k")
+    is_indirect = command.is_indirect or command.words[0] not in PREFIXES
     for words in _inner_commands(command.words):
-        inner = Invocation(command.line, words, command.is_certain or is_exec, command.in_container or is_exec)
+        inner = Invocation(
+            command.line, words, command.is_certain or is_exec, command.in_container or is_exec, is_indirect
+        )
         yield from with_nested(inner, depth + 1)
 
 

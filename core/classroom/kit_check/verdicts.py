@@ -1,7 +1,7 @@
 """Decides which findings stop a learner on a page.
 
-A stand-in starts, becomes ready and can be scaled like any container. So it is an obstacle only on a page that looks at
-what it does, and no description helps if it is the operator of the page's custom resources.
+A stand-in starts, becomes ready and can be scaled like any container. Only the teacher knows whether a lesson needs more,
+so a verdict lists its stand-ins. One is an obstacle only if it replaces the operator of the page's custom resources.
 """
 
 import re
@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from core.classroom.kit_check.commands import simulated_programs
 from core.classroom.kit_check.course import addon_groups
-from core.classroom.kit_check.findings import Effect, Finding, PageVerdict
+from core.classroom.kit_check.findings import Effect, Finding, PageVerdict, Verdict
 from core.classroom.kit_check.manifests import has_unpinned_volume
 from core.classroom.kit_check.pages import Page
 from core.kube.registry import BUILT_IN
@@ -18,12 +18,6 @@ from core.kubectl.cli.main import POD_NAMES
 from core.language import marked, tr
 from core.programs.shell.flavors import names
 
-CLIENTS = names("ab curl hey open redis-cli telnet wget")
-OBSERVING_VERBS = names("attach logs port-forward")
-BROWSER_OR_WEBHOOK = re.compile(
-    r"(?:the|your|web) browser|http://(?:localhost|127\.0\.0\.1)|kind: \w{8,10}WebhookConfiguration"
-)
-FAILED_PROBE = re.compile(r"(?:Liveness|Readiness|Startup) probe failed")
 API_GROUP = re.compile(r"""apiVersion: *+["']?([a-z0-9-]++\.[a-z0-9.-]++)/""")  # a custom group has a dot
 GRANTED_GROUP = re.compile(r"""apiGroups:[\s\["'-]*+([a-z0-9.-]++)""")
 KUBEADM_PROGRAMS = names("etcdctl etcdutl kubeadm")
@@ -35,13 +29,11 @@ class Facts(NamedTuple):
     """What one file adds to the verdict of each page that uses it.
 
     has_steps       it has a command or a manifest
-    observes        it reads a container's responses or logs
     custom_groups   the API groups of its custom resources;  granted_groups  those in its roles
     """
 
     findings: list[Finding]
     has_steps: bool
-    observes: bool
     needs_kubeadm: bool
     has_unpinned_volume: bool
     mounts_claim: bool
@@ -55,11 +47,9 @@ def facts_of(text: str, page: Page | None, findings: list[Finding]) -> Facts:
     all_commands = [each.words for each in page.invocations] if page else []
     programs = {words[0] for words in commands}
     mentions_kubectl = any(words[0] == "kubectl" for words in all_commands)
-    shows_responses = bool(BROWSER_OR_WEBHOOK.search(text) or FAILED_PROBE.search(text))
     return Facts(
         findings,
         has_steps=bool(findings or mentions_kubectl or "apiVersion" in text or programs & simulated_programs()),
-        observes=any(map(_observes, all_commands)) or shows_responses,
         needs_kubeadm=any(map(_needs_kubeadm, commands)) or (bool(commands) and "/etc/kubernetes/manifests" in text),
         has_unpinned_volume=has_unpinned_volume(text),
         mounts_claim="claimName:" in text or "volumeClaimTemplates:" in text,
@@ -72,22 +62,16 @@ def _needs_kubeadm(words: tuple[str, ...]) -> bool:
     return words[0] in KUBEADM_PROGRAMS or ("kube-system" in words and any(name in words for name in POD_NAMES))
 
 
-def _observes(words: tuple[str, ...]) -> bool:
-    if words[0] in CLIENTS:
-        return not any(word.endswith((".yaml", ".yml", ".sh", ".gz")) for word in words)
-    return not OBSERVING_VERBS.isdisjoint(words[1:4]) or words[:2] == ("minikube", "service")
-
-
 def verdict_of(path: str, files: Sequence[Facts]) -> PageVerdict:
     """Return the verdict of a page or folder that uses these files."""
     findings = [finding for file in files for finding in file.findings]
-    effects = (Effect.ALWAYS, Effect.IF_OBSERVED) if any(file.observes for file in files) else (Effect.ALWAYS,)
-    obstacles = [*_operators(files), *(each for each in findings if each.problem.effect in effects)]
-    unsolvable = [each for each in obstacles if not each.problem.entry]
+    obstacles = [*_operators(files), *(each for each in findings if each.problem.effect == Effect.ALWAYS)]
+    if any(each.problem.verdict == Verdict.CANNOT_WORK for each in obstacles):
+        obstacles = [each for each in obstacles if not each.problem.entry]
     stand_ins = {each.problem.entry.key for each in findings if each.problem.entry and each.problem.is_stand_in}
     needs_kubeadm = any(file.needs_kubeadm for file in files)
     may_need_one_worker = any(file.has_unpinned_volume for file in files) and any(file.mounts_claim for file in files)
-    return PageVerdict(path, _distinct(unsolvable or obstacles), stand_ins, needs_kubeadm, may_need_one_worker)
+    return PageVerdict(path, _distinct(obstacles), sorted(stand_ins), needs_kubeadm, may_need_one_worker)
 
 
 def _operators(files: Sequence[Facts]) -> list[Finding]:
@@ -96,7 +80,7 @@ def _operators(files: Sequence[Facts]) -> list[Finding]:
     granted = {group for file in files for group in file.granted_groups & custom}
     nearest_first = sorted(files, key=lambda file: file.granted_groups.isdisjoint(granted)) if granted else []
     for finding in (each for file in nearest_first for each in file.findings):
-        if finding.problem.effect == Effect.IF_OBSERVED:
+        if finding.problem.effect == Effect.IF_OPERATOR:
             problem = finding.problem._replace(message=tr(NO_OPERATOR, group=min(granted)), entry=None)
             return [finding._replace(problem=problem)]
     return []

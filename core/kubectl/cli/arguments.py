@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from core.kubectl.cli.line import Refused
 from core.kubectl.credentials import Credentials
+from core.kubectl.errors import FlagRefused
 from core.language import marked, tr
 from core.programs.manual import real_options
 
@@ -144,7 +145,7 @@ class Grammar:
             name, has_value, value = word[2:].partition("=")
             flag = flags.get(name)
             if flag is None and verb and name not in self.reasons and self.is_unknown(verb, f"--{name}"):
-                raise Refused(f"unknown flag: --{name}\nSee '{command} --help' for usage.")
+                raise FlagRefused(f"unknown flag: --{name}\nSee '{command} --help' for usage.")
             if flag is None:
                 raise self.refusal(name, tr(NO_FLAG, command=command, flag=f"--{name}"))
             yield flag.name, value if has_value else flag.alone or next_value(left, word)
@@ -154,7 +155,7 @@ class Grammar:
             letter, letters = letters[0], letters[1:]
             flag = flags.get(f"-{letter}")
             if flag is None and verb and self.is_unknown(verb, f"-{letter}"):
-                raise Refused(
+                raise FlagRefused(
                     f"unknown shorthand flag: '{letter}' in -{letter}{letters}\nSee '{command} --help' for usage."
                 )
             if flag is None:
@@ -186,4 +187,4 @@ def next_value(left: Iterator[str], flag: str) -> str:
     """Return the next word as a flag's value. Raises Refused if there is none."""
     for word in left:
         return word
-    raise Refused(tr(NO_VALUE, flag=flag))
+    raise FlagRefused(tr(NO_VALUE, flag=flag))

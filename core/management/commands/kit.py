@@ -32,8 +32,12 @@ class Command(ClusterCommand):
             subparser.add_argument("path", type=Path, metavar="PATH", help="the course's folder or zip")
             return subparser
 
-        check = action("check", "Give each page a verdict, and draft a `kit.toml`. Exits with 1 if it has a finding.")
-        check.add_argument("--details", action="store_true", help="print every finding instead of the verdicts")
+        check = action("check", "Give each page a verdict, and draft a `kit.toml`. Exits with 1 if the check fails.")
+        check.add_argument(
+            "--details",
+            action="store_true",
+            help="print every finding instead of the verdicts; piped output has both by default",
+        )
         check.add_argument(
             "--draft", type=Path, metavar="FILE", help="write the draft to a file instead of printing it"
         )
@@ -55,15 +59,17 @@ class Command(ClusterCommand):
 
     def report(self, kit: Kit, draft: Path | None, *, details: bool = False) -> None:
         report = check_kit(kit)
-        lines = report.findings if details else summary_lines(report)
-        for message in (*report.notices, *lines):
+        findings = report.findings if details or not self.stdout.isatty() else []
+        verdicts = [] if details else list(summary_lines(report))
+        separator = [""] if findings and verdicts else []
+        for message in (*report.notices, *findings, *separator, *verdicts):
             self.stdout.write(printable(str(message)))
         if draft:
             save(draft, report.draft.encode())
         elif any(finding.problem.entry for finding in report.findings):
             self.stdout.write("\n".join(["", "# Draft of kit.toml", *map(printable, report.draft.split("\n"))]))
         summary = f"{kit.name}: files checked: {report.checked}, findings: {len(report.findings)}"
-        if report.findings:
+        if report.has_failed:
             self.stdout.flush()
             self.stderr.write(summary)
             raise SystemExit(1)
