@@ -1,6 +1,7 @@
 """A database that takes no writes says so in one sentence, whichever way it refuses."""
 
 import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -39,9 +40,11 @@ def test_full_is_named():
 
 def test_a_read_only_file_is_named(tmp_path: Path):
     name = tmp_path / "a.sqlite3"
-    sqlite3.connect(name).execute("CREATE TABLE a (b)")
-    with pytest.raises(sqlite3.OperationalError) as caught:
-        sqlite3.connect(f"file:{name}?mode=ro", uri=True).execute("INSERT INTO a VALUES (1)")
+    with closing(sqlite3.connect(name)) as writable:
+        writable.execute("CREATE TABLE a (b)")
+    read_only = sqlite3.connect(f"file:{name}?mode=ro", uri=True)
+    with closing(read_only), pytest.raises(sqlite3.OperationalError) as caught:
+        read_only.execute("INSERT INTO a VALUES (1)")
     assert refusal(caught.value) == READ_ONLY
 
 
