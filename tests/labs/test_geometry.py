@@ -1,18 +1,22 @@
 """No pane overlaps another and no label is cut off in the steps of the built-in labs, at each viewport.
 
-CI checks the first step with each combination of cluster shape, layout and level. `make soak` checks every step.
+`make check` checks the first step with each combination of cluster shape, layout and level. `make soak` checks every step.
+On the same pages, axe-core checks one step of each kind.
 """
 
 from collections.abc import Iterator
 
 import pytest
 import requests
+from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
 from core.kube.objects import is_true
+from core.labs.drills.steps import DRILL_STEPS
 from core.labs.loading.loader import read_lab
 from core.labs.loading.registry import builtin_folders
 from core.labs.model.lab import Lab
+from core.labs.steps import KINDS
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.machine import ClusterClient, Machine, eventually
 from tests.soak import IS_SOAK
@@ -21,6 +25,8 @@ pytestmark = pytest.mark.slow
 
 LABS = {lab.name: lab for lab in map(read_lab, builtin_folders())}
 MATRICES = ("connections", "permissions")
+# Checked in test_aloud.py, and `experiment` in tests/dashboard/pictures/test_aloud.py.
+NOT_IN_BUILT_IN_LABS = {"write", "resilience", "experiment", *(kind.kind for kind in DRILL_STEPS)}
 REDRAWS_MAX = 10
 REDRAWN = "() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
 
@@ -48,7 +54,22 @@ def chosen_steps() -> dict[str, list[int]]:
     return chosen
 
 
+def steps_for_axe(chosen: dict[str, list[int]]) -> dict[str, list[int]]:
+    """Map lab names to the indexes of one step of each kind. Prefer the steps and labs that are opened anyway."""
+    steps = [(name, index) for name, indexes in chosen.items() for index in indexes]
+    steps += [(name, index) for name in (*chosen, *LABS) for index in range(len(LABS[name].steps))]
+    missing = KINDS.keys() - NOT_IN_BUILT_IN_LABS
+    found = dict[str, list[int]]()
+    for name, index in steps:
+        if (kind := LABS[name].steps[index].kind) in missing:
+            missing.remove(kind)
+            found.setdefault(name, []).append(index)
+    assert not missing, f"no lab has a step of these kinds: {missing}"
+    return found
+
+
 CHOSEN = chosen_steps()
+FOR_AXE = steps_for_axe(CHOSEN)
 
 
 @pytest.fixture(scope="module")
@@ -101,10 +122,11 @@ def problems_at(page: Page, viewport: str) -> Iterator[str]:
         yield from (f"{viewport}: {problem}" for problem in lasting_problems(page))
 
 
-@pytest.mark.parametrize("name", CHOSEN)
-def test_steps_fit_each_viewport(page: Page, empty_machine: Machine, name: str) -> None:
+@pytest.mark.parametrize("name", CHOSEN | FOR_AXE)
+def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: Machine, name: str) -> None:
     lab, problems = LABS[name], []
-    first, last = CHOSEN[name][0], CHOSEN[name][-1]
+    indexes = CHOSEN.get(name, []) + FOR_AXE.get(name, [])
+    first, last = min(indexes), max(indexes)
     page.goto(start(empty_machine, lab, skipped=first))
     expect(page.locator("body")).to_have_attribute("data-link", "live")
     expect(page.locator("#stage svg [data-inspect], #matrix td").first).to_be_attached()
@@ -112,7 +134,10 @@ def test_steps_fit_each_viewport(page: Page, empty_machine: Machine, name: str) 
         if index > first:
             page.locator("#lab-on").click()
         expect(page.locator("#lab h3").first).to_have_text(step.title)
-        if index in CHOSEN[name]:
+        if index in FOR_AXE.get(name, []):
+            expect(page.locator("#program-editor .cm-content")).to_have_count(page.locator("[data-code]").count())
+            problems += [f"{step.title}: {violation}" for violation in Axe().run(page).response["violations"]]
+        if index in CHOSEN.get(name, []):
             expect(page.locator("body")).to_have_attribute("data-level", step.presentation.level)
             if step.presentation.level in MATRICES:
                 expect(page.locator("#matrix td").first).to_be_attached()

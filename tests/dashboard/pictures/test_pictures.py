@@ -5,11 +5,13 @@ Screenshots are stored at a third of their size, so the antialiasing of another 
 """
 
 import base64
+from collections.abc import Iterator
+from contextlib import contextmanager
 from itertools import combinations
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tests.axe import violations
 from tests.dashboard.pictures.states import SIZES, STATES, Story, slug
@@ -34,6 +36,25 @@ def canvas(browser: Browser) -> Page:
     return browser.new_page()
 
 
+@pytest.fixture(scope="module")
+def context(browser: Browser) -> Iterator[BrowserContext]:
+    """Its pages share the scripts and styles that one of them has loaded."""
+    with browser.new_context(reduced_motion="reduce") as created:
+        yield created
+
+
+@contextmanager
+def new_page(context: BrowserContext, size: str, origin: str) -> Iterator[Page]:
+    """Open a page that remembers no choice of an earlier one."""
+    width, height, scheme = SIZES[size]
+    with context.new_page() as page:
+        storage = {"origin": origin.rstrip("/"), "storageTypes": "cookies,local_storage"}
+        context.new_cdp_session(page).send("Storage.clearDataForOrigin", storage)
+        page.set_viewport_size({"width": width, "height": height})
+        page.emulate_media(color_scheme=scheme)
+        yield page
+
+
 def stored(name: str) -> str:
     """Return the stored screenshot of a state as a data URL, or an empty string if there is none."""
     file = KNOWN / f"{slug(name)}.webp"
@@ -47,13 +68,16 @@ def screenshot(page: Page) -> str:
 
 @pytest.mark.parametrize("name", STATES)
 def test_state_is_shown(
-    name: str, album: str, files: dict[Story, Path], browser: Browser, canvas: Page, rewrite: bool, tmp_path: Path
+    name: str,
+    album: str,
+    files: dict[Story, Path],
+    context: BrowserContext,
+    canvas: Page,
+    rewrite: bool,
+    tmp_path: Path,
 ) -> None:
     state = STATES[name]
-    width, height, scheme = SIZES[state.size]
-    with browser.new_page(
-        viewport={"width": width, "height": height}, color_scheme=scheme, reduced_motion="reduce"
-    ) as page:
+    with new_page(context, state.size, album) as page:
         page.add_init_script("localStorage.setItem('cluster-viz.pointers', 'yes')")
         problems: list[str] = []
         page.on("pageerror", lambda error: problems.append(str(error)))
@@ -91,9 +115,8 @@ def test_no_state_can_pass_for_another(canvas: Page) -> None:
 
 
 @pytest.mark.parametrize("size", SIZES)
-def test_blank_page_passes_for_no_state(size: str, album: str, browser: Browser, canvas: Page) -> None:
-    width, height, scheme = SIZES[size]
-    with browser.new_page(viewport={"width": width, "height": height}, color_scheme=scheme) as page:
+def test_blank_page_passes_for_no_state(size: str, album: str, context: BrowserContext, canvas: Page) -> None:
+    with new_page(context, size, album) as page:
         page.goto(f"{album}labs/")
         page.evaluate("document.body.replaceChildren()")
         blank = screenshot(page)

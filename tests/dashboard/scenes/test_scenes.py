@@ -72,17 +72,17 @@ def test_scene_shows_its_failure_and_can_be_read(recorded: Recorded, browser: Br
             if name == "lost-zone":
                 expect(page.locator("#picture .pod[data-inspect]")).to_have_count(30)
                 expect(page.locator("#picture .part")).to_have_count(18)
+        if SCENES[name].part:
+            expect_mechanism_in_a_low_window(page, name)
 
 
-@pytest.mark.parametrize("name", [name for name in SCENES if SCENES[name].part])
-def test_open_part_shows_its_mechanism_in_a_low_window(recorded: Recorded, browser: Browser, name: str) -> None:
-    with opened(browser, SCENES[name], recorded[name]) as page:
-        resize(page, "low")
-        for subject in ("etcd/", "apiserver/", "scheduler/", "controllers/", "node/worker-1"):
-            expect(page.locator(f'#picture [data-inspect="{subject}"]').first).to_be_in_viewport()
-        for subject, text in SCENES[name].shows.items():
-            expect(page.locator(f'#part [data-contains^="{subject}"]', has_text=text).first).to_be_in_viewport(ratio=1)
-        assert violations(page, "#stage") == []
+def expect_mechanism_in_a_low_window(page: Page, name: str) -> None:
+    resize(page, "low")
+    for subject in ("etcd/", "apiserver/", "scheduler/", "controllers/", "node/worker-1"):
+        expect(page.locator(f'#picture [data-inspect="{subject}"]').first).to_be_in_viewport()
+    for subject, text in SCENES[name].shows.items():
+        expect(page.locator(f'#part [data-contains^="{subject}"]', has_text=text).first).to_be_in_viewport(ratio=1)
+    assert violations(page, "#stage") == []
 
 
 def test_parts_open_and_close_by_keyboard(recorded: Recorded, browser: Browser) -> None:
