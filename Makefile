@@ -4,7 +4,9 @@ API_PORT ?= 6443
 DATA ?= .data
 VENV := .venv
 PY := $(VENV)/bin/python
-PYTEST := $(PY) -m pytest -q -n 3 --dist loadfile --no-loadscope-reorder $(if $(SHARD),--shard=$(SHARD))
+WITH_LEDGER := $(if $(LEDGER),--ledger="$(LEDGER)")
+RESUMABLE := $(PY) -m tests.tools.resume $(if $(RESUME),--resume="$(RESUME)")
+PYTEST := $(PY) -m pytest -q -n 3 --dist loadfile --no-loadscope-reorder $(if $(SHARD),--shard=$(SHARD)) $(WITH_LEDGER)
 WITH_TOOLS = PATH="$(CURDIR)/$(VENV)/test-tools/bin:$$PATH"
 JS_CHECKS := tests/lint/node_modules/.package-lock.json
 TEMPLATES = $$(find templates -name '*.html')
@@ -12,10 +14,12 @@ TEMPLATES = $$(find templates -name '*.html')
 IMAGE_TOOLS := $(VENV)/image-tools
 BROWSER_TOOLS := $(VENV)/browser-tools
 export DATA PYTHON
+# A test that runs make must not inherit the ledger.
+unexport LEDGER
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run setup wheel check-wheels check-exercises test test-long durations test-system test-browsers test-tools test-fast scenarios soak histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
+.PHONY: help run setup-run setup wheel check-wheels check-exercises test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -36,7 +40,7 @@ check-wheels: setup ## check that every run-time dependency has a wheel for each
 	@bin/check-wheels $(VENV)
 
 test: setup ## run the quick tests of every package and a real instance, in about five minutes; needs only Python
-	@$(PYTEST) --suite=quick
+	@$(PYTEST) --suite=quick -n logical --maxprocesses 3
 
 test-long: setup ## run the other tests that need only Python (all, or one part such as SHARD=1/3)
 	@$(PYTEST) --suite=long
@@ -45,7 +49,13 @@ test-system: test-tools $(JS_CHECKS) ## run the tests that need other programs: 
 	@$(PYTEST) --suite=system
 	@$(PY) -m tests.system.recordings
 
-durations: test-tools $(JS_CHECKS) ## run all tests and record each file's duration, which divides `test` from `test-long`
+test-selected: test-tools $(JS_CHECKS) ## run the part of test-long and test-system that CI selects at this commit, and list the rest
+	@status=0; \
+	  $(PYTEST) --suite=long --selected || status=$$?; \
+	  $(PYTEST) --suite=system --selected || status=$$?; \
+	  $(PY) -m tests.tools.selection && $(PY) -m tests.system.recordings && exit $$status
+
+durations: test-tools $(JS_CHECKS) ## run all tests and record each file's cost, which divides `test` from `test-long`
 	@$(PYTEST) --record-durations -m "not system"
 	@$(PYTEST) --record-durations --suite=system
 
@@ -63,12 +73,15 @@ test-fast: setup ## run only the fast tests: no processes, browsers, long scenar
 scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expected output
 	@$(PY) -m pytest -q tests/scenarios tests/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
 
-soak: test-tools histories ## run the histories, run the randomized tests with more seeds (SEEDS=20000), kill processes 100 times on each database, and play every lab in a browser
-	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py tests/drills/test_proofs_*.py \
+soak: test-tools ## run the histories, run the randomized tests with more seeds (SEEDS=20000), kill processes 100 times on each database, and play every lab in a browser; resumes like check
+	@$(RESUMABLE) soak histories soak-tests
+
+soak-tests: test-tools
+	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 $(WITH_LEDGER) tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py tests/drills/test_proofs_*.py \
 	  $$(grep -rl '^from tests.soak import' tests --include='test_*.py')
 
 histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step
-	@$(PY) -m tests.histories $(HISTORIES) $(OPTIONS)
+	@$(PY) -m tests.histories $(HISTORIES) $(OPTIONS) $(WITH_LEDGER)
 
 check-exercises: setup ## upload and play the shipped exercises of each release (all, or COMMITS="…"); not part of CI
 	@$(PY) -m tests.upgrade.exercises $(COMMITS) $(OPTIONS)
@@ -173,7 +186,8 @@ incidents: setup ## measure how often an incident names its cause, on HARMFUL (2
 scenes: setup ## draw the dashboard in the middle of failures (all, or SCENES="…") into FOLDER (dist/scenes); needs chromium-headless-shell
 	@$(PY) -m tests.dashboard.scenes "$(or $(FOLDER),dist/scenes)" $(SCENES)
 
-check: lint test test-long test-system ## run lint and all tests, as CI does
+check: setup ## run lint and all tests, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
+	@$(RESUMABLE) check lint test test-long test-system
 
 clean: ## delete the virtual environment and the data folder (DATA)
 	rm -rf $(VENV) "$$DATA"

@@ -1,4 +1,4 @@
-"""How far tests search. CI tries a few cases; `make soak` sets SOAK and tries more."""
+"""How far tests search. `make check` tries a few cases; `make soak` sets SOAK and tries more."""
 
 import os
 

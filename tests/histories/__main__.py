@@ -11,6 +11,7 @@ from collections import Counter
 
 from bench.inline import temporary_database
 from core.engine.memory import GC_THRESHOLDS
+from tests.tools.ledger import Ledger
 
 PROGRESS_EVERY = 10  # histories
 CPU_MAX = 60  # seconds for one history, after which it counts as an endless loop
@@ -46,17 +47,25 @@ def _time_out(*_: object) -> None:
     raise TimeoutError(f"the history took more than {CPU_MAX} s of CPU time")
 
 
-def run_seeds(seeds: list[int], failures_max: int) -> bool:
-    """Return whether all histories passed."""
+def run_seeds(seeds: list[int], failures_max: int, ledger: Ledger | None = None) -> bool:
+    """Return whether all histories passed. Those that passed according to `ledger` are not repeated."""
     from tests.histories.faults import FAULTS
     from tests.histories.operations import WEIGHTS
 
     gc.freeze()
     gc.set_threshold(*GC_THRESHOLDS)
     counts, failed = Counter[str](), []
+    passed = ledger.passed() if ledger else {}
     for number, seed in enumerate(seeds, 1):
-        if not run_seed(seed, counts, is_verbose=len(seeds) == 1):
+        name = f"history {seed}"
+        steps = Counter[str]()
+        if name in passed:
+            steps.update(passed[name]["steps"])
+        elif not run_seed(seed, steps, is_verbose=len(seeds) == 1):
             failed.append(seed)
+        elif ledger:
+            ledger.add(name, passed=True, steps=steps)
+        counts.update(steps)
         is_last = number == len(seeds) or len(failed) >= failures_max
         if is_last or number % PROGRESS_EVERY == 0:
             progress = f"{number}/{len(seeds)} histories, up to seed {seed}"
@@ -78,9 +87,12 @@ def main() -> None:
     parser = ArgumentParser(prog="python -m tests.histories", description=__doc__)
     parser.add_argument("seeds", nargs="*", type=seed_range, default=[range(1000)], help="such as 7 or 0-999")
     parser.add_argument("--max-failures", type=int, default=5, help="stop after this many failed histories")
+    parser.add_argument("--ledger", type=Ledger, help="store results in this file, and omit what has passed")
     options = parser.parse_args()
     with temporary_database():
-        has_passed = run_seeds([seed for seeds in options.seeds for seed in seeds], options.max_failures)
+        has_passed = run_seeds(
+            [seed for seeds in options.seeds for seed in seeds], options.max_failures, options.ledger
+        )
     sys.exit(not has_passed)
 
 

@@ -1,17 +1,18 @@
-"""The recorded duration of each test file, and the division of the tests that follows from it."""
+"""The recorded cost of each test file, in CPU seconds of a 2.0 GHz core, and the suites that follow from it."""
 
 import json
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from pathlib import Path
+from statistics import median
 
 import pytest
 
 RECORD = Path(__file__).with_name("durations.json")
 ROOT = RECORD.parents[2]
 
-QUICK_SECONDS = 620
-"""The total of the files in `make test`. Three workers share it, and also collect the tests and run `SAMPLES`."""
+QUICK_SECONDS = 360
+"""The total of the files in `make test`. The workers share it, and also collect the tests and run `SAMPLES`."""
 
 SAMPLES = (
     "tests/system/test_python_client.py::test_the_client_and_the_feed_see_the_same_rollout",
@@ -22,12 +23,44 @@ SAMPLES = (
 )
 """What `make test` runs at any cost: a real instance, a lab, a drill, a task and a game day."""
 
+NOISE = 0.2
+"""A cost that changes by less than this share keeps its record, so that the suites stay the same."""
+
+CALIBRATION_FILES = 30
+"""With this many files, their median change shows the speed of the machine."""
+
 Durations = Mapping[str, float]
 
 
 def read() -> dict[str, dict[str, float]]:
     """Return the seconds of each file: under `system` those of its system tests, and under `python` of the others."""
     return json.loads(RECORD.read_text())
+
+
+def unrecorded_files() -> set[str]:
+    paths = (path for path in (ROOT / "tests").rglob("test_*.py") if "node_modules" not in path.parts)
+    return {path.relative_to(ROOT).as_posix() for path in paths}.difference(*read().values())
+
+
+def updated(recorded: Durations, measured: Durations) -> dict[str, float]:
+    """Return the record with new measurements. These are scaled, so that a faster machine does not enlarge the suites."""
+    ratios = [cost / recorded[file] for file, cost in measured.items() if recorded.get(file, 0) >= 2]
+    slowdown = median(ratios) if len(ratios) >= CALIBRATION_FILES else 1
+    result = dict(recorded)
+    for file, cost in measured.items():
+        scaled = cost / slowdown
+        if file not in recorded or abs(scaled - recorded[file]) > NOISE * max(1, recorded[file]):
+            result[file] = round(scaled, 1)
+    return result
+
+
+def store(measured: Mapping[str, Durations]) -> None:
+    """Record the costs of the files that ran, by kind, and forget deleted files."""
+    record = read()
+    for kind, recorded in record.items():
+        costs = updated(recorded, measured.get(kind, {}))
+        record[kind] = {file: cost for file, cost in costs.items() if (ROOT / file).exists()}
+    RECORD.write_text(json.dumps(record, indent=1, sort_keys=True) + "\n")
 
 
 def quick_files(durations: Durations, budget: float = QUICK_SECONDS) -> set[str]:
@@ -37,7 +70,7 @@ def quick_files(durations: Durations, budget: float = QUICK_SECONDS) -> set[str]
     chosen = set(cheapest_of_folder.values())
     total = sum(durations[file] for file in sorted(chosen))
     for file in by_cost:
-        if file not in chosen and total + durations[file] <= budget:
+        if file not in chosen and round(total + durations[file], 1) <= budget:
             chosen.add(file)
             total += durations[file]
     return chosen
@@ -55,18 +88,14 @@ def shards(files: Iterable[str], durations: Durations, count: int) -> list[set[s
 
 
 class Recorder:
-    """A pytest plugin that stores the durations of the files that ran, and forgets deleted files."""
+    """A pytest plugin that records the costs of the files that ran."""
 
     def __init__(self) -> None:
         self.seconds: dict[str, Counter[str]] = defaultdict(Counter)
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        kind = dict(report.user_properties)["kind"]
-        self.seconds[kind][report.nodeid.partition("::")[0]] += report.duration
+        properties = dict(report.user_properties)
+        self.seconds[properties["kind"]][report.nodeid.partition("::")[0]] += properties["cost"]
 
     def pytest_sessionfinish(self) -> None:
-        record = read()
-        for kind, durations in record.items():
-            merged = {**durations, **self.seconds[kind]}
-            record[kind] = {file: round(seconds, 1) for file, seconds in merged.items() if (ROOT / file).exists()}
-        RECORD.write_text(json.dumps(record, indent=1, sort_keys=True) + "\n")
+        store(self.seconds)

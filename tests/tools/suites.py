@@ -3,6 +3,7 @@
 The marker `system` decides on the last one, and the recorded duration of a test's file on the first two.
 """
 
+import os
 import re
 from argparse import ArgumentTypeError
 from fnmatch import fnmatchcase
@@ -10,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.tools import durations
+from tests.tools import costs, durations, ledger, selection
 
 SYSTEM_FIXTURES = {"browser", "real_kubectl"}
 """A test that uses one of these fixtures is a system test without a marker of its own."""
@@ -29,7 +30,9 @@ NOT_RUN = """Not run: the longer tests (`make test-long`), and those that need a
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--suite", choices=["quick", "long", "system"], help="run the tests of one make target")
     parser.addoption("--shard", type=parse_shard, default=(1, 1), help="run one part of the files, such as 1/3")
-    parser.addoption("--record-durations", action="store_true", help="store how long each file takes")
+    parser.addoption("--record-durations", action="store_true", help="store what each file costs")
+    parser.addoption("--selected", action="store_true", help="omit the files that CI leaves out at this commit")
+    parser.addoption("--ledger", help="store results in this file, and omit what has passed according to it")
 
 
 def parse_shard(text: str) -> tuple[int, int]:
@@ -40,8 +43,14 @@ def parse_shard(text: str) -> tuple[int, int]:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if config.option.record_durations and not hasattr(config, "workerinput"):
+    if config.option.record_durations or config.option.ledger:
+        config.pluginmanager.register(costs.Meter())
+    if hasattr(config, "workerinput"):
+        return
+    if config.option.record_durations:
         config.pluginmanager.register(durations.Recorder())
+    if config.option.ledger:
+        config.pluginmanager.register(ledger.Writer(ledger.Ledger(config.option.ledger)))
 
 
 def is_system(item: pytest.Item) -> bool:
@@ -66,9 +75,11 @@ def suite_of(item: pytest.Item) -> str:
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Do not import the files of another suite. `test_suites.py` checks that this omits no test."""
+    file = os.path.relpath(collection_path, config.rootpath)
+    if config.option.selected and file in selection.left_out():
+        return True
     if config.option.suite is None or not collection_path.match("test_*.py"):
         return None
-    file = collection_path.relative_to(config.rootpath).as_posix()
     if config.option.suite == "system":
         has_none_recorded = file in RECORDED["python"] and file not in RECORDED["system"]
         return (has_none_recorded and not SYSTEM_TEST.search(collection_path.read_text())) or None
@@ -92,10 +103,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     selected = [item for item in items if suite in (None, suite_of(item))]
     shard = durations.shards(set(map(file_of, selected)), seconds, count)[number - 1]
     selected = [item for item in selected if file_of(item) in shard]
+    selected = ledger.unfinished(selected, ledger.passed_earlier(config))
     config.hook.pytest_deselected(items=list(set(items) - set(selected)))
     items[:] = sorted(selected, key=lambda item: (-seconds.get(file_of(item), float("inf")), item.path))
 
 
 def pytest_unconfigure(config: pytest.Config) -> None:
-    if config.option.suite == "quick" and not hasattr(config, "workerinput"):
+    if config.option.suite == "quick" and not config.option.ledger and not hasattr(config, "workerinput"):
         print(NOT_RUN)

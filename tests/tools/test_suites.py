@@ -1,7 +1,8 @@
-"""The three test targets run every test between them, and CI runs all three."""
+"""The three test targets run every test between them, and `make check` runs all three."""
 
 import ast
 import json
+import os
 import re
 import shlex
 import shutil
@@ -15,7 +16,7 @@ import pytest
 
 from tests.machine import ROOT
 from tests.system.test_postgres import ONLY_ON_POSTGRESQL
-from tests.tools import durations, search_path, suites
+from tests.tools import durations, search_path, selection, suites
 from tests.tools.table import TOOLS
 
 SOURCES = [path for path in sorted((ROOT / "tests").rglob("*.py")) if "node_modules" not in path.parts]
@@ -53,6 +54,9 @@ def test_every_test_is_in_exactly_one_target():
     quick, long, system, everything = map(ids_in, outputs)
     assert sorted([*quick, *long, *system]) == sorted(everything)
 
+    selected = ids_in(collect([*options_of("test-system"), "--selected"]))
+    assert selected == {test for test in system if test.partition("::")[0] not in selection.left_out()} != system
+
     nested = ids_in(collect([ONLY_ON_POSTGRESQL]))  # test_postgres.py runs these in a pytest of their own
     names = (test.partition("[")[0].split("::") for test in everything | nested)
     collected = {(parts[0], parts[-1]) for parts in names}
@@ -75,8 +79,8 @@ def test_quick_files_are_the_cheapest_and_one_of_each_folder():
 
 def test_most_files_have_a_recorded_duration():
     files = {str(path.relative_to(ROOT)) for path in SOURCES if path.name.startswith("test_")}
-    unrecorded = files.difference(*suites.RECORDED.values())
-    assert len(unrecorded) < len(files) / 10, "`make test` grows with each new file. Run `make durations`."
+    unrecorded = durations.unrecorded_files()
+    assert len(unrecorded) < len(files) / 10, "`make test` grows with each new file. Run `make check`."
 
 
 def test_shards_have_each_file_once_and_similar_durations():
@@ -93,11 +97,17 @@ def test_recording_replaces_only_the_files_that_ran(tmp_path, monkeypatch):
     monkeypatch.setattr(durations, "RECORD", tmp_path / "durations.json")
     durations.RECORD.write_text(json.dumps({"python": {REPLAY: 9, "tests/gone.py": 1}, "system": {REPLAY: 5}}))
     recorder = durations.Recorder()
-    report = SimpleNamespace(nodeid=f"{REPLAY}::test", duration=1.5, user_properties=[("kind", "python")])
+    report = SimpleNamespace(nodeid=f"{REPLAY}::test", user_properties=[("kind", "python"), ("cost", 1.5)])
     recorder.pytest_runtest_logreport(report)
     recorder.pytest_runtest_logreport(report)
     recorder.pytest_sessionfinish()
     assert durations.read() == {"python": {REPLAY: 3}, "system": {REPLAY: 5}}
+
+
+def test_a_faster_machine_records_only_real_changes():
+    recorded = {str(number): 10.0 for number in range(40)}
+    measured = dict.fromkeys(recorded, 5.0) | {"0": 5.5, "1": 20.0, "new": 1.0}
+    assert durations.updated(recorded, measured) == recorded | {"1": 40.0, "new": 2.0}
 
 
 def test_no_test_can_be_skipped():
@@ -109,9 +119,20 @@ def test_no_test_needs_the_unittest_plugin():
     assert [path for path in SOURCES if re.search(r"Test[C]ase\b", path.read_text())] == []
 
 
-def test_ci_runs_all_targets():
-    targets = re.findall(r"^make ([\w-]+)", (ROOT / ".ci" / "run").read_text(), re.MULTILINE)
-    assert {"lint", "test", "test-long", "test-system"} <= set(targets)
+def test_check_runs_all_targets():
+    recipe = subprocess.check_output(["make", "--dry-run", "check"], cwd=ROOT, text=True)
+    assert " check lint test test-long test-system\n" in recipe
+
+
+@pytest.mark.parametrize("failing", ["lint", "test", "test-selected", "nothing"])
+def test_ci_runs_each_target_and_fails_if_one_does(tmp_path, failing):
+    shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
+    targets = ["setup", "lint", "test-tools", "test", "test-selected"]
+    (tmp_path / "Makefile").write_text(f"{' '.join(targets)}:\n\t@echo ran $@; [ $@ != {failing} ]\n")
+    environment = {"PATH": os.pathsep.join([os.environ["PATH"], os.defpath])}
+    done = subprocess.run(["bash", ".ci/run"], cwd=tmp_path, env=environment, capture_output=True, text=True)
+    assert sorted(re.findall(r"ran (\S+)", done.stdout)) == sorted(targets)
+    assert (done.returncode == 0) == (failing == "nothing")
 
 
 def test_the_path_of_make_test_has_no_system_tool(pytestconfig):
