@@ -1,5 +1,6 @@
 """The command line: `cluster-viz` in an installation, `./manage.py` in a checkout, and `python -m cluster_viz`."""
 
+import atexit
 import gc
 import os
 import sys
@@ -30,13 +31,18 @@ def main() -> None:
 
 
 def _execute(arguments: list[str]) -> None:
-    from cluster_viz import instances, paths, standalone  # they need POSIX
+    from cluster_viz import instances, options, paths, standalone  # they need POSIX
 
     if os.path.basename(arguments[0]) == paths.SCRIPT:
         os.environ[paths.SCRIPT_PATH] = os.path.abspath(arguments[0])
     elif os.path.basename(arguments[0]) == "__main__.py":
         arguments[0] = paths.COMMAND  # for usage messages
     if arguments[1:2] == ["up"]:
+        os.environ |= options.as_variables(arguments[2:])
+    if options.asks_for_help(arguments[1:]):
+        gc.disable()
+        atexit.register(gc.freeze)  # skips the collection at exit
+    elif arguments[1:2] == ["up"]:
         gc.disable()  # until a role starts
     elif instances.OWN.intersection(arguments[1:2]):
         gc.set_threshold(START_GC_THRESHOLD)

@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from cluster_viz import environment, instances, paths, public
+from cluster_viz import environment, instances, options, paths, public
 from cluster_viz.broker import broker_url, channel_prefix
 from cluster_viz.fetching import parse_allowlist
 from cluster_viz.secrets import secret_key
@@ -43,7 +43,12 @@ os.environ.setdefault("AUTOBAHN_USE_NVX", "0")
 os.environ.setdefault("WEBSOCKETS_MAX_LINE_LENGTH", "65536")
 os.environ.setdefault("WEBSOCKETS_MAX_NUM_HEADERS", "16384")
 # Loading the daphne app imports Twisted, which is a third of the time that a short command takes.
-SKIPS_DAPHNE = bool(instances.OWN.intersection(sys.argv[1:2])) or sys.argv[1:] == ["up", "--role", "beat"]
+SKIPS_DAPHNE = (
+    bool(instances.OWN.intersection(sys.argv[1:2]))
+    or sys.argv[1:] == ["up", "--role", "beat"]
+    # Without arguments, this may be another program that imports the settings.
+    or (len(sys.argv) > 1 and options.asks_for_help(sys.argv[1:]) and "runserver" not in sys.argv)
+)
 INSTALLED_APPS = [
     *([] if SKIPS_DAPHNE else ["daphne"]),  # first: it replaces the `runserver` of staticfiles with an ASGI server
     "django.contrib.admin",

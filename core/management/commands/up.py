@@ -185,7 +185,7 @@ class Command(BaseCommand):
         self.say(f"starting{home} (press Ctrl-C to stop)")
 
     def adopt(self, options: dict[str, Any]) -> None:
-        """Settings are read from the environment at import: when options differ, start over with them in it."""
+        """Check the folders. Start again if the settings lack an option: `cluster_viz.options` skips abbreviations."""
         wanted = {
             "CLUSTER_VIZ_HOST": (options["host"], settings.HOST),
             "CLUSTER_VIZ_PORT": (options["port"], settings.WEB_PORT),
