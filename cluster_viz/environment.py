@@ -5,9 +5,10 @@ repeated in it, as they may hold passwords.
 """
 
 import os
+import re
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 import dj_database_url
 
@@ -17,11 +18,25 @@ UNITS = {"minutes": 60, "days": 86_400}
 DATABASE = "cluster-viz.sqlite3"  # in the data folder
 COUNT_MAX = 256
 REDIS_SCHEMES = ("redis", "rediss", "unix")
+PASSWORDS = (re.compile(r"://[^:]*:(.*)@"), re.compile(r"password=([^&]*)"))
 
 
 def refuse(sentence: str) -> SystemExit:
     """To be raised: ends the program with one sentence and no traceback."""
     return SystemExit(f"cluster-viz: {sentence}")
+
+
+def without_passwords(text: str) -> str:
+    """Mask the passwords of DATABASE_URL and REDIS_URL, and of any URL in the text.
+
+    A library can take part of a password with an unescaped delimiter for a host or a port, and quote it in an error.
+    """
+    urls = [os.environ.get(name, "") for name in ("DATABASE_URL", "REDIS_URL")]
+    passwords = [found for url in urls for pattern in PASSWORDS for found in pattern.findall(url)]
+    parts = {part for each in passwords for part in (each, unquote(each), *re.split(r"[/?#@:]", each)) if part}
+    for part in sorted(parts, key=len, reverse=True):
+        text = re.sub(rf"(?<!\w){re.escape(part)}(?!\w)", "***", text, flags=re.IGNORECASE)
+    return re.sub(r"://\S*@", "://***@", text)
 
 
 def port(text: str) -> int:
@@ -113,6 +128,11 @@ def redis_url(folder: Path) -> str:
             return f"unix://{quote(str(redis_socket(folder)))}"
         except OSError as error:
             raise refuse(f"cannot create a directory for the Redis socket ({error}); make /tmp writable") from None
-    if urlsplit(url).scheme not in REDIS_SCHEMES:
+    try:
+        parts = urlsplit(url)
+        is_valid = parts.scheme in REDIS_SCHEMES and parts.port != 0
+    except ValueError:  # its message can quote the password
+        is_valid = False
+    if not is_valid:
         raise refuse("REDIS_URL is invalid; use the form redis://HOST:PORT/0 or unix:///PATH")
     return url

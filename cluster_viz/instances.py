@@ -12,7 +12,7 @@ import json
 import os
 import sys
 import time
-from collections.abc import Iterator, MutableMapping
+from collections.abc import Collection, Iterator, MutableMapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import NoReturn
@@ -108,6 +108,12 @@ def kept_free(folder: Path) -> Iterator[bool]:
         os.close(handle)
 
 
+def is_running(folder: Path) -> bool:
+    """Return whether an instance holds the data folder."""
+    with kept_free(folder) as is_free:
+        return not is_free
+
+
 def leave_note(note: Note) -> None:
     """For the commands of other shells; called by the instance that holds its folder. Raises OSError."""
     folder = Path(note[DATA])
@@ -136,11 +142,11 @@ def running() -> list[Note]:
     return sorted(found, key=lambda note: note[DATA])
 
 
-def note_of(folder: Path) -> Note:
+def note_of(folder: Path, names: Collection[str] = NOTED) -> Note:
     """The settings that the last instance on `folder` ran with; of a folder without a note, the folder alone."""
     noted: Note = {}
     with suppress(OSError, ValueError, AttributeError):
-        noted = {name: str(value) for name, value in json.loads((folder / NOTE).read_text()).items() if name in NOTED}
+        noted = {name: str(value) for name, value in json.loads((folder / NOTE).read_text()).items() if name in names}
     return noted | {DATA: str(folder)}  # wherever it was when the note was written
 
 

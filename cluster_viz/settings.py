@@ -5,13 +5,12 @@ cluster_viz.paths). `DATABASE_URL` and `REDIS_URL` replace the embedded SQLite a
 """
 
 import os
-import shutil
 import socket
 import sys
 from pathlib import Path
 from typing import Any
 
-from cluster_viz import environment, instances, options, paths, public
+from cluster_viz import environment, instances, options, paths, programs, public
 from cluster_viz.broker import broker_url, channel_prefix
 from cluster_viz.fetching import parse_allowlist
 from cluster_viz.secrets import secret_key
@@ -116,12 +115,15 @@ DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.dashboard.hooks)
 
 # Where `install_clients` puts kubectl and Helm. They take precedence over those on the PATH.
 CLIENTS_DIR = DATA_DIR / "bin"
+PROGRAM_CANDIDATES = {name: programs.candidates(name, CLIENTS_DIR) for name in ("kubectl", "helm", "diff")}
+_programs = programs.in_use(PROGRAM_CANDIDATES, DATA_DIR)
 # The kubectl that works in the page's terminal (core.kubectl.cli.binary); without one the verbs built in there do.
-KUBECTL = os.environ.get("CLUSTER_VIZ_KUBECTL", shutil.which(f"{CLIENTS_DIR}/kubectl") or shutil.which("kubectl") or "")
+KUBECTL = _programs["kubectl"]
+DIFF = _programs["diff"]  # for the real `kubectl diff`
 # Whether the built-in kubectl answers the common reads of a class (core.kubectl.cli.class_reads).
 BUILT_IN_READS = environment.is_on("CLUSTER_VIZ_BUILT_IN_READS")
 # The Helm of the page's terminal (core.kubectl.helm). Without one, the `helm` command says how to get it.
-HELM = os.environ.get("CLUSTER_VIZ_HELM", shutil.which(f"{CLIENTS_DIR}/helm") or shutil.which("helm") or "")
+HELM = _programs["helm"]
 # The URL prefixes that a learner's browser fetches for the terminal, each with its target (core.kits.allowlist).
 FETCH = parse_allowlist(os.environ.get("CLUSTER_VIZ_FETCH", "default"))
 

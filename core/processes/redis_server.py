@@ -9,17 +9,33 @@ lost the next sweep finds, a few seconds later: wake-ups are derived from the da
 
 import os
 import re
-import shutil
+import resource
+import signal
 import subprocess
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from importlib import metadata
 from pathlib import Path
+from typing import IO, Any
+from urllib.parse import quote
 
 import redis
 
-from cluster_viz import sockets
+from cluster_viz import programs, sockets
+from cluster_viz.environment import without_passwords
+from core.processes import trials
+from core.processes.lifetime import die_with_parent
+from core.processes.limits import limit_process, limited_command
+from core.processes.supervisor import REDIS_ENVIRONMENT
+from core.processes.trials import Choice, TrialFailed, Version
 
 PROGRAMS = ("redis-server", "valkey-server")
-OLDEST = 6  # the client speaks RESP3
+OLDEST = (6, 2)  # for `ZADD GT` and `LPOP key count`
+POLL_SECONDS = 0.01
+TRIAL_LIMITS = {resource.RLIMIT_CORE: 0, resource.RLIMIT_FSIZE: 32 << 20}  # the output goes to a file
+OR_EMBEDDED = "or unset REDIS_URL to use the embedded server"
 
 CONFIGURATION = """\
 port 0
@@ -43,27 +59,37 @@ class NoRedis(Exception):
     """There is no Redis to work with; the message says why and what to do."""
 
 
-def prepare(data: Path) -> list[str]:
-    """Write the configuration into `data`; the server's command. Raises NoRedis."""
+class OldRedis(NoRedis):
+    """The server responds, but lacks commands that the workers need."""
+
+
+def prepare(data: Path, program: str = "") -> list[str]:
+    """Write the configuration into `data`, and return the server's command. Raises NoRedis."""
     socket = sockets.redis_socket(data)
     sockets.remove_stale(socket.parent)
+    return [program or find_program(), _write_configuration(data, socket)]
+
+
+def _write_configuration(data: Path, socket: Path) -> str:
     path = data / "redis.conf"
     path.touch(mode=0o600)
     path.write_text(CONFIGURATION.format(data=quoted(str(data)), socket=quoted(str(socket))))
-    return [find_program(), str(path)]
+    return str(path)
 
 
 def find_program() -> str:
-    """Return the path of the first server that runs here. Raises NoRedis."""
-    for name in PROGRAMS:
-        if (program := shutil.which(name)) and is_usable(program):
-            return os.path.abspath(program)
-    if (program := bundled_program()) and is_usable(program):
-        return program
-    raise NoRedis(
-        f"no usable Redis server is installed; install redis-server or valkey-server (version {OLDEST} or newer),"
-        " or set REDIS_URL"
-    )
+    """Return the path of the first server that is new enough, without starting it. Raises NoRedis."""
+    return choose_program(read_version).path
+
+
+def choose_program(trial: Callable[[str], Version]) -> Choice:
+    """Return the first server that passes the trial. Raises NoRedis."""
+    installed = [path for name in PROGRAMS for path in programs.find_all(name)]
+    choice = trials.choose(filter(None, [*installed, bundled_program()]), trial)
+    if not choice.path:
+        remedy = f"install redis-server or valkey-server (version {trials.dotted(OLDEST)} or newer), or set REDIS_URL"
+        raise NoRedis("; ".join(["no usable Redis server is installed", *choice.failures, remedy]))
+    return choice
 
 
 def bundled_program() -> str | None:
@@ -75,14 +101,79 @@ def bundled_program() -> str | None:
     return next((str(file.locate()) for file in files if file.name == "valkey-server"), None)
 
 
-def is_usable(program: str) -> bool:
-    """Return whether the program runs and is not known to be too old."""
-    try:
-        output = subprocess.run([program, "--version"], capture_output=True, timeout=10, check=True).stdout
-    except (OSError, subprocess.SubprocessError):
-        return False
-    version = re.search(rb"v=(\d+)\.", output)
-    return version is None or int(version[1]) >= OLDEST
+def read_version(program: str) -> Version:
+    """Return the version that the program prints, if it is new enough. Raises TrialFailed, OSError."""
+    with _started([program, "--version"]) as (process, log):
+        _wait_until(lambda: process.poll() is not None)
+        output = _read(log)
+    if process.returncode:
+        raise trials.failure(f"exit status {process.returncode}", output)
+    found = re.search(rb"v=(\d+)\.(\d+)\.(\d+)", output)
+    if found is None:
+        raise trials.failure("expected its version", output)
+    version = tuple(map(int, found.groups()))
+    trials.require_version(version, OLDEST)
+    return version
+
+
+def try_server(program: str) -> Version:
+    """Start the program with the real configuration in a temporary folder. Raises TrialFailed, OSError."""
+    version = read_version(program)
+    with tempfile.TemporaryDirectory(dir=sockets.private_directory()) as folder:
+        socket = Path(folder, "trial.sock")
+        with _started([program, _write_configuration(Path(folder), socket)]) as (process, log):
+            _wait_until(lambda: process.poll() is not None or _process_at(socket) is not None)
+            if process.returncode is not None:
+                raise trials.failure(f"exit status {process.returncode}", _read(log))
+            if _process_at(socket) != process.pid:
+                raise TrialFailed("it starts the server without exec, so cluster-viz could not stop it")
+    return version
+
+
+@contextmanager
+def _started(command: list[str]) -> Iterator[tuple[subprocess.Popen[bytes], IO[bytes]]]:
+    """Yield a process and the file with its output. Afterwards, kill it and its children."""
+    with tempfile.TemporaryFile() as log:
+        process = subprocess.Popen(
+            limited_command(command, TRIAL_LIMITS),
+            env=os.environ | REDIS_ENVIRONMENT,
+            stdin=subprocess.DEVNULL,
+            stdout=log,
+            stderr=log,
+            start_new_session=True,
+            preexec_fn=die_with_parent,
+        )
+        try:
+            limit_process(process.pid, TRIAL_LIMITS)
+            yield process, log
+        finally:
+            with suppress(ProcessLookupError, PermissionError):  # macOS reports the second for a group of zombies
+                os.killpg(process.pid, signal.SIGKILL)
+            process.wait()
+
+
+def _read(log: IO[bytes]) -> bytes:
+    return os.pread(log.fileno(), trials.OUTPUT_MAX, 0)
+
+
+def _wait_until(condition: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + trials.SECONDS
+    while not condition():
+        if time.monotonic() > deadline:
+            raise TimeoutError
+        time.sleep(POLL_SECONDS)
+
+
+def _process_at(socket: Path) -> int | None:
+    with suppress(redis.RedisError):
+        return int(_server_info(f"unix://{quote(str(socket))}")["process_id"])
+    return None
+
+
+def _server_info(url: str) -> Any:
+    """Use RESP2, because a server before version 6 rejects the handshake of RESP3."""
+    with redis.Redis.from_url(url, protocol=2, socket_timeout=5, socket_connect_timeout=5) as server:
+        return server.info("server")
 
 
 def quoted(path: str) -> str:
@@ -90,12 +181,15 @@ def quoted(path: str) -> str:
     return '"' + path.replace("\\", "\\\\").replace('"', '\\"')
 
 
-def check(url: str) -> None:
-    """Raise NoRedis unless a Redis answers at `url`."""
+def check(url: str) -> Version:
+    """Return the version of the server at `url`. Raises NoRedis if it is unreachable or too old."""
     try:
-        with redis.Redis.from_url(url, socket_timeout=5, socket_connect_timeout=5) as server:
-            server.ping()
-    except (redis.RedisError, OSError, ValueError) as error:
-        raise NoRedis(
-            f"cannot reach the server in REDIS_URL ({error}); start it, or unset REDIS_URL to use the embedded server"
-        ) from None
+        reported = str(_server_info(url).get("redis_version", "0"))
+        version = tuple(map(int, re.findall(r"\d+", reported)))
+        trials.require_version(version, OLDEST)
+    except TrialFailed as error:
+        raise OldRedis(f"cannot use the server in REDIS_URL ({error}); upgrade it, {OR_EMBEDDED}") from None
+    except (redis.RedisError, OSError, ValueError, TypeError) as error:  # the last: an unknown option in the URL
+        reason = without_passwords(str(error))
+        raise NoRedis(f"cannot reach the server in REDIS_URL ({reason}); start it, {OR_EMBEDDED}") from None
+    return version

@@ -1,6 +1,5 @@
 """Runs the server's real kubectl in a sandbox, with copies of the files that `inputs.py` has read."""
 
-import shutil
 from functools import partial
 
 from django.conf import settings
@@ -63,6 +62,6 @@ def stage(sandbox: Sandbox, command: Command) -> Command:
             paths[flag] = [sandbox.stage(command.value(flag), content)]
         else:
             paths["from-file"].append(f"{key}={sandbox.stage(key, content)}")
-    if command.verb == "diff" and (diff := shutil.which("diff")):  # kubectl runs it on two directories of its own
-        (sandbox.home / "programs" / "diff").symlink_to(diff)
+    if command.verb == "diff" and settings.DIFF:  # kubectl runs it on two directories of its own
+        (sandbox.home / "programs" / "diff").symlink_to(settings.DIFF)
     return command.with_flags(paths)

@@ -76,6 +76,7 @@ async def run(process: Process, *, is_built_in: bool) -> int:
         return status
     prints_address = command.verb == "cluster-info" and not command.names  # the real kubectl would print the host's
     is_built_in = is_built_in or prints_address or command.verb in ALWAYS_BUILT_IN or uses_streams(command)
+    is_built_in = is_built_in or (command.verb == "diff" and not settings.DIFF)
     is_built_in = is_built_in or not await binary.can_connect(process, command)
     if not is_built_in and binary.needs_server(command) and await binary.is_overloaded(process):
         return await execute_delayed(process, command)

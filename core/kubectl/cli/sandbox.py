@@ -18,6 +18,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, suppress
 from functools import cache, lru_cache, partial
 from pathlib import Path
+from typing import Any
 
 import yaml
 from django.conf import settings
@@ -69,26 +70,20 @@ class TooManyDelayed(Refused):
     """The remaining sandboxes are reserved for clusters whose API server is not overloaded."""
 
 
-class Sandbox:
+class BaseSandbox:
     """The directory of one command. It holds a kubeconfig and copies of the files that the command names."""
 
-    def __init__(self, cluster: Cluster, user: User, namespace: str = "default", acting: User | None = None) -> None:
-        """The program authenticates as `acting`, by default as `user`, who is at the terminal."""
-        acting = acting or user
+    def __init__(self, cache: "tempfile.TemporaryDirectory[str] | None" = None) -> None:
         self.folder = tempfile.TemporaryDirectory(prefix="cluster-viz-kubectl-")  # readable by the owner only
         self.home = Path(self.folder.name).resolve()
-        self.cache = cache_directory(cluster.pk)
+        self.cache = cache or self.folder
         self.shown = {f"{self.home}/": "/", self.cache.name: "/tmp/cache"}
-        self.token = issue_token(
-            cluster, acting.name, acting.groups, WallClock().wall(), is_instructor=user.name != STUDENT
-        )
-        config = yaml.safe_load(
-            kubeconfig_with(cluster, user.name, self.token, api_url(), authority_pem(settings.DATA_DIR))
-        )
-        config["contexts"][0]["context"]["namespace"] = namespace
-        (self.home / "config").write_text(yaml.safe_dump(config))
         for name in ("programs", "tmp"):
             (self.home / name).mkdir()
+
+    def write_kubeconfig(self, config: dict[str, Any]) -> None:
+        """Write the file that KUBECONFIG names."""
+        (self.home / "config").write_text(yaml.safe_dump(config))
 
     @property
     def environment(self) -> dict[str, str]:
@@ -149,6 +144,23 @@ class Sandbox:
                 pending = pending[end:]
             if not chunk:
                 return
+
+
+class Sandbox(BaseSandbox):
+    """A sandbox with a token for one cluster."""
+
+    def __init__(self, cluster: Cluster, user: User, namespace: str = "default", acting: User | None = None) -> None:
+        """The program authenticates as `acting`, by default as `user`, who is at the terminal."""
+        super().__init__(cache_directory(cluster.pk))
+        acting = acting or user
+        self.token = issue_token(
+            cluster, acting.name, acting.groups, WallClock().wall(), is_instructor=user.name != STUDENT
+        )
+        config = yaml.safe_load(
+            kubeconfig_with(cluster, user.name, self.token, api_url(), authority_pem(settings.DATA_DIR))
+        )
+        config["contexts"][0]["context"]["namespace"] = namespace
+        self.write_kubeconfig(config)
 
     def close(self) -> None:
         """Revoke the token and delete the directory."""

@@ -22,9 +22,9 @@ from core.kubectl.helm.dependencies import dependency, pull
 from core.kubectl.helm.repositories import repo, search
 from core.kubectl.helm.staging import Staging
 from core.kubectl.process import Process
+from core.kubectl.trials import HELM_VERSION_MIN
 from core.language import marked, tr
 
-VERSION_MIN = (3, 18, 5)  # earlier versions have known flaws in reading charts
 NOT_FOUND = 127  # the exit status of a shell for a missing program
 WAITING = ("install", "upgrade", "rollback", "test", "uninstall")
 BUILT_IN = {"repo": repo, "search": search, "pull": pull, "dependency": dependency}
@@ -110,6 +110,6 @@ async def check_version(sandbox: Sandbox) -> None:
 
     await sandbox.run([settings.HELM, "version", "--short"], collect, collect)
     found = re.search(rb"^v(\d+)\.(\d+)\.(\d+)", output, re.MULTILINE)
-    if found is None or tuple(map(int, found.groups())) < VERSION_MIN:
-        raise Refused(tr(TOO_OLD, version=".".join(map(str, VERSION_MIN))))
+    if found is None or tuple(map(int, found.groups())) < HELM_VERSION_MIN:
+        raise Refused(tr(TOO_OLD, version=".".join(map(str, HELM_VERSION_MIN))))
     _supported.add(settings.HELM)

@@ -16,7 +16,7 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 
-from cluster_viz import instances, paths, public
+from cluster_viz import instances, paths, programs, public
 from cluster_viz.environment import count, port, unusable
 from core.classroom.retention import forget_the_old
 from core.classroom.scores import record_missing
@@ -29,11 +29,12 @@ from core.engine.lifecycle.shape import BadCluster
 from core.engine.lifecycle.suspension import resume_clocks
 from core.hosting.logins import unused_logins_warning
 from core.labs.runs.earlier_runs import select_missing_leniencies
+from core.management import checks
 from core.management.commands.demo import create_if_missing
 from core.models import Cluster
 from core.models.schema import newer_migrations, update_schema
 from core.models.space import compact_at_start
-from core.processes import sizing
+from core.processes import redis_server, sizing
 from core.processes.lifetime import HAS_DEATH_SIGNAL
 from core.processes.limits import allow_open_files
 from core.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES, WORKER_ALIASES
@@ -102,10 +103,12 @@ class Command(BaseCommand):
             self.say(warning)
         paths.prepare_for_children()
         if options["role"]:
+            self.check_role(options["role"])
             if options["role"] == "web":
                 record_public_settings()
             run_role(options["role"])
             return
+        self.warn(checks.check_file_system())
         if settings.IS_SHARED:
             require_accounts(str(settings.PUBLIC.origin or ", ".join(settings.NAMES) or settings.HOST))
             self.say(sharing_notice())
@@ -116,7 +119,9 @@ class Command(BaseCommand):
         try:
             instances.hold(data)
             check_ports(settings.HOST)
-            redis = find_redis(data)
+            server = checks.check_redis()
+            self.warn(server, *checks.select_programs())
+            redis = redis_server.prepare(data, server.path) if server.path else []
             instances.leave_note(settle())
             record_public_settings()
             prepare_certificate()
@@ -126,6 +131,19 @@ class Command(BaseCommand):
         except OSError as error:
             raise unusable(data, error) from None
         self.become_supervisor(redis, demo=not options["no_demo"])
+
+    def check_role(self, role: str) -> None:
+        """Run the checks for a role that was started by hand. A supervised role inherits the results."""
+        if programs.CHOSEN in os.environ:
+            return
+        checks.refuse_old_redis()
+        if role != "beat":
+            self.warn(checks.check_file_system(), *checks.select_programs())
+
+    def warn(self, *results: checks.Result) -> None:
+        for result in results:
+            if result.status == "warning":
+                self.say(f"warning: {result.message}")
 
     def choose_size(self) -> None:
         """Put the number of processes of each role into the environment, for the supervisor and its children."""
@@ -280,7 +298,7 @@ def settle() -> instances.Note:
         "CLUSTER_VIZ_PORT": str(settings.WEB_PORT),
         "CLUSTER_VIZ_API_PORT": str(settings.API_PORT),
     }
-    return {name: os.environ[name] for name in instances.NOTED if os.environ.get(name)}
+    return {name: os.environ[name] for name in (*instances.NOTED, programs.CHOSEN) if os.environ.get(name)}
 
 
 def record_public_settings() -> None:
@@ -331,19 +349,6 @@ def check_port(host: str, port: int, option: str) -> None:
             raise CommandError(
                 f"cannot listen on {host}:{port} ({error.strerror}); choose another with {option}{make_hint(option)}"
             ) from None
-
-
-def find_redis(data: Path) -> list[str]:
-    """The command of the embedded server; nothing when REDIS_URL names another."""
-    from core.processes.redis_server import NoRedis, check, prepare
-
-    try:
-        if os.environ.get("REDIS_URL"):
-            check(settings.REDIS_URL)
-            return []
-        return prepare(data)
-    except NoRedis as error:
-        raise CommandError(str(error)) from None
 
 
 def prepare_database() -> None:

@@ -1,0 +1,163 @@
+"""The start tries each outside program, and skips those that fail."""
+
+import json
+import os
+import shlex
+import shutil
+from pathlib import Path
+
+import pytest
+from django.core.management import CommandError
+
+from cluster_viz import environment, instances, mounts, programs
+from core.management import checks
+from core.processes import redis_server, trials
+
+KUBECTL = """test -f "$KUBECONFIG" || exit 9
+case $1 in version) echo Client Version: v1.34.3;; config) printf cluster-viz-trial;; esac"""
+REDIS_VERSION = 'test "$1" = --version && { echo v=7.0.1; exit; }'
+VALKEY = shlex.quote(redis_server.bundled_program() or "")
+HANG = f"{shutil.which('sleep')} 600"
+
+
+@pytest.fixture
+def install(tmp_path, monkeypatch, settings):
+    """Return a function that appends a script to a PATH that starts empty."""
+    folders = []
+    settings.PROGRAM_CANDIDATES = {name: [] for name in checks.PROGRAMS}
+    for name in (*programs.VARIABLES.values(), "REDIS_URL"):
+        monkeypatch.delenv(name, raising=False)
+
+    def add(name, script):
+        path = tmp_path / f"folder {len(folders)}" / name
+        path.parent.mkdir()
+        path.write_text(f"#!/bin/sh\n{script}\n")
+        path.chmod(0o755)
+        folders.append(str(path.parent))
+        monkeypatch.setenv("PATH", os.pathsep.join(folders))
+        settings.PROGRAM_CANDIDATES[name] = programs.candidates(name, tmp_path)
+        return str(path)
+
+    return add
+
+
+@pytest.mark.parametrize(
+    ("name", "script", "reason"),
+    [
+        ("kubectl", "exec /usr/bin/env bash", "exit status 127"),
+        ("kubectl", 'exec "$HOME/.versions/kubectl"', "$HOME/.versions/kubectl"),
+        ("kubectl", "true", "no output"),
+        ("kubectl", r"printf '\377\033[2J'", "expected only its version"),
+        ("kubectl", f"echo Welcome; {KUBECTL}", "Welcome"),
+        ("kubectl", "while :; do printf %999s; done", "too much output"),
+        ("kubectl", KUBECTL.replace("cluster-viz-trial", "production"), "ignores KUBECONFIG"),
+        ("helm", "echo v3.10.3+g835b733", "3.10.3 is older than 3.18.5"),
+        ("diff", "exit 1", "no differences"),
+    ],
+)
+def test_a_failing_program_gets_a_reason_and_a_remedy(install, name, script, reason):
+    path = install(name, script)
+    status, message, chosen = checks.check_program(name)
+    assert (status, chosen) == ("warning", "")
+    for part in (path, reason, checks.PROGRAMS[name].fallback, checks.PROGRAMS[name].remedy):
+        assert part in message
+    assert message.isprintable()
+
+
+def test_the_real_diff_passes():
+    assert checks.check_program("diff").path
+
+
+@pytest.mark.parametrize("trial", [checks.try_kubectl, redis_server.try_server])
+def test_a_program_that_hangs_is_skipped(install, monkeypatch, trial):
+    monkeypatch.setattr(trials, "SECONDS", 0.1)
+    (failure,) = trials.choose([install("program", HANG)], trial).failures
+    assert "no response within" in failure
+
+
+@pytest.mark.parametrize(
+    ("value", "status", "is_used"), [("", "ok", False), ("/none", "warning", False), ("kubectl", "ok", True)]
+)
+def test_a_variable_rules_out_other_programs(install, monkeypatch, value, status, is_used):
+    monkeypatch.setenv("CLUSTER_VIZ_KUBECTL", value)
+    path = install("kubectl", KUBECTL)
+    result = checks.check_program("kubectl")
+    assert (result.status, result.path) == (status, path if is_used else "")
+
+
+def test_children_and_commands_use_the_next_working_program(install, monkeypatch, settings, tmp_path):
+    monkeypatch.setenv(programs.CHOSEN, "")
+    broken, working = install("kubectl", "exit 1"), install("kubectl", KUBECTL)
+    install("helm", "exit 1")
+    checks.select_programs()
+    chosen = {"kubectl": working, "helm": "", "diff": ""}
+    assert (working, "") == (settings.KUBECTL, settings.HELM)
+    assert programs.in_use(settings.PROGRAM_CANDIDATES, tmp_path) == chosen
+
+    (tmp_path / instances.NOTE).write_text(json.dumps({programs.CHOSEN: os.environ.pop(programs.CHOSEN)}))
+    with os.fdopen(instances.hold(tmp_path)):
+        assert programs.in_use(settings.PROGRAM_CANDIDATES, tmp_path) == chosen
+    assert programs.in_use(settings.PROGRAM_CANDIDATES, tmp_path)["kubectl"] == broken
+
+
+@pytest.mark.parametrize(
+    ("script", "reason"),
+    [
+        ("echo Redis server v=6.0.16", "6.0.16 is older than 6.2"),
+        ("echo Welcome", "expected its version"),
+        (f"{REDIS_VERSION}; echo Bad directive; exit 1", "Bad directive"),
+        (f'{VALKEY} "$@"; exit', "without exec"),
+    ],
+    ids=["old", "no version", "does not start", "no exec"],
+)
+def test_the_bundled_server_replaces_a_failing_redis(install, script, reason):
+    install("redis-server", script)
+    result = checks.check_redis()
+    assert (result.status, result.path) == ("warning", redis_server.bundled_program())
+    assert reason in result.message
+
+
+def test_a_working_redis_wrapper_is_used(install):
+    path = install("redis-server", f'exec {VALKEY} "$@"')
+    assert checks.check_redis().path == path
+
+
+@pytest.mark.parametrize("check", [checks.check_redis, checks.refuse_old_redis])
+def test_an_old_server_in_redis_url_stops_the_start(monkeypatch, check):
+    info = {"redis_version": "6.2.0"}
+    monkeypatch.setenv("REDIS_URL", "unix:///unused")
+    monkeypatch.setattr(redis_server, "_server_info", lambda url: info)
+    check()
+    info["redis_version"] = "6.0.16"
+    with pytest.raises(CommandError, match=r"older than 6\.2.*unset REDIS_URL"):
+        check()
+
+
+@pytest.mark.parametrize("url", ["x://u:hunter%32@h", "x://u:12/Hunter2@h", "x:///s?password=hunter2&db=1"])
+def test_passwords_are_masked(monkeypatch, url):
+    monkeypatch.setenv("DATABASE_URL", url)
+    assert environment.without_passwords("no 'hunter2' at http://a:b@c") == "no '***' at http://***@c"
+
+
+@pytest.mark.parametrize("password", ["hunter2/x", "[hunter2"])
+def test_a_malformed_redis_url_is_not_quoted(monkeypatch, tmp_path, password):
+    monkeypatch.setenv("REDIS_URL", f"redis://u:{password}@127.0.0.1")
+    with pytest.raises(SystemExit, match="REDIS_URL is invalid"):
+        environment.redis_url(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("folder", "warns"),
+    [("/mnt/c/x", True), ("/my drive", True), ("/mnt/cd", False), ("/mnt/c/linux/x", False), ("/share", False)],
+)
+def test_a_windows_drive_gets_a_warning(tmp_path, monkeypatch, settings, folder, warns):
+    monkeypatch.setattr(mounts, "MOUNTS", tmp_path / "mounts")
+    mounts.MOUNTS.write_text(
+        "/dev/sdc / ext4 rw 0 0\n"
+        "C:\\134 /mnt/c 9p rw,aname=drvfs;path=C:\\;uid=1000 0 0\n"
+        "D: /my\\040drive drvfs rw 0 0\n"
+        "/dev/sdd /mnt/c/linux ext4 rw 0 0\n"
+        "host /share 9p rw 0 0\n"
+    )
+    settings.DATA_DIR = Path(folder)
+    assert (f"{folder} is on a Windows drive" in checks.check_file_system().message) == warns
