@@ -37,7 +37,7 @@ def _execute(arguments: list[str]) -> None:
         os.environ[paths.SCRIPT_PATH] = os.path.abspath(arguments[0])
     elif os.path.basename(arguments[0]) == "__main__.py":
         arguments[0] = paths.COMMAND  # for usage messages
-    if arguments[1:2] == ["up"]:
+    if arguments[1:2] in (["up"], ["doctor"]):
         os.environ |= options.as_variables(arguments[2:])
     if options.asks_for_help(arguments[1:]):
         gc.disable()

@@ -33,6 +33,7 @@ OWN = frozenset(path.stem for path in (ROOT / "core/management/commands").glob("
 # Those that make a login may come first: a machine that others can reach does not start without one.
 BEFORE_ALL = frozenset(
     [
+        "doctor",
         "install_clients",
         "instructor",
         "member",
@@ -165,6 +166,8 @@ def join(arguments: list[str], environment: MutableMapping[str, str] = os.enviro
     if any(environment.get(name) for name in ELSEWHERE):
         return
     note = choose(environment)
+    if command == "doctor" and not is_running(Path(note[DATA])):
+        return  # like `up`, it ignores the settings of an earlier start
     needs_database = is_own and not BEFORE_ALL & {command, " ".join(arguments[1:3])}
     if needs_database and DATABASE not in entries(Path(note[DATA])) and not note.get("DATABASE_URL"):
         no_database(Path(note[DATA]))

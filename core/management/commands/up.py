@@ -6,18 +6,21 @@ import signal
 import socket
 import sys
 from argparse import ArgumentParser
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from typing import Any, NoReturn
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
+from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
 
 from cluster_viz import instances, paths, programs, public
-from cluster_viz.environment import count, port, unusable
+from cluster_viz.environment import count, port, unusable, without_passwords
 from core.classroom.retention import forget_the_old
 from core.classroom.scores import record_missing
 from core.dashboard.preloading import preload
@@ -42,10 +45,12 @@ from core.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISE
 ROLES = (*SUPERVISED_ROLES, *WORKER_ALIASES)
 MAKE_VARIABLES = {"--data": "DATA", "--port": "PORT", "--api-port": "API_PORT"}
 DATA_IN_HELP = ".data" if paths.IS_CHECKOUT else str(paths.DEFAULT_DATA).replace("%", "%%")
+NO_LOGIN = f"other machines can reach {{host}}, so create a login first: {paths.COMMAND} instructor NAME"
 OR_ANOTHER = "stop it first, or choose another --data, --port and --api-port"
 
 
-def _checked_images(folder: Path) -> Path:
+def checked_images(folder: Path) -> Path:
+    """Return the folder if its image descriptions are valid. Raises CommandError."""
     if not folder.is_dir():
         raise CommandError(f"--images: {folder} is not a folder")
     try:
@@ -55,16 +60,21 @@ def _checked_images(folder: Path) -> Path:
     return folder
 
 
+def add_address_arguments(parser: ArgumentParser) -> None:
+    """Add the options that `doctor` also takes."""
+    parser.add_argument("--host", help="address to listen on (default: 127.0.0.1)")
+    parser.add_argument("--port", type=port, help="port of the dashboard (default: 8000)")
+    parser.add_argument(
+        "--api-port", type=port, metavar="PORT", help="HTTPS port of the Kubernetes API (default: 6443)"
+    )
+
+
 class Command(BaseCommand):
     help = "Start an instance: the database, Redis, the workers, the dashboard and the Kubernetes API. Ctrl-C stops it."
     requires_system_checks: list[str] = []
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("--host", help="address to listen on (default: 127.0.0.1)")
-        parser.add_argument("--port", type=port, help="port of the dashboard (default: 8000)")
-        parser.add_argument(
-            "--api-port", type=port, metavar="PORT", help="HTTPS port of the Kubernetes API (default: 6443)"
-        )
+        add_address_arguments(parser)
         parser.add_argument(
             "--public-url",
             metavar="URL",
@@ -110,7 +120,7 @@ class Command(BaseCommand):
             return
         self.warn(checks.check_file_system())
         if settings.IS_SHARED:
-            require_accounts(str(settings.PUBLIC.origin or ", ".join(settings.NAMES) or settings.HOST))
+            require_accounts(shared_address())
             self.say(sharing_notice())
         elif warning := unused_logins_warning():
             self.say(warning)
@@ -219,7 +229,7 @@ class Command(BaseCommand):
                 raise CommandError(f"--labs: {folder} is not a folder")
             wanted["CLUSTER_VIZ_LABS"] = (folder, settings.LABS[0] if settings.LABS else "")
         if images := options["images"] or settings.IMAGES:
-            wanted["CLUSTER_VIZ_IMAGES"] = (_checked_images(Path(images).expanduser().resolve()), settings.IMAGES)
+            wanted["CLUSTER_VIZ_IMAGES"] = (checked_images(Path(images).expanduser().resolve()), settings.IMAGES)
         changed = {name: str(value) for name, (value, current) in wanted.items() if value and value != current}
         if changed:
             os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], os.environ | changed)
@@ -309,6 +319,11 @@ def record_public_settings() -> None:
         raise unusable(settings.DATA_DIR, error) from None
 
 
+def shared_address() -> str:
+    """Return the address at which other machines reach the instance."""
+    return str(settings.PUBLIC.origin or ", ".join(settings.NAMES) or settings.HOST)
+
+
 def sharing_notice() -> str:
     """What the operator of a shared instance needs to know."""
     notice = f"shared at {settings.PUBLIC.origin}" if settings.PUBLIC.origin else "shared"
@@ -353,14 +368,8 @@ def check_port(host: str, port: int, option: str) -> None:
 
 def prepare_database() -> None:
     """Make or migrate it. CommandError if it is newer than this program."""
-    where = connection.settings_dict["NAME"]
-    try:
-        unknown = newer_migrations()
-        if unknown:
-            raise CommandError(
-                f"the database {where} was written by a newer cluster-viz ({', '.join(unknown)}); use that version, or"
-                " choose another --data"
-            )
+    with database_errors():
+        refuse_newer_database()
         compact_at_start(lambda text: print(f"{'up':>13} | {text}", flush=True))
         update_schema()
         forget_the_old()
@@ -370,8 +379,27 @@ def prepare_database() -> None:
         restrict_older_forks()
         keep_all()
         resume_clocks()
-    except DatabaseError as error:
-        raise CommandError(f"cannot open the database {where}: {str(error).strip().splitlines()[0]}") from None
+
+
+def refuse_newer_database() -> None:
+    """Raise CommandError if a newer version has migrated the database."""
+    if unknown := newer_migrations():
+        raise CommandError(
+            f"the database {connection.settings_dict['NAME']} was written by a newer cluster-viz"
+            f" ({', '.join(unknown)}); use that version, or choose another --data"
+        )
+
+
+@contextmanager
+def database_errors() -> Iterator[None]:
+    """Report a failure of the database in one line, without its password."""
+    try:
+        yield
+    except (DatabaseError, ImproperlyConfigured) as error:
+        reason = str(error).strip().partition("\n")[0]
+        details = without_passwords(f"{connection.settings_dict['NAME']}: {reason}")
+        remedy = "check DATABASE_URL and its server" if os.environ.get("DATABASE_URL") else "check the data folder"
+        raise CommandError(f"cannot open the database {details}; {remedy}") from None
     except OSError as error:
         raise unusable(settings.DATA_DIR, error) from None
 
@@ -385,4 +413,4 @@ def require_accounts(host: str) -> None:
         pass
     finally:
         connection.close()  # what is forked from here opens its own
-    raise CommandError(f"other machines can reach {host}, so create a login first: {paths.COMMAND} instructor NAME")
+    raise CommandError(NO_LOGIN.format(host=host))
