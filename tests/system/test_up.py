@@ -8,11 +8,13 @@ import subprocess
 import sys
 from contextlib import closing
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 from tests.machine import MIGRATION_SECONDS, ROOT, Machine, eventually
 from tests.ports import free_port
+from tests.system.terminal import open_terminal, run
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
@@ -113,6 +115,25 @@ def test_ctrl_c_that_arrives_before_the_supervisor_runs_ends_it():
         Supervisor([]).run()
     """
     assert "stopping" in subprocess.check_output([sys.executable, "-c", script], cwd=ROOT, text=True, timeout=30)
+
+
+def test_wrappers_that_fail_are_skipped_by_every_process(tmp_path: Path):
+    for name in ("kubectl", "helm", "redis-server"):
+        (tmp_path / name).write_text("#!/usr/bin/env bash\n")
+        (tmp_path / name).chmod(0o755)
+    with Machine(environment={"PATH": str(tmp_path)}) as machine:
+        server = SimpleNamespace(url=f"http://127.0.0.1:{machine.port}")
+
+        def list_nodes():
+            with open_terminal(server, "/clusters/demo/") as terminal:
+                return run(terminal, "kubectl get nodes").output
+
+        assert "worker-1" in list_nodes()
+        os.kill(machine.children()["web"], signal.SIGKILL)
+        eventually(lambda: "web exited" in machine.log() and machine.answers())
+        assert "worker-1" in list_nodes()
+        assert machine.log().count(f"cannot use {tmp_path}") == 3
+        assert "['']" in machine.manage("shell", "-c", "from django.conf import settings; print([settings.HELM])")
 
 
 def test_first_page_lists_the_demo():
