@@ -54,7 +54,7 @@ COMMON_TOOLS = names(
 )
 """A line that starts with one of these is a command, even in a block that could be output."""
 NOT_PROGRAMS = names(
-    "add after also and before but change check configured copy create created delete deleted edit here it modify next "
+    "add after also and before but change check configured create created delete deleted edit here it modify next "
     "note now or output remove replace run save see the this to update use verify we when where with you"
 )
 """These start a remark or a line of output in a block of commands."""

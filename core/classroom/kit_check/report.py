@@ -150,10 +150,12 @@ def _check_page(course: Course, check: CheckCommand, page: Page) -> Iterator[tup
     has_shell = forwards = False  # since an earlier command
     mentions = set(page.mentions)
     for command in page.invocations:
-        for problem in check(command.words, command.is_certain, command.in_container or has_shell):
+        in_container = command.in_container or has_shell
+        for problem in check(command.words, command.is_certain, in_container):
             is_forwarded = forwards and problem.entry and problem.entry.table == PORT_ALIASES
             if not is_forwarded and (problem.kind != COMMAND or command not in mentions):
-                is_advisory = command.is_indirect and problem.effect != Effect.ALWAYS
+                may_be_output = not command.is_labeled and problem not in check(command.words, False, in_container)
+                is_advisory = (command.is_indirect or may_be_output) and problem.effect != Effect.ALWAYS
                 yield command.line, problem._replace(is_advisory=True) if is_advisory else problem
         has_shell = has_shell or not OPENS_SHELL.isdisjoint(command.words)
         forwards = forwards or "port-forward" in command.words

@@ -40,7 +40,8 @@ KEYWORDS = ("for", "done", "fi", "case", "esac", "function", "select")
 class Invocation(NamedTuple):
     """The words of one simple command. A word with a `$` has an unknown value. Unless `is_certain`, it can be output.
 
-    `is_indirect` means that another program runs it, or that it follows one of the less common prompts.
+    `is_indirect` means that another program runs it, that it has a path, or that it follows an uncommon prompt.
+    `is_labeled` means that its block has prompts or names a shell.
     """
 
     line: int
@@ -48,6 +49,7 @@ class Invocation(NamedTuple):
     is_certain: bool
     in_container: bool = False
     is_indirect: bool = False
+    is_labeled: bool = True
 
 
 def invocations(block: Block) -> Iterator[Invocation]:
@@ -56,6 +58,7 @@ def invocations(block: Block) -> Iterator[Invocation]:
         return
     has_root_prompts = any(map(ROOT_KUBECTL.match, block.lines)) and not any(map(PLAIN_KUBECTL.match, block.lines))
     has_prompts = any(map(PROMPT.match, block.lines))
+    is_labeled = has_prompts or block.language in SHELLS
     lines = enumerate(block.lines, block.start)
     for number, line in lines:
         prompt = PROMPT.match(line) or (ROOT_KUBECTL.match(line) if has_root_prompts else None)
@@ -63,12 +66,12 @@ def invocations(block: Block) -> Iterator[Invocation]:
             continue
         text = _whole_command(line[prompt.end() if prompt else 0 :], lines)
         is_output = OUTPUT.match(text) or LISTING_OR_SENTENCE.match(text)
-        is_shell = block.language in SHELLS or WITH_OPTION.match(text) is not None
+        is_shell = is_labeled or WITH_OPTION.match(text) is not None
         is_certain = has_prompts or (is_shell and not is_output)
         in_container = bool(prompt and CONTAINER_PROMPT.match(line))
         is_indirect = bool(prompt and UNCOMMON_PROMPT.match(line))
         for words in _simple_commands(text) if not YAML_OR_PROSE.match(text) else ():
-            yield from with_nested(Invocation(number, words, is_certain, in_container, is_indirect))
+            yield from with_nested(Invocation(number, words, is_certain, in_container, is_indirect, is_labeled))
 
 
 def with_nested(command: Invocation, depth: int = 0) -> Iterator[Invocation]:
@@ -76,13 +79,17 @@ def with_nested(command: Invocation, depth: int = 0) -> Iterator[Invocation]:
     if not command.words or depth > NESTING_MAX:
         return
     if directory := PROGRAM_DIRECTORY.match(command.words[0]):
-        command = command._replace(words=(command.words[0][directory.end() :], *command.words[1:]))
+        command = command._replace(words=(command.words[0][directory.end() :], *command.words[1:]), is_indirect=True)
     yield command
     is_exec = command.words[0] in ("kubectl", "k")
-    is_indirect = command.is_indirect or command.words[0] not in PREFIXES
+    arguments = tuple(dropwhile(ASSIGNMENT.match, command.words[1:]))
     for words in _inner_commands(command.words):
-        inner = Invocation(
-            command.line, words, command.is_certain or is_exec, command.in_container or is_exec, is_indirect
+        has_plain_prefix = command.words[0] in PREFIXES and words == arguments
+        inner = command._replace(
+            words=words,
+            is_certain=command.is_certain or is_exec,
+            in_container=command.in_container or is_exec,
+            is_indirect=command.is_indirect or not has_plain_prefix,
         )
         yield from with_nested(inner, depth + 1)
 
