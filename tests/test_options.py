@@ -18,6 +18,7 @@ def run_with_imports(*arguments):
     ("line", "variables"),
     [
         ("--port 1 --no-demo --port=2", {"CLUSTER_VIZ_PORT": "2"}),
+        ("--api-port 1 --api 2", {"CLUSTER_VIZ_API_PORT": "2"}),
         ("--port 99999", {}),
         ("--port", {}),
         ("--labs=", {}),

@@ -37,7 +37,7 @@ class Command(ClusterCommand):
     help = "Check whether an instance can start on this machine, and show which outside programs it would use."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.allow_abbrev = False  # `cluster_viz.options` applies the options, by their full names
+        parser.allow_abbrev = False  # `cluster_viz.instances` recognizes `--data` only by its full name
         up.add_address_arguments(parser)
 
     def handle(self, *args: Any, **options: Any) -> None:

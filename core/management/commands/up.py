@@ -213,7 +213,7 @@ class Command(BaseCommand):
         self.say(f"starting{home} (press Ctrl-C to stop)")
 
     def adopt(self, options: dict[str, Any]) -> None:
-        """Check the folders. Start again if the settings lack an option: `cluster_viz.options` skips abbreviations."""
+        """Check the folders. Start again if the settings lack an option, such as an abbreviated `--data`."""
         wanted = {
             "CLUSTER_VIZ_HOST": (options["host"], settings.HOST),
             "CLUSTER_VIZ_PORT": (options["port"], settings.WEB_PORT),
