@@ -35,10 +35,11 @@ def candidates(name: str, installed: Path) -> list[str]:
 
 
 def in_use(found: dict[str, list[str]], data: Path) -> dict[str, str]:
-    """Return the paths that the running instance has chosen, or else the first candidate for each program."""
-    chosen = os.environ.get(CHOSEN)
-    if not chosen and instances.is_running(data):
-        chosen = instances.note_of(data, [CHOSEN]).get(CHOSEN)
+    """Return the running instance's choices, or else the first candidates. A command's own variables take precedence."""
     paths = {name: next(iter(each), "") for name, each in found.items()}
-    paths.update(json.loads(chosen or "{}"))
+    if inherited := os.environ.get(CHOSEN):
+        paths.update(json.loads(inherited))
+    elif instances.is_running(data):
+        noted = json.loads(instances.note_of(data, [CHOSEN]).get(CHOSEN, "{}"))
+        paths.update({name: path for name, path in noted.items() if configured(name) is None})
     return paths

@@ -100,6 +100,15 @@ def test_children_and_commands_use_the_next_working_program(install, monkeypatch
     assert programs.in_use(settings.PROGRAM_CANDIDATES, tmp_path)["kubectl"] == broken
 
 
+@pytest.mark.parametrize("value", ["", "/opt/helm"])
+def test_a_variable_of_a_command_overrides_the_choice_of_the_instance(monkeypatch, tmp_path, value):
+    monkeypatch.delenv(programs.CHOSEN, raising=False)
+    monkeypatch.setenv("CLUSTER_VIZ_HELM", value)
+    (tmp_path / instances.NOTE).write_text(json.dumps({programs.CHOSEN: '{"helm": "/bin/helm"}'}))
+    with os.fdopen(instances.hold(tmp_path)):
+        assert programs.in_use({"helm": programs.candidates("helm", tmp_path)}, tmp_path) == {"helm": value}
+
+
 @pytest.mark.parametrize(
     ("script", "reason"),
     [
