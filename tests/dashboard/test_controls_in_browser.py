@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from tests.axe import violations
 from tests.dashboard.geometry import VIEWPORTS
-from tests.machine import Machine
+from tests.machine import Machine, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -90,6 +90,22 @@ def test_an_incident_shows_its_cause_which_the_keyboard_can_test(machine: Machin
     expect(page.locator(".incident")).to_contain_text("Resolved: Service default/typo")
     expect(page.get_by_role("button", name="Impact report")).to_be_focused()
     assert not violations(page)
+
+
+def test_an_undo_asks_before_it_deletes_an_object(machine: Machine, page: Page) -> None:
+    expect(page.locator("#faults")).to_have_text("Healthy")
+    cluster = machine.cluster(page.url.split("/")[4])
+    namespace = f"{cluster.url}/api/v1/namespaces/default"
+    quota = {"metadata": {"name": "none"}, "spec": {"hard": {"pods": "0"}}}
+    cluster.session.post(f"{namespace}/resourcequotas", json=quota).raise_for_status()
+    eventually(lambda: cluster.session.get(f"{namespace}/resourcequotas/none").json().get("status"))
+    cluster.session.delete(f"{namespace}/pods").raise_for_status()
+    expect(page.locator("#incidents")).to_contain_text("created ResourceQuota none", timeout=60_000)
+    page.once("dialog", lambda dialog: dialog.accept())
+    with page.expect_event("dialog") as question, page.expect_response("**/do/undo-cause"):
+        page.get_by_role("button", name="Undo this change").press("Enter")
+    assert question.value.message == "Delete ResourceQuota none?"
+    assert cluster.session.get(f"{namespace}/resourcequotas/none").status_code == 404
 
 
 def test_a_pasted_block_keeps_its_indentation(open_page: Page) -> None:
