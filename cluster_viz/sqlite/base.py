@@ -6,6 +6,7 @@ for the last connection, under an exclusive lock on the database.
 
 import re
 import sqlite3
+import weakref
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from itertools import islice
@@ -23,6 +24,11 @@ def set_log_size(connection: sqlite3.Connection, size: int) -> None:
     """Let a connection's commits start a checkpoint when the write-ahead log has `size` bytes."""
     (page_size,) = connection.execute("PRAGMA page_size").fetchone()
     connection.execute(f"PRAGMA wal_autocheckpoint={size // page_size}")
+
+
+def _close_all(connections: list[sqlite3.Connection]) -> None:
+    for connection in connections:
+        connection.close()
 
 
 class Cursor(base.SQLiteCursorWrapper):
@@ -78,6 +84,13 @@ class DatabaseWrapper(base.DatabaseWrapper):
         super().__init__(*arguments, **options)
         self._transaction_turn = ExitStack()
         self._is_deferred = False
+        self._current: list[sqlite3.Connection] = []
+        weakref.finalize(self, _close_all, self._current).atexit = False
+
+    def init_connection_state(self) -> None:
+        """Close the connection after its thread has ended. Django does not, and Python 3.13 warns of that."""
+        self._current[:] = [self.connection]
+        super().init_connection_state()
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
         """Allow the longest log, so that a connection that rarely writes starts no checkpoint."""

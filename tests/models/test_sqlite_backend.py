@@ -1,5 +1,8 @@
 """Every write and checkpoint of SQLite has the writer's turn, and a read does not wait for it."""
 
+import gc
+import sqlite3
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
 import pytest
@@ -71,3 +74,15 @@ def test_a_read_takes_no_turn(statements):
 def test_commits_flush_the_drive_on_macos():
     with connection.cursor() as cursor:
         assert cursor.execute("PRAGMA fullfsync").fetchone() == (1,)
+
+
+def test_the_connection_of_an_ended_thread_is_closed():
+    def connect():
+        connection.ensure_connection()
+        return connection.connection
+
+    with ThreadPoolExecutor() as pool:
+        opened = pool.submit(connect).result()
+    gc.collect()
+    with pytest.raises(sqlite3.ProgrammingError, match="closed database"):
+        opened.execute("SELECT 1")
