@@ -37,6 +37,7 @@ REQUIRED = {
         "dashboard/access/*",
         "dashboard/test_security.py",
         "dashboard/test_admin.py",
+        "classroom/test_*access.py",
         "classroom/test_doors.py",
         "classroom/test_*policy.py",
         "classroom/test_exam_isolation.py",
