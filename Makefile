@@ -76,7 +76,7 @@ scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expect
 soak: test-tools ## run the histories, run the randomized tests with more seeds (SEEDS=20000), kill processes 100 times on each database, and play every lab in a browser; resumes like check
 	@$(RESUMABLE) soak histories soak-tests
 
-soak-tests: test-tools
+soak-tests: test-tools ## run the soak without the histories
 	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n 2 $(WITH_LEDGER) tests/etcd/test_simulation.py tests/apiserver/test_linearizability.py tests/drills/test_proofs_*.py \
 	  $$(grep -rl '^from tests.soak import' tests --include='test_*.py')
 
