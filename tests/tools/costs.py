@@ -1,6 +1,7 @@
 """Measures what a test costs: the CPU time of the test's process, and of the servers and browsers that it started."""
 
 import os
+import time
 from collections import defaultdict
 from collections.abc import Generator
 from contextlib import suppress
@@ -10,6 +11,8 @@ import pytest
 
 WAITING_SHARE = 1 / 3
 """A test that only waits still occupies a worker, so it costs at least this share of its duration."""
+
+SHARED_FIXTURES = {"django_db_setup", "instance"}
 
 SCAN_AFTER_SECONDS = 0.1
 """Reading the process table would slow down a shorter test."""
@@ -43,6 +46,18 @@ class Meter:
     def pytest_collection_finish(self) -> None:
         self.own = own_seconds()
         self.descendants = descendant_seconds()
+        self.shared_duration = 0.0
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef) -> Generator[None, object, object]:
+        """Do not charge one of `SHARED_FIXTURES` to the test that happens to need it first."""
+        started = time.monotonic()
+        result = yield
+        if fixturedef.argname in SHARED_FIXTURES:
+            self.own = own_seconds()
+            self.descendants = descendant_seconds()
+            self.shared_duration = time.monotonic() - started
+        return result
 
     @pytest.hookimpl(wrapper=True)
     def pytest_runtest_makereport(self) -> Generator[None, pytest.TestReport, pytest.TestReport]:
@@ -50,7 +65,9 @@ class Meter:
         own = own_seconds()
         descendants = descendant_seconds() if report.duration > SCAN_AFTER_SECONDS else self.descendants
         seconds = own - self.own + max(0, descendants - self.descendants)  # an orphan's time leaves the total
-        report.user_properties.append(("cost", max(seconds, report.duration * WAITING_SHARE)))
+        duration = report.duration - self.shared_duration
+        report.user_properties.append(("cost", max(seconds, duration * WAITING_SHARE)))
+        self.shared_duration = 0.0
         self.own = own
         self.descendants = descendants
         return report
