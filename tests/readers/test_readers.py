@@ -16,6 +16,7 @@ from tests.world import START
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 SAMPLE = ("new-shop-kubeadm", "drill-service-unreachable", "file-6d0b96d3-why-three-run", "sparse-0", "history-0")
+QUICK = "file-6d0b96d3-why-three-run"  # for `make test`
 NEED_OTHER_EXERCISES = {"lab-picture", "showing", "game-day-runs", "game-day-report"}
 READ_A_STORED_RUN = {"report-file", "report-replay"}  # and nothing of the cluster
 
@@ -34,7 +35,7 @@ def read(name):
     return readers.succeeded
 
 
-@pytest.mark.parametrize("name", ["sample", *(STATES if IS_SOAK else ())])
+@pytest.mark.parametrize("name", ["sample", *(STATES if IS_SOAK else [QUICK])])
 def test_every_reader_works(name, wall_clock, settings):
     settings.HELM = "/nonexistent/helm"  # two tasks require it, but no reader runs it
     wall_clock.time = START

@@ -14,14 +14,19 @@ ROOT = RECORD.parents[2]
 QUICK_SECONDS = 360
 """The total of the files in `make test`. The workers share it, and also collect the tests and run `SAMPLES`."""
 
+FOLDER_SECONDS = 8
+"""The most that `make test` spends to have a file of a folder. A package without such a file needs a sample."""
+
 SAMPLES = (
     "tests/system/test_python_client.py::test_the_client_and_the_feed_see_the_same_rollout",
     "tests/labs/test_catalogue.py::test_script[02-why-three-solution]",
     "tests/drills/test_proofs_*.py::test_drill_is_proven[37-service-unreachable-0]",
     "tests/drills/test_proofs_*.py::test_drill_is_proven[100-publish-a-web-server-0]",
     "tests/game_days/test_proofs.py::test_game_day_is_proven_and_no_scale_command_wins_it[3-bad-rollout-0]",
+    "tests/scenarios/test_gallery.py::test_recording_is_what_happens[quorum]",
+    "tests/readers/test_readers.py::test_every_reader_works[file-6d0b96d3-why-three-run]",
 )
-"""What `make test` runs at any cost: a real instance, a lab, a drill, a task and a game day."""
+"""What `make test` runs at any cost: a real instance, a lab, a drill, a task, a game day, a scenario and the readers."""
 
 NOISE = 0.2
 """A cost that changes by less than this share keeps its record, so that the suites stay the same."""
@@ -64,10 +69,10 @@ def store(measured: Mapping[str, Durations]) -> None:
 
 
 def quick_files(durations: Durations, budget: float = QUICK_SECONDS) -> set[str]:
-    """Return the cheapest file of each folder, and then the cheapest other files that fit the budget."""
+    """Return the cheapest file of each folder unless it is costly, and then the cheapest other files that fit the budget."""
     by_cost = sorted(durations, key=lambda file: (durations[file], file))
     cheapest_of_folder = {Path(file).parent: file for file in reversed(by_cost)}
-    chosen = set(cheapest_of_folder.values())
+    chosen = {file for file in cheapest_of_folder.values() if durations[file] <= FOLDER_SECONDS}
     total = sum(durations[file] for file in sorted(chosen))
     for file in by_cost:
         if file not in chosen and round(total + durations[file], 1) <= budget:

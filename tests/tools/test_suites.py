@@ -72,8 +72,8 @@ def packages_of(tests):
 
 
 def test_quick_files_are_the_cheapest_and_one_of_each_folder():
-    seconds = {"a/cheap": 1, "a/medium": 2, "a/costly": 3, "b/costly": 10, "b/worse": 11}
-    assert durations.quick_files(seconds, budget=14) == {"a/cheap", "a/medium", "b/costly"}
+    seconds = {"a/cheap": 1, "a/medium": 2, "a/costly": 3, "b/costly": 7, "b/worse": 8, "c/worst": 100}
+    assert durations.quick_files(seconds, budget=11) == {"a/cheap", "a/medium", "b/costly"}
     assert durations.quick_files(seconds, budget=0) == {"a/cheap", "b/costly"}
 
 
