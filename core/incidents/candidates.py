@@ -34,6 +34,7 @@ def best(log: ChangeLog, inputs: Iterable[Input], onset: Onset | None) -> Candid
     """
     onset = onset or Onset(log.view.now, has_worked=False)
     found = [candidate for each in inputs for candidate in _candidates(log, each, onset)]
+    found = [each for each in found if not _is_recent_undo(each.change, found, onset, log.view.now)]
     chosen = _choose([each for each in found if each.weight < Weight.LATENT], onset)
     chosen = chosen and chosen._replace(change=behind_restore(log, chosen.change))
     if latent := next((each for each in found if each.weight == Weight.LATENT and each.undone == inf), None):
@@ -44,6 +45,23 @@ def best(log: ChangeLog, inputs: Iterable[Input], onset: Onset | None) -> Candid
 def joined(candidate: Candidate, others: Iterable[Change]) -> Candidate:
     """Return a candidate whose change has caused the symptom together with others."""
     return candidate._replace(change=candidate.change.together_with(others))
+
+
+def _is_recent_undo(change: Change, found: list[Candidate], onset: Onset, now: float) -> bool:
+    """Return whether a write has just reversed a possible cause, whose failed requests the figures still include."""
+    if not change.resource or change.time < now - QUIET_SECONDS:
+        return False
+    return any(
+        each.undone == change.time and _precedes(each, onset) and _reverses(change, each.change) for each in found
+    )
+
+
+def _reverses(later: Change, earlier: Change) -> bool:
+    if (later.resource, later.namespace, later.name) != (earlier.resource, earlier.namespace, earlier.name):
+        return False
+    if later.action == earlier.action == Action.UPDATE:
+        return all(earlier.fields.get(path) == (new, old) for path, (old, new) in later.fields.items())
+    return {later.action, earlier.action} == {Action.CREATE, Action.DELETE}
 
 
 def _is_same_command(chosen: Candidate, other: Candidate) -> bool:

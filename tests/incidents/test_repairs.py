@@ -14,6 +14,8 @@ from core.kube.objects import owner_reference
 from core.models import JournalEntry
 from tests.chaos_mesh.objects import delay
 from tests.incidents.test_pane import undo
+from tests.load.shop import shop
+from tests.traffic import failures
 from tests.traffic.clusters import kubectl, view_of
 from tests.why.test_outlook import get, inject, web_cluster
 from tests.world import World
@@ -154,3 +156,16 @@ def test_a_related_creation_of_the_failing_workload_is_not_undone():
     world = run(web_cluster(), "create quota small --hard=pods=1", "create deployment app --image=nginx:1.27")
     change = last_write(world, "resourcequotas").together_with([last_write(world, "deployments.apps")])
     assert result_of(world, change, "object/deployments.apps/default/app").outcome == Outcome.ENDS
+
+
+@pytest.mark.parametrize("failure", [failures.no_endpoints, failures.deleted_service, failures.blocked])
+def test_an_undo_is_not_blamed_while_the_traffic_recovers(failure):
+    failure(world := shop())
+    [incident] = incidents(view_of(world))
+    assert undo(world, {"id": incident.cause.id}) == 204
+    causes = set()
+    for _ in range(7):
+        world.run(2)
+        causes.update(each.cause.id for each in incidents(view_of(world)) if each.cause)
+        assert "undo-cause" not in get(world).text
+    assert causes == {incident.cause.id}
