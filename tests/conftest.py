@@ -1,5 +1,6 @@
 """Options of the test run, and the running instance that the slow tests share."""
 
+import atexit
 import gc
 import sys
 import time
@@ -7,9 +8,9 @@ from collections.abc import Iterator
 from unittest.mock import patch
 
 import pytest
-from django.db import connection
+from django.db import connection, connections
 from django.db.models.signals import post_migrate
-from hypothesis import settings
+from hypothesis import given, settings, strategies
 from playwright.sync_api import expect
 
 from cluster_viz.cli import START_GC_THRESHOLD
@@ -48,9 +49,21 @@ def pytest_sessionstart() -> None:
     gc.set_threshold(START_GC_THRESHOLD)
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection() -> None:
+    """Let Hypothesis register its generator before `gc.freeze` hides the references to it, which causes a warning."""
+    given(strategies.none())(lambda _: None)()
+
+
 def pytest_collection_finish() -> None:
     """Manage memory as the workers do."""
     memory.configure()
+
+
+def pytest_unconfigure() -> None:
+    """Close the remaining database connections after the thread pools have ended, or Python 3.13 warns of each."""
+    atexit.register(connections.close_all)
+    atexit.register(gc.collect)
 
 
 @pytest.fixture

@@ -92,6 +92,8 @@ def _place(node: Any, schema: Definition, path: Path, value: Any) -> None:
         inner, key = known["properties"][here], here
     if not below:
         if here == ITEM:
+            if not isinstance(node, list):  # since Python 3.12, a dict accepts a slice as a key
+                raise TypeError("an earlier value has replaced the list")
             node[:] = [value]
         else:
             node[key] = value
