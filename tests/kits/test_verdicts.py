@@ -170,7 +170,7 @@ def test_manifests_that_no_page_uses_get_a_verdict_for_their_folder():
     assert verdicts(files) == {"a.md": MISTAKE, "b/": CLEAR, "b/a.yaml": MISTAKE, "c/": CLEAR}
 
 
-def test_piped_output_has_the_findings_and_then_the_verdicts(tmp_path):
+def test_piped_output_has_the_findings_and_then_the_verdicts(tmp_path, capsys):
     def output(*flags, is_terminal=False):
         text = io.StringIO()
         text.isatty = lambda: is_terminal
@@ -185,6 +185,7 @@ def test_piped_output_has_the_findings_and_then_the_verdicts(tmp_path):
     assert summary.startswith("No obstacle found (3)")
     assert "     3  acme/cart" in summary
     assert output() == findings + summary
+    assert ["--details" in line for line in capsys.readouterr().err.splitlines()] == [False, True, False]
 
 
 @pytest.mark.parametrize(

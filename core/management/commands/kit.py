@@ -69,6 +69,8 @@ class Command(ClusterCommand):
         elif any(finding.problem.entry for finding in report.findings):
             self.stdout.write("\n".join(["", "# Draft of kit.toml", *map(printable, report.draft.split("\n"))]))
         summary = f"{kit.name}: files checked: {report.checked}, findings: {len(report.findings)}"
+        if report.findings and not findings:
+            summary += " (list them with --details)"
         if report.has_failed:
             self.stdout.flush()
             self.stderr.write(summary)
