@@ -127,7 +127,7 @@ def test_docker_points_to_the_dashboard_for_a_node():
             ("podman container pause worker-1", ".*worker-1 is a node.*", 1),
             ("docker network disconnect kind worker-1", ".*worker-1 is a node.*", 1),
             ("docker cp a worker-1:/a", ".*worker-1 is a node.*", 1),
-            ("docker pause web", "(?!.*is a node).*not simulated.*", 1),
+            ("docker pause web", "(?!.*is a node).*docker pause is not simulated.*", 1),
             ("docker ps >/dev/null", ".*kubectl get nodes.*", 0),
             ("docker ps -q", "", 0),
         )

@@ -15,6 +15,9 @@ from core.workstation.process import ClientProcess
 USAGE_ERROR = 125
 ARGUMENTS_MAX = 256
 CONTAINER_OPERANDS = ("CONTAINER", "CONTAINER...", "NAME...")
+WITHOUT_SUBCOMMANDS = names(
+    "attach commit cp create diff events export import pause port rename restart search stats top unpause update wait"
+)
 NOT_SIMULATED = names(
     "attach builder buildx commit compose config container context cp create diff events export generate image import "
     "init kube machine manifest network node pause play plugin pod port rename restart scout search secret service "
@@ -136,7 +139,8 @@ async def docker(process: ClientProcess) -> int:
         await process.write(overview(process.name, COMMANDS).encode())
         return 0
     if words[0] in NOT_SIMULATED:
-        message = str(not_simulated(" ".join([process.name, *words[:2]])))
+        subcommand = words[:1] if words[0] in WITHOUT_SUBCOMMANDS else words[:2]
+        message = str(not_simulated(" ".join([process.name, *subcommand])))
         message += await containers.node_hint(Client(process), words)
     else:
         message = f"{process.name}: unknown command: {process.name} {words[0]}"
