@@ -10,7 +10,7 @@ import sys
 
 HERE = os.path.dirname(os.path.realpath(__file__))
 ENVIRONMENT = os.path.join(HERE, ".venv")
-UNPREPARED = "cluster-viz: its dependencies are not installed; run `make setup` in " + HERE
+UNPREPARED = "cluster-viz: its dependencies are not installed; run `make setup-run` in " + HERE
 
 
 def use_own_environment() -> None:

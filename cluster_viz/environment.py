@@ -117,6 +117,10 @@ def database_url(url: str) -> dict[str, Any]:
         parsed["DISABLE_SERVER_SIDE_CURSORS"] = True
     elif parsed["ENGINE"] == "django.db.backends.sqlite3":
         parsed["ENGINE"] = "cluster_viz.sqlite"
+    else:
+        raise refuse(
+            "DATABASE_URL must name PostgreSQL or SQLite; use the form postgres://USER:PASSWORD@HOST:PORT/NAME"
+        )
     return parsed
 
 

@@ -13,6 +13,8 @@ from django.core.management.base import CommandError
 from cluster_viz import paths, programs
 from cluster_viz.mounts import is_on_windows_drive
 from core.kubectl.trials import try_diff, try_helm, try_kubectl
+from core.labs.demos.script_registry import demo_scripts
+from core.labs.parsing.problems import BadLab
 from core.processes import redis_server
 from core.processes.trials import Version, choose, dotted
 
@@ -91,6 +93,14 @@ def refuse_old_redis() -> None:
         raise CommandError(str(error)) from None
     except redis_server.NoRedis:
         return
+
+
+def refuse_invalid_demos() -> None:
+    """Raise CommandError with the file and line of a mistake in a demo script."""
+    try:
+        demo_scripts()
+    except BadLab as error:
+        raise CommandError(f"invalid demo script {error}") from None
 
 
 def check_file_system() -> Result:

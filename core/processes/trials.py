@@ -1,5 +1,6 @@
 """Chooses among outside programs by running each of them once."""
 
+import os
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
@@ -37,6 +38,8 @@ def choose(candidates: Iterable[str], trial: Callable[[str], Version]) -> Choice
             reason = f"no response within {SECONDS:g} s"
         except OSError as error:
             reason = error.strerror or str(error)
+            if isinstance(error, FileNotFoundError) and error.filename == path and os.path.exists(path):
+                reason = "its interpreter is missing, or it has Windows line ends"
         except TrialFailed as error:
             reason = str(error)
         failures.append(f"cannot use {path} ({reason})")

@@ -11,6 +11,7 @@ import pytest
 from django.core.management import CommandError
 
 from cluster_viz import environment, instances
+from core.labs.demos import script_registry
 from core.management.commands import doctor
 from tests.machine import ROOT
 from tests.ports import free_port
@@ -37,6 +38,14 @@ def test_unreachable_servers_fail_without_showing_passwords(tmp_path):
     assert (done.returncode, done.stderr) == (1, "CommandError: these checks failed: database, Redis\n")
     assert len(done.stdout.splitlines()) == len(doctor.CHECKS)
     assert "hunter2" not in done.stdout
+
+
+def test_a_mistake_in_a_demo_is_reported_with_its_line(tmp_path, monkeypatch):
+    (tmp_path / "mine.txt").write_text("# Title\n# About\n\n> cluster --pause-scenes true\n\n# Caption\n")
+    monkeypatch.setattr(script_registry, "SHIPPED", tmp_path)
+    script_registry.demo_scripts.cache_clear()
+    with pytest.raises(CommandError, match=r"mine\.txt:4: --pause-scenes must be yes or no"):
+        doctor.check_settings()
 
 
 def test_only_the_running_instance_may_hold_a_port(tmp_path, settings, monkeypatch):

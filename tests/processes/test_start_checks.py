@@ -170,3 +170,8 @@ def test_a_windows_drive_gets_a_warning(tmp_path, monkeypatch, settings, folder,
     )
     settings.DATA_DIR = Path(folder)
     assert (f"{folder} is on a Windows drive" in checks.check_file_system().message) == warns
+
+
+def test_a_script_with_windows_line_ends_is_not_called_missing(install):
+    Path(install("kubectl", "")).write_bytes(b"#!/bin/sh\r\n")
+    assert "Windows line ends" in checks.check_program("kubectl").message

@@ -58,4 +58,4 @@ def test_unprepared_project_is_one_sentence(tmp_path: Path):
         [*NAKED, str(tmp_path / "manage.py"), "status", "demo"], capture_output=True, text=True, timeout=60, check=False
     )
     assert done.returncode == 1
-    assert done.stderr == f"cluster-viz: its dependencies are not installed; run `make setup` in {tmp_path}\n"
+    assert done.stderr == f"cluster-viz: its dependencies are not installed; run `make setup-run` in {tmp_path}\n"

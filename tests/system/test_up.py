@@ -64,6 +64,7 @@ def test_taken_port_gets_one_clear_sentence(tmp_path: Path):
         pytest.param(["--data", "/dev/null"], {}, "cannot use the data folder /dev/null", id="folder"),
         pytest.param(["--data", "/proc/none"], {}, "cannot use the data folder /proc/none", id="folder not made"),
         pytest.param([], {"DATABASE_URL": "foo://u:secret@h/n"}, "DATABASE_URL is invalid", id="database URL"),
+        pytest.param([], {"DATABASE_URL": "mysql://u:secret@127.0.0.1/n"}, "PostgreSQL or SQLite", id="MySQL"),
         pytest.param(
             [], {"DATABASE_URL": "postgres://u:secret@127.0.0.1:1/n"}, "cannot open the database", id="no database"
         ),

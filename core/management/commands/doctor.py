@@ -117,7 +117,8 @@ def _is_database_missing() -> bool:
 
 
 def check_settings() -> Result:
-    """Check the image descriptions, and that a shared instance has a login."""
+    """Check the demo scripts and image descriptions, and that a shared instance has a login."""
+    checks.refuse_invalid_demos()
     if settings.IMAGES:
         up.checked_images(settings.IMAGES)
     if not settings.IS_SHARED:

@@ -119,6 +119,7 @@ class Command(BaseCommand):
             run_role(options["role"])
             return
         self.warn(checks.check_file_system())
+        checks.refuse_invalid_demos()
         if settings.IS_SHARED:
             require_accounts(shared_address())
             self.say(sharing_notice())
