@@ -3,6 +3,7 @@
 import shutil
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
+from pathlib import Path
 from typing import Any
 
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
@@ -74,6 +75,9 @@ def chromium(
 
     The browser remembers `level` as its user's choice; with an empty one, it is a new visitor's. `?level=` overrides both.
     """
+    assert shutil.which(Path(program).name), (
+        "Chromium is not on the PATH. A test that needs it has the marker `system`."
+    )
     arguments = ["--disable-gpu", f"--disable-features={','.join(UNWANTED)}"]
     arguments += IN_ONE_PROCESS if program == HEADLESS_SHELL else ()
     scripts = [REMEMBER_LEVEL % level] if level else []

@@ -12,7 +12,7 @@ from tests.dashboard.scenes import clusters
 from tests.dashboard.scenes.sheet import Scene, opened
 from tests.labs.playing import settle, shown
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 PART = "node/worker-2"
 NEXT_STEP = """(parts) => {
