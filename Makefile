@@ -171,10 +171,10 @@ assets: node ## rebuild the vendored front-end files
 	@$(WITH_TOOLS) node static/vendor/build.mjs
 
 messages: setup ## extract the UI strings into the translation catalogs, and compile them
-	@$(PY) -m docs.messages
+	@$(PY) -m tools.docs.messages
 
 docs: setup ## regenerate the parts of the manual that are generated from the code
-	@$(PY) -m docs
+	@$(PY) -m tools.docs
 
 pictures: setup ## regenerate the README's recording and the manual's screenshots (all, or PICTURES="…"); needs chromium-headless-shell
 	@test -d $(IMAGE_TOOLS)/PIL || $(PY) -m pip install --quiet --target $(IMAGE_TOOLS) pillow==13.0.0

@@ -2,7 +2,7 @@
 """The command line of cluster-viz; `./manage.py help` lists the commands.
 
 It works from any folder, with any Python and nothing activated: it goes on in the project's own environment, with the
-settings of the instance that runs (cluster_viz/instances.py).
+settings of the instance that runs (core/lib/instance/instances.py).
 """
 
 import os

@@ -13,19 +13,19 @@ from typing import Any
 
 from django.db import transaction
 
-from core.classroom import assignments, courses, roster, runs
-from core.labs.drills import jobs, overload, starting
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.setup import BrokenCluster
-from core.labs.drills.verdict import Verdict
-from core.labs.exams import early_checks, grading
-from core.labs.exams.formats import FORMATS
-from core.labs.exams.running import start_exam
-from core.labs.runs.activities import assign_cluster
 from core.models import Cluster, ExamTask, FrozenSubmission, Student
 from core.models.paging import paged
 from core.models.turns import turn
-from core.workstation.task_files import provide_files
+from core.teaching.classroom import assignments, courses, roster, runs
+from core.teaching.labs.drills import jobs, overload, starting
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.setup import BrokenCluster
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import early_checks, grading
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.exams.running import start_exam
+from core.teaching.labs.runs.activities import assign_cluster
+from core.terminal.workstation.task_files import provide_files
 
 STUDENTS_PER_DRAW = 34
 SOLVED = (1, 1, 0.5, 1, 0, 1, 0.5, 1, 1, 0.5, 1, 1, 0.5, 1)

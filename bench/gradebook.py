@@ -25,8 +25,8 @@ def figures(machine: Machine) -> Iterator[tuple[str, float]]:
 
 def fill() -> None:
     """Write the rows directly, in the instance's own Django: 6,000 real runs would take hours."""
-    from core.labs.runs.activities import activities
     from core.models import Course, Enrollment, Student
+    from core.teaching.labs.runs.activities import activities
 
     now = time.time()
     course = Course.objects.create(code=CODE, name="Benchmark", opened=now)

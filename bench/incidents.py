@@ -9,8 +9,8 @@ SAMPLES, INTERVAL = 20, 3  # a page asks every three seconds
 
 
 def main() -> None:
-    from core.incidents.detection import with_cached_reads
-    from core.incidents.grouping import incidents
+    from core.analysis.incidents.detection import with_cached_reads
+    from core.analysis.incidents.grouping import incidents
     from tests.load.shop import change, shop
     from tests.traffic.clusters import view_of
 

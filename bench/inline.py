@@ -9,7 +9,7 @@ import django
 from django.db import connection
 
 from bench.usage import anonymous_mib
-from core.engine import memory
+from core.simulator.engine import memory
 
 
 @contextmanager

@@ -10,10 +10,10 @@ import orjson
 
 from bench.inline import database_mib, resident_mib
 from bench.manifests import config_map, deployment
-from core.apiserver.http.responses import list_chunks
-from core.dashboard.feed.snapshot import snapshot, snapshot_then
-from core.engine.history.rewind import rewound
-from core.kube.requests import ADMIN, PatchType, Request
+from core.kubernetes.apiserver.http.responses import list_chunks
+from core.lib.kube.requests import ADMIN, PatchType, Request
+from core.simulator.engine.history.rewind import rewound
+from core.web.dashboard.feed.snapshot import snapshot, snapshot_then
 from tests.machine import is_ready
 from tests.world import World
 

@@ -50,7 +50,7 @@ def run(by_package: bool) -> None:
 def package(file: str) -> str:
     parts = Path(file).parts
     if "core" in parts:
-        return ".".join(parts[parts.index("core") : parts.index("core") + 3]).removesuffix(".py")
+        return ".".join(parts[parts.index("core") : parts.index("core") + 4]).removesuffix(".py")
     if "site-packages" in parts:
         return parts[parts.index("site-packages") + 1]
     return "python" if file != "~" else "built-in (C)"

@@ -3,14 +3,14 @@
 from bench.database_meter import DatabaseMeter
 from bench.manifests import deployment
 from bench.scripted_worker import TICK, ScriptedWorker
-from core.dashboard.feed import pacing
-from core.dashboard.feed.reader import FeedReader
-from core.engine.creation import clusters
-from core.engine.lifecycle.servers import server_of
-from core.kube.errors import ApiError
-from core.kube.objects import Obj
-from core.kube.requests import ADMIN, Request
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.dashboard.feed import pacing
+from core.web.dashboard.feed.reader import FeedReader
 
 STUDENTS, PODS = 5, 10
 START = 1_800_000_000.0

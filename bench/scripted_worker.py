@@ -9,13 +9,13 @@ from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
 
-from core.apiserver.server import ApiServer
-from core.engine.history import checkpoints
-from core.engine.loop.drive import Driver
 from core.journal import Announcement, on_commit
-from core.processes import driver_cache, tasks
-from core.processes.timers import Subject
-from core.processes.wakeups import needs_worker
+from core.kubernetes.apiserver.server import ApiServer
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.processes import driver_cache, tasks
+from core.simulator.processes.timers import Subject
+from core.simulator.processes.wakeups import needs_worker
 from tests.wall_clock import ManualWallClock, wall_time_from
 
 TICK = 0.25  # wall seconds between two turns of a cluster in a busy worker

@@ -52,7 +52,7 @@ def class_figures(machine: Machine) -> Iterator[tuple[str, float]]:
 
 def start_shops(machine: Machine, students: list[Student]) -> None:
     """Return when each student's shop serves its users."""
-    _, *objects = yaml.safe_load_all((ROOT / "core/dashboard/gallery/starts/shop.yaml").read_text())
+    _, *objects = yaml.safe_load_all((ROOT / "core/web/dashboard/gallery/starts/shop.yaml").read_text())
     for student in students:
         for obj in objects:
             student.kubectl.request("POST", PATHS[obj["kind"]], obj)

@@ -1,1 +1,3 @@
-"""The Django project: settings, URLs, the ASGI entry point and the Celery application."""
+"""The Django project, which only wires `core` together: settings, URLs and entry points."""
+
+import core  # noqa: F401 – makes the old paths of this package's modules importable

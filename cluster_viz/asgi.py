@@ -17,17 +17,17 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cluster_viz.settings")
 django.setup(set_prefix=False)  # before everything that needs models
 
 # ruff: noqa: E402
-from core.apiserver.http.application import KubernetesApplication
-from core.dashboard.guards.sockets import guarded
-from core.dashboard.routing import websocket_application
-from core.dashboard.static import StaticFiles
-from core.engine.clock import WallClock
-from core.engine.lifecycle.servers import server_by_name
 from core.hosting.bodies import BoundedPages
 from core.hosting.forwarding import behind_proxy
-from core.processes.request_totals import start_sharing
-from core.processes.streams.client import open_stream
-from core.processes.wakeups import start_listening
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.lifecycle.servers import server_by_name
+from core.simulator.processes.request_totals import start_sharing
+from core.simulator.processes.streams.client import open_stream
+from core.simulator.processes.wakeups import start_listening
+from core.web.common.static import StaticFiles
+from core.web.dashboard.routing import websocket_application
+from core.web.dashboard.socket_guard import guarded
 
 Scope = MutableMapping[str, Any]
 Receive = Callable[[], Awaitable[Any]]

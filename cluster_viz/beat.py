@@ -15,9 +15,10 @@ from celery.apps.beat import Beat
 from celery.beat import PersistentScheduler, ScheduleEntry
 from redis.commands.core import Script
 
-from cluster_viz import paths, settings, titles
-from cluster_viz.broker import SHARED_QUEUE, SWEEP, SWEEP_EVERY, SWEEP_MARK, verified
-from cluster_viz.task_sender import TaskSender
+from cluster_viz import settings
+from core.lib.instance import paths, titles
+from core.lib.instance.broker import SHARED_QUEUE, SWEEP, SWEEP_EVERY, SWEEP_MARK, verified
+from core.simulator.processes.task_sender import TaskSender
 
 SENDER = "sweep:sender"  # the key that names the beat that sent the last sweep, for one period
 MARK_SECONDS = 8  # the longest that the mark of a lost sweep holds back the next one

@@ -6,7 +6,7 @@ import os
 import sys
 from contextlib import nullcontext
 
-from cluster_viz.frame_stack import call_with_reserve
+from core.lib.instance.frame_stack import call_with_reserve
 
 WINDOWS = "cluster-viz does not run on Windows itself; install and run it inside WSL 2 (wsl --install)."
 PATH_VARIABLES = ("CLUSTER_VIZ_DATA", "CLUSTER_VIZ_INSTANCES", "CLUSTER_VIZ_LABS", "CLUSTER_VIZ_IMAGES")
@@ -31,7 +31,11 @@ def main() -> None:
 
 
 def _execute(arguments: list[str]) -> None:
-    from cluster_viz import instances, options, paths, standalone  # they need POSIX
+    from cluster_viz import options, standalone
+    from core.lib.instance import (
+        instances,
+        paths,  # they need POSIX
+    )
 
     if os.path.basename(arguments[0]) == paths.SCRIPT:
         os.environ[paths.SCRIPT_PATH] = os.path.abspath(arguments[0])

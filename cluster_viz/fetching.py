@@ -2,7 +2,7 @@
 
 import re
 
-from cluster_viz.environment import refuse
+from core.lib.instance.environment import refuse
 
 RAW_FILES = "https://raw.githubusercontent.com/"
 EXAMPLES = f"{RAW_FILES}kubernetes/website/main/content/en/examples/"

@@ -5,7 +5,7 @@ from argparse import ArgumentError, ArgumentParser
 from collections.abc import Callable, Sequence
 from typing import NoReturn
 
-from cluster_viz.environment import count, port
+from core.lib.instance.environment import count, port
 
 HELP_FLAGS = frozenset(["-h", "--help"])
 

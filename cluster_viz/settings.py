@@ -1,7 +1,7 @@
 """Settings, read from the environment; the embedded default needs none.
 
 `CLUSTER_VIZ_DATA` names the folder of the database, the Redis files, the certificates and the secret key (default:
-cluster_viz.paths). `DATABASE_URL` and `REDIS_URL` replace the embedded SQLite and Redis, for several machines.
+core.lib.instance.paths). `DATABASE_URL` and `REDIS_URL` replace the embedded SQLite and Redis, for several machines.
 """
 
 import os
@@ -10,11 +10,12 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from cluster_viz import environment, instances, options, paths, programs, public
-from cluster_viz.broker import broker_url, channel_prefix
+from cluster_viz import options
 from cluster_viz.fetching import parse_allowlist
 from cluster_viz.secrets import secret_key
-from core.language import speech
+from core.lib.instance import environment, instances, paths, programs, public
+from core.lib.instance.broker import broker_url, channel_prefix
+from core.lib.language import speech
 
 BASE_DIR = paths.ROOT
 DATA_DIR = environment.data_folder(paths.DEFAULT_DATA)
@@ -38,7 +39,7 @@ SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = PUBLIC.origin is not None and PUBLI
 
 # daphne's WebSockets have a compiled helper for what browsers send, which is nothing here: 1.4 MiB in each process.
 os.environ.setdefault("AUTOBAHN_USE_NVX", "0")
-# `websockets` reads these at import. They leave the limit on a handshake to core.apiserver.http.serve.HEAD_MAX.
+# `websockets` reads these at import. They leave the limit on a handshake to core.kubernetes.apiserver.http.serve.HEAD_MAX.
 os.environ.setdefault("WEBSOCKETS_MAX_LINE_LENGTH", "65536")
 os.environ.setdefault("WEBSOCKETS_MAX_NUM_HEADERS", "16384")
 # Loading the daphne app imports Twisted, which is a third of the time that a short command takes.
@@ -63,9 +64,9 @@ INSTALLED_APPS = [
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
     "django.middleware.gzip.GZipMiddleware",
-    "core.dashboard.security.content_security_policy",
-    "core.dashboard.languages.interpreter",
-    "core.dashboard.trouble.Unwritable",
+    "core.web.common.security.content_security_policy",
+    "core.web.common.languages.interpreter",
+    "core.web.common.trouble.Unwritable",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
@@ -73,11 +74,11 @@ MIDDLEWARE = [
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
-    "core.dashboard.guards.middleware.check_permissions",
+    "core.web.common.guards.middleware.check_permissions",
     "core.hosting.bodies.body_refusals",
 ]
 DATA_UPLOAD_MAX_MEMORY_SIZE = 8 * 1024 * 1024  # of a form without its files: the editor's limit (core.hosting.limits)
-SESSION_ENGINE = "core.dashboard.access.sessions"
+SESSION_ENGINE = "core.web.common.access.sessions"
 ROOT_URLCONF = "cluster_viz.urls"
 ASGI_APPLICATION = "cluster_viz.asgi.application"
 TEMPLATES = [
@@ -93,55 +94,55 @@ TEMPLATES = [
             ],
             "builtins": [
                 "django.templatetags.i18n",
-                "core.campus.templatetags",
-                "core.dashboard.templatetags.addresses",
-                "core.dashboard.templatetags.extensions",
-                "core.dashboard.templatetags.formatting",
-                "core.dashboard.templatetags.navigation",
-                "core.dashboard.templatetags.translation",
-                "core.dashboard.templatetags.glossary",
-                "core.labs.parsing.translations",
+                "core.teaching.campus.templatetags",
+                "core.web.dashboard.templatetags.addresses",
+                "core.web.dashboard.templatetags.extensions",
+                "core.web.dashboard.templatetags.formatting",
+                "core.web.dashboard.templatetags.navigation",
+                "core.web.dashboard.templatetags.translation",
+                "core.web.dashboard.templatetags.glossary",
+                "core.teaching.labs.parsing.translations",
             ],
         },
     },
 ]
-DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.dashboard.hooks)
-    "before_reset": "core.labs.pages.views.lock_predictions",
-    "checkpoint_title": "core.labs.checkpoint_titles.with_titles_of",
-    "demo_scripts": "core.labs.demos.script_registry.offered",
-    "holds_download": "core.labs.runs.downloads.holds_download",
-    "lab_progress": "core.labs.learn.overview.Overview",
+DASHBOARD_HOOKS = {  # what labs add to the dashboard (core.web.common.hooks)
+    "before_reset": "core.teaching.labs.pages.views.lock_predictions",
+    "checkpoint_title": "core.teaching.labs.checkpoint_titles.with_titles_of",
+    "demo_scripts": "core.teaching.labs.demos.script_registry.offered",
+    "holds_download": "core.teaching.labs.runs.downloads.holds_download",
+    "lab_progress": "core.teaching.labs.learn.overview.Overview",
 }
 
 # Where `install_clients` puts kubectl and Helm. They take precedence over those on the PATH.
 CLIENTS_DIR = DATA_DIR / "bin"
 PROGRAM_CANDIDATES = {name: programs.candidates(name, CLIENTS_DIR) for name in ("kubectl", "helm", "diff")}
 _programs = programs.in_use(PROGRAM_CANDIDATES, DATA_DIR)
-# The kubectl that works in the page's terminal (core.kubectl.cli.binary); without one the verbs built in there do.
+# The kubectl that works in the page's terminal (core.terminal.kubectl.cli.binary); without one the verbs built in there do.
 KUBECTL = _programs["kubectl"]
 DIFF = _programs["diff"]  # for the real `kubectl diff`
-# Whether the built-in kubectl answers the common reads of a class (core.kubectl.cli.class_reads).
+# Whether the built-in kubectl answers the common reads of a class (core.terminal.kubectl.cli.class_reads).
 BUILT_IN_READS = environment.is_on("CLUSTER_VIZ_BUILT_IN_READS")
-# The Helm of the page's terminal (core.kubectl.helm). Without one, the `helm` command says how to get it.
+# The Helm of the page's terminal (core.terminal.kubectl.helm). Without one, the `helm` command says how to get it.
 HELM = _programs["helm"]
-# The URL prefixes that a learner's browser fetches for the terminal, each with its target (core.kits.allowlist).
+# The URL prefixes that a learner's browser fetches for the terminal, each with its target (core.terminal.kits.allowlist).
 FETCH = parse_allowlist(os.environ.get("CLUSTER_VIZ_FETCH", "default"))
 
 # Idle wall-clock seconds after which any cluster is suspended. If unset, only the clusters of a class are suspended.
 SLEEP_AFTER = environment.seconds_of("CLUSTER_VIZ_SLEEP", "minutes")
 
-# Idle wall-clock seconds after which a class is deleted (core.classroom.retention).
+# Idle wall-clock seconds after which a class is deleted (core.teaching.classroom.retention).
 KEEP_CLASSES = environment.seconds_of("CLUSTER_VIZ_KEEP", "days", "180")
 
-# Labs of one's own, besides those that ship (core.labs.loading.registry).
+# Labs of one's own, besides those that ship (core.teaching.labs.loading.registry).
 LABS = [Path(folder)] if (folder := os.environ.get("CLUSTER_VIZ_LABS")) else []
-# Image descriptions for every new cluster (core.engine.creation.server_images).
+# Image descriptions for every new cluster (core.simulator.engine.creation.server_images).
 IMAGES = Path(folder) if (folder := os.environ.get("CLUSTER_VIZ_IMAGES")) else None
 
 # SQLite: IMMEDIATE, because a deferred transaction that reads first fails with "database is locked" the moment another
 # process writes; FULL, because the simulated etcd promises that what it acknowledged survives a power cut.
 SQLITE = {
-    "ENGINE": "cluster_viz.sqlite",
+    "ENGINE": "core.db.sqlite",
     "NAME": DATA_DIR / environment.DATABASE,
     "CONN_MAX_AGE": None,  # opening one anew for each task would cost as much as a small task
     "OPTIONS": {
@@ -163,11 +164,11 @@ if url := os.environ.get("DATABASE_URL"):
     DATABASES: dict[str, Any] = {"default": environment.database_url(url)}
 else:
     DATABASES = {"default": SQLITE}
-# The most PostgreSQL connections that the threads of one process share (cluster_viz.postgresql).
+# The most PostgreSQL connections that the threads of one process share (core.db.postgresql).
 DATABASE_POOL = environment.count_of("CLUSTER_VIZ_DATABASE_POOL", least=2) or 10
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
-# If these are None, `up` chooses (core.processes.sizing).
+# If these are None, `up` chooses (core.simulator.processes.sizing).
 WEB_PROCESSES = environment.count_of("CLUSTER_VIZ_WEB_PROCESSES")
 WORKER_PROCESSES = environment.count_of("CLUSTER_VIZ_WORKER_PROCESSES")
 
@@ -180,7 +181,8 @@ CELERY_BROKER_URL = broker_url(REDIS_URL)
 # Connections live as long as CONN_MAX_AGE says; left alone, Celery would close them before and after each task.
 CELERY_DB_REUSE_MAX = 2**31
 
-# What a commit announces to the other processes (core.processes.announcements). It is not the default layer, where each
+# What a commit announces to the other processes (core.simulator.processes.announcements). It is not the default layer,
+# where each
 # socket would have a channel of its own and so need Redis to open: sockets are fed by one tail per process
 # (core.journal.tail), not by group_send, so that pictures stay live while Redis is away.
 CHANNEL_PREFIX = channel_prefix(REDIS_URL)
@@ -195,12 +197,12 @@ STATIC_URL = "/static/"  # the same below every address that a link gives
 STATICFILES_DIRS = [paths.STATIC]
 STATIC_ROOT = DATA_DIR / "static"
 STATICFILES_FINDERS = [
-    "core.dashboard.static_versions.VersionedFinder",
+    "core.web.common.static_versions.VersionedFinder",
     "django.contrib.staticfiles.finders.AppDirectoriesFinder",
 ]
 STORAGES = {
     "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
-    "staticfiles": {"BACKEND": "core.dashboard.static_versions.VersionedStorage"},
+    "staticfiles": {"BACKEND": "core.web.common.static_versions.VersionedStorage"},
 }
 USE_TZ = True
 TIME_ZONE = "UTC"
@@ -218,7 +220,8 @@ LOGGING = {
     "root": {"handlers": ["terminal"], "level": "WARNING"},  # where the root has no handler, Celery adds its own
     "loggers": {
         "django": {"handlers": ["terminal"], "level": "ERROR", "propagate": False},
-        # Its receiver reports a missing Redis as a traceback a second; core.processes.wakeups says it in one sentence.
+        # Its receiver reports a missing Redis as a traceback a second; core.simulator.processes.wakeups says it in one
+        # sentence.
         "channels_redis": {"handlers": [], "level": "CRITICAL", "propagate": False},
     },
 }

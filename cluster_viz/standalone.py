@@ -7,8 +7,8 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from cluster_viz.environment import refuse
-from cluster_viz.instances import DATA
+from core.lib.instance.environment import refuse
+from core.lib.instance.instances import DATA
 
 COMMANDS = frozenset(["resilience"])
 SIGNALED = 128  # a shell reports this plus the number of the signal

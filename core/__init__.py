@@ -1,8 +1,7 @@
 """A Kubernetes cluster in one Django application.
 
-Most packages implement one component of the diagram. Imports only point downward: pyproject.toml lists the layers,
-and import-linter enforces them. To start reading, see `core.kube` for the Kubernetes object helpers, `core.apiserver` for
-the path of a request, and `core.engine.loop.drive` for the loop that runs the components.
+Eight folders hold the code, and each imports only those after it: `teaching`, `web`, `analysis`, `terminal`,
+`simulator`, `kubernetes`, `linux` and `lib`. To start reading, see docs/internals/architecture.md.
 """
 
 import sys

@@ -21,9 +21,9 @@ from django.http import HttpRequest
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 
-from cluster_viz.paths import COMMAND
 from core.admin_access import VisibleClusters, visible_rows
-from core.kube.times import timestamp
+from core.lib.instance.paths import COMMAND
+from core.lib.kube.times import timestamp
 from core.models import (
     ApiToken,
     AuditBatch,
@@ -135,7 +135,7 @@ class ByResource(Choice):
     title = parameter_name = "resource"
 
     def known(self) -> Iterable[str]:
-        from core.kube.resources import TABLE
+        from core.lib.kube.resources import TABLE
 
         return sorted({row.name for row in TABLE})
 
@@ -144,7 +144,7 @@ class ByRole(Choice):
     title = parameter_name = "role"
 
     def known(self) -> Iterable[str]:
-        from core.engine.roles import ROLES
+        from core.simulator.engine.roles import ROLES
 
         return ROLES
 
@@ -153,7 +153,7 @@ class ByComponent(Choice):
     title = parameter_name = "kind"
 
     def known(self) -> Iterable[str]:
-        from core.engine.roles import LOOPS
+        from core.simulator.engine.roles import LOOPS
 
         return ("apiserver", *LOOPS, "node", "runtime")
 

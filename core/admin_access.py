@@ -8,8 +8,8 @@ from django.contrib.auth.models import User
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
-from core.dashboard.access import staff
 from core.models import Cluster, Course, Upload
+from core.web.common.access import staff
 
 TO_COURSE = {
     "course": "course",

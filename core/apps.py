@@ -5,7 +5,7 @@ from typing import Any
 from django.apps import AppConfig
 from django.db.models.signals import post_delete
 
-from core.engine.hooks import KitFiles, hooks
+from core.simulator.engine.hooks import KitFiles, hooks
 
 
 class CoreConfig(AppConfig):
@@ -29,18 +29,18 @@ class CoreConfig(AppConfig):
 
 
 def _find_kit(digest: str) -> KitFiles | None:
-    from core.kits.storage import find
+    from core.terminal.kits.storage import find
 
     return find(digest)
 
 
 def _step_kubectl(*args: Any, **arguments: Any) -> Any:
-    from core.kubectl.in_pod.host_call import step
+    from core.terminal.kubectl.in_pod.host_call import step
 
     return step(*args, **arguments)
 
 
 def _read_fault_records(cluster: Any, now: float) -> Any:
-    from core.incidents.fault_records import read
+    from core.analysis.incidents.fault_records import read
 
     return read(cluster, now)

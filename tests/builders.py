@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 
 DEFAULT_TOLERATIONS = [
     {"key": f"node.kubernetes.io/{key}", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}

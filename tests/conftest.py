@@ -14,10 +14,10 @@ from hypothesis import given, settings, strategies
 from playwright.sync_api import expect
 
 from cluster_viz.cli import START_GC_THRESHOLD
-from cluster_viz.frame_stack import call_with_reserve
-from cluster_viz.public import EMBED_ORIGINS
-from core.engine import memory
-from core.engine.clock import WallClock
+from core.lib.instance.frame_stack import call_with_reserve
+from core.lib.instance.public import EMBED_ORIGINS
+from core.simulator.engine import memory
+from core.simulator.engine.clock import WallClock
 from tests.machine import Machine
 from tests.ports import free_port
 from tests.tools.database import cached_migrations
@@ -74,8 +74,8 @@ def rewrite(request: pytest.FixtureRequest) -> bool:
 @pytest.fixture(autouse=True)
 def no_cached_api_servers() -> None:
     """A process caches API servers by cluster id and name, and tests reuse both."""
-    from core.engine.lifecycle import servers
-    from core.kubectl import client
+    from core.simulator.engine.lifecycle import servers
+    from core.terminal.kubectl import client
 
     servers._servers.clear()
     client._directory._entries.clear()
@@ -85,8 +85,8 @@ def no_cached_api_servers() -> None:
 def no_background_wakeups() -> Iterator[None]:
     """The test process has no Redis, so these threads would log a warning during whichever test runs later."""
     with (
-        patch("core.processes.wakeups.on_commit", autospec=True),
-        patch("core.processes.tasks.timers", autospec=True),
+        patch("core.simulator.processes.wakeups.on_commit", autospec=True),
+        patch("core.simulator.processes.tasks.timers", autospec=True),
     ):
         yield
 

@@ -8,8 +8,8 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from core.kube.objects import Obj
-from core.kube.resources import REGISTRY, Resource
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY, Resource
 
 STORED: dict[tuple[str, str], Resource] = {
     (row.api_version, row.kind): row for row in REGISTRY.values() if row.is_stored and not row.stored_as

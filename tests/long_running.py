@@ -2,9 +2,9 @@
 
 from django.apps import apps
 
-from core.engine.creation.demo import demo_objects
-from core.engine.history import checkpoints
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
+from core.simulator.engine.creation.demo import demo_objects
+from core.simulator.engine.history import checkpoints
 from tests.world import World
 
 

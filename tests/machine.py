@@ -13,7 +13,7 @@ from typing import Any
 import requests
 import yaml
 
-from core.processes import listing
+from core.simulator.processes import listing
 from tests.ports import free_port
 
 PROCESSES = {

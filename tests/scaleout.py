@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from core.processes.redis_server import find_program
+from core.simulator.processes.redis_server import find_program
 from tests.machine import ROOT, Machine, eventually
 from tests.ports import free_port
 from tests.tools.database import CACHE, cache_lock, schema_digest

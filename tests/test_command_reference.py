@@ -2,7 +2,7 @@
 
 import pytest
 
-from docs import cli
+from tools.docs import cli
 
 
 def test_reference_lists_actions_and_their_arguments():

@@ -12,10 +12,10 @@ import pytest
 from django.core.management import load_command_class
 from django.db import transaction
 
-from core.dashboard.inspect.registry import PANELS
-from core.engine.lifecycle import servers
-from core.faults import act
-from core.labs.loading.registry import lab_catalog
+from core.simulator.engine.lifecycle import servers
+from core.simulator.faults import act
+from core.teaching.labs.loading.registry import lab_catalog
+from core.web.dashboard.inspect.registry import PANELS
 from tests.dashboard.demo import moment_of, working_world
 from tests.world import World
 

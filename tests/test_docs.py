@@ -8,10 +8,10 @@ import pytest
 from django.core.management import get_commands, load_command_class
 
 from bench.budgets import BUDGETS, Budget
-from cluster_viz.paths import SCRIPT_PATH
-from core.dashboard.manual.rendering import anchor_of
-from docs.packages import GROUPS
+from core.lib.instance.paths import SCRIPT_PATH
+from core.web.dashboard.manual.rendering import anchor_of
 from tests.world import World
+from tools.docs.packages import as_table
 
 ROOT = Path(__file__).resolve().parent.parent
 README = (ROOT / "README.md").read_text()
@@ -21,8 +21,10 @@ MISSED = " **(missed)**"
 
 
 def test_the_map_has_every_package_once():
-    packages = sorted(path.parent.name for path in (ROOT / "core").glob("*/__init__.py"))
-    assert sorted(["migrations", *(name for names in GROUPS.values() for name in names)]) == packages
+    folders = ("", "teaching", "web", "analysis", "terminal", "simulator", "kubernetes", "linux", "lib")
+    packages = [path.parent for folder in folders for path in (ROOT / "core" / folder).glob("*/__init__.py")]
+    listed = ["core/migrations", "core/moved", *re.findall(r"^\| \**`(\S+)`", as_table(), re.MULTILINE)]
+    assert sorted(ROOT / name for name in listed) == sorted(packages)
 
 
 @pytest.mark.parametrize("path", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
@@ -93,7 +95,9 @@ def test_troubleshooting_quotes_messages_that_exist():
 def test_every_subcommand_and_variable_is_documented():
     page, hosting = ((ROOT / "docs" / "reference" / name).read_text() for name in ("cli.md", "deployment.md"))
     assert {name for name, app in get_commands().items() if app == "core" and f"`{name}`" not in page} == set()
-    source = "".join(path.read_text() for path in (ROOT / "cluster_viz").glob("*.py"))
+    source = "".join(
+        path.read_text() for top in ("cluster_viz", "core/lib/instance") for path in (ROOT / top).glob("*.py")
+    )
     variables = set(re.findall(r"CLUSTER_VIZ_[A-Z_]+", source)) - {SCRIPT_PATH}
     assert {name for name in variables if f"| `{name}` |" not in page + hosting} == set()
 
@@ -156,10 +160,11 @@ def test_labels_in_italics_are_in_the_user_interface():
     sources = (
         ("templates", "*.html"),
         ("static/js", "*.js"),
-        ("core/dashboard", "*.py"),
-        ("core/incidents/impact", "*.py"),
+        ("core/web/dashboard", "*.py"),
+        ("core/web/common", "*.py"),
+        ("core/analysis/incidents/impact", "*.py"),
     )
-    sources += (("core/dashboard/gallery", "*.yaml"),)
+    sources += (("core/web/dashboard/gallery", "*.yaml"),)
     interface = "".join(path.read_text() for folder, names in sources for path in (ROOT / folder).rglob(names))
     tasks = ("first-failure", "own-kubectl", "first-demo", "first-class")
     guide = ("classroom", "dashboard", "deployment", "faults", "grades", "time-travel", "troubleshooting", "why")

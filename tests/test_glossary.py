@@ -8,15 +8,15 @@ from django.core.management import call_command
 from django.core.management.base import CommandError
 from django.template import Context, Template, TemplateSyntaxError
 
-from core.dashboard.inspect.panel_terms import PANEL_TERMS
-from core.dashboard.inspect.registry import PANELS
-from core.glossary import all_terms, find_term
-from core.glossary.terms import SOURCE
-from core.labs.loading.loader import read_steps
-from core.labs.parsing.fields import BadLab
-from core.labs.parsing.text import html
-from core.language import speaking
+from core.lib.glossary import all_terms, find_term
+from core.lib.glossary.terms import SOURCE
+from core.lib.language import speaking
 from core.management.commands import lab as lab_command
+from core.teaching.labs.loading.loader import read_steps
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.parsing.text import html
+from core.web.dashboard.inspect.panel_terms import PANEL_TERMS
+from core.web.dashboard.inspect.registry import PANELS
 from tests.world import World
 
 STEP = "---\nkind: explain\ntitle: Read\n---\n"

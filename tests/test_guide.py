@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from core.faults import act
+from core.simulator.faults import act
 from tests.kubeadm.test_procedures import run
 from tests.machine import ROOT
 from tests.world import World

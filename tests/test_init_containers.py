@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.controllers.batch.job.books import ended_at
-from core.controllers.network.endpointfacts import target_port
-from core.controllers.pods.podstate import restarts_of
-from core.kube.errors import ApiError
-from core.kube.pods import host_ports
-from core.kubelet.eviction.outofmemory import adjustment
+from core.kubernetes.controllers.batch.job.books import ended_at
+from core.kubernetes.controllers.network.endpointfacts import target_port
+from core.kubernetes.controllers.pods.podstate import restarts_of
+from core.kubernetes.kubelet.eviction.outofmemory import adjustment
+from core.lib.kube.errors import ApiError
+from core.lib.kube.pods import host_ports
 from tests.kubelet.pods import make_pod
 from tests.world import World
 

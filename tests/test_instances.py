@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from cluster_viz import instances, standalone
-from cluster_viz.environment import DATABASE
+from cluster_viz import standalone
+from core.lib.instance import instances
+from core.lib.instance.environment import DATABASE
 
 Start = Callable[..., Path]
 

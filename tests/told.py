@@ -1,8 +1,8 @@
 """What is told of requests, for tests that look at how one was answered."""
 
-from core.apiserver.server import ApiServer
 from core.journal.events import RequestAnswered
 from core.journal.reading import newest
+from core.kubernetes.apiserver.server import ApiServer
 
 
 def watch(server: ApiServer) -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from core.engine.clock import WallClock, wall_time
+from core.simulator.engine.clock import WallClock, wall_time
 
 
 class ManualWallClock:

@@ -8,19 +8,19 @@ from unittest.mock import patch
 
 import yaml
 
-from core.engine import roles
-from core.engine.clock import ManualClock
-from core.engine.creation import clusters
-from core.engine.lifecycle import checkpoint
-from core.engine.lifecycle.checkpoint import Checkpoint
-from core.engine.loop.drive import Driven, Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.kube.errors import ApiError
-from core.kube.objects import Obj
-from core.kube.requests import ADMIN, PatchType, Request, User
-from core.kube.resources import find_by_kind
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import ADMIN, PatchType, Request, User
+from core.lib.kube.resources import find_by_kind
 from core.models import Cluster
+from core.simulator.engine import roles
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.simulator.engine.loop.drive import Driven, Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
 
 Wish = dict[str, Any]
 Made = ParamSpec("Made")

@@ -4,6 +4,6 @@
 request body up to its route's limit (`limits.py`). `backup/` writes and restores backups. `clients.py` installs
 kubectl and Helm, with a conda client that `python_packages.py` installs. See docs/deployment.md.
 
-May import: `apiserver`, `dashboard`, `engine`, `kits`, `kube`, `labs`, `language`, `models`, `resilience`. Start with:
+Start with:
 `forwarding.py`.
 """

@@ -24,17 +24,17 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django_htmx.http import reswap
 
-from core.dashboard.access.visitor import Visitor
-from core.dashboard.feed.broadcast import in_thread
-from core.dashboard.guards.middleware import cluster_in, is_allowed, visitor_with
-from core.dashboard.guards.sockets import Message, Receive
-from core.dashboard.notifications import said
-from core.dashboard.pages import Pages
-from core.dashboard.routes import route_of
-from core.dashboard.security import HtmxHttpRequest
 from core.hosting import limits
 from core.hosting.limits import BodyLimit
-from core.language import tr
+from core.lib.language import tr
+from core.web.common.access.visitor import Visitor
+from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
+from core.web.common.notifications import said
+from core.web.common.pages import Pages
+from core.web.common.routes import route_of
+from core.web.common.security import HtmxHttpRequest
+from core.web.dashboard.feed.broadcast import in_thread
+from core.web.dashboard.socket_guard import Message, Receive
 
 REFUSAL = "body_refusal"  # key in the scope
 IN_MEMORY_MAX = 256 * 1024  # bytes; a larger body goes to a temporary file

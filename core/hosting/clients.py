@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from core.hosting.python_packages import ensure_importable
-from core.kube.definitions import RELEASE
+from core.lib.kube.definitions import RELEASE
 
 RATTLER = "py-rattler==0.30.0"  # the conda client; too large to be a run-time dependency
 DOWNLOAD_SECONDS = 900

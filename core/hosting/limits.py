@@ -5,12 +5,12 @@ from dataclasses import dataclass
 
 from django.conf import settings
 
-from core.dashboard.api import paths as api
-from core.engine.history.clusterfile.reading import PLAIN_MAX
-from core.kits.folders import ZIP_MAX
-from core.labs.authoring.uploads import PACKED_MAX
-from core.language import marked, tr
-from core.resilience.web import forms as resilience
+from core.lib.language import marked, tr
+from core.simulator.engine.history.clusterfile.reading import PLAIN_MAX
+from core.teaching.labs.authoring.uploads import PACKED_MAX
+from core.terminal.kits.folders import ZIP_MAX
+from core.web.common import api_paths as api
+from core.web.reports import forms as resilience
 
 KIB, MIB = 1 << 10, 1 << 20
 FORM_OVERHEAD = 64 * KIB  # for the boundaries and other fields of a multipart form around a file

@@ -4,7 +4,7 @@ from django.conf import settings
 from django.contrib.auth.models import User
 from django.db import DatabaseError, connection
 
-from cluster_viz import paths
+from core.lib.instance import paths
 
 
 def unused_logins_warning() -> str:

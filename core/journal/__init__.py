@@ -4,7 +4,7 @@ A journal event is stored by the transaction that caused it (`etcd.Section.recor
 lock. This package defines the kinds of events, reads them back, describes them in sentences, and notifies readers of
 new entries (`announce.py`).
 
-May import: `impairments`, `kube`, `language`, `models`. Start with: `happening.py`.
+Start with: `happening.py`.
 """
 
 from core.journal.announce import (

@@ -2,8 +2,8 @@
 
 from django.db.models import Q
 
-from core.kube.requests import SERVICE_ACCOUNT
-from core.language import noted
+from core.lib.kube.requests import SERVICE_ACCOUNT
+from core.lib.language import noted
 from core.models import Cluster, LabRun, Student
 from core.models.turns import turn
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import NamedTuple, Protocol
 
-from core.kube.resources import resource_of_key
+from core.lib.kube.resources import resource_of_key
 from core.models import Cluster
 from core.models.store import store
 
@@ -46,7 +46,7 @@ class Change(Protocol):
 
 
 class Section(Protocol):
-    """What a critical section leaves behind; `core.etcd.Transaction` is one."""
+    """What a critical section leaves behind; `core.kubernetes.etcd.Transaction` is one."""
 
     cluster: Cluster
 

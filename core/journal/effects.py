@@ -1,15 +1,16 @@
-"""The effects of fault events. `core.faults.act` records them, and `Decoder` derives them for events that have none."""
+"""The effects of fault events. `core.simulator.faults.act` records them, and `Decoder` derives them for events that have
+none."""
 
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from core.impairments import BY_VERB, ETCD, IMPAIRMENTS, NODES, PARTITION, BadArgument
-from core.impairments.impairment import owner_of
 from core.journal.events import Effect, Intervened
 from core.journal.fault_verbs import FAULT_VERBS, KILLED, NOSPACE, PAUSED, SPLIT, STOPPED, UNDO
 from core.journal.reading import Entry
+from core.lib.impairments import BY_VERB, ETCD, IMPAIRMENTS, NODES, PARTITION, BadArgument
+from core.lib.impairments.impairment import owner_of
 from core.models import DROP, HOLD, LOAD, NO_PREVOTE, SHORTAGE, cut_among
 
 Key = tuple[str, str, str]

@@ -1,12 +1,13 @@
 """The fault verbs: the effect of each, its undo, and its text in the timeline, in chaos experiments and in the event log.
 
-Every verb in `core/faults/verbs.py` needs a row here. Those of `core.impairments` get theirs from its registry.
+Every verb in `core/simulator/faults/verbs.py` needs a row here. Those of `core.lib.impairments` get theirs from its
+registry.
 """
 
 from typing import NamedTuple
 
-from core.impairments import IMPAIRMENTS, PARTITION
-from core.language import marked
+from core.lib.impairments import IMPAIRMENTS, PARTITION
+from core.lib.language import marked
 
 BREAKS, HEALS, CHANGES = "breaks", "heals", "changes"
 

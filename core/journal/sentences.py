@@ -32,7 +32,7 @@ from core.journal.events import (
 )
 from core.journal.fault_verbs import FAULT_VERBS
 from core.journal.happening import Happening
-from core.language import marked, retold, tr, trc, trn
+from core.lib.language import marked, retold, tr, trc, trn
 
 ROLES = {
     "leader": marked("{member} became the leader in term {term}"),

@@ -14,7 +14,7 @@ from concurrent.futures import Executor
 from typing import Protocol
 
 from core.journal.announce import Announcement, on_announcement
-from core.kube.resources import CRDS
+from core.lib.kube.resources import CRDS
 
 POLL = 1.0  # wall seconds between looks without an announcement
 

@@ -1,6 +1,6 @@
 """States, roles and places. In data they stay English, for code and styles go by them; `term` is for the reader."""
 
-from core.language import marked, tr
+from core.lib.language import marked, tr
 
 TERMS = {
     word: word

@@ -1,4 +1,4 @@
-"""Reads the request counts of a cluster, and adds them up. `core.engine.nodes.request_counts` records them."""
+"""Reads the request counts of a cluster, and adds them up. `core.simulator.engine.nodes.request_counts` records them."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile

@@ -1,7 +1,7 @@
 """Formats the outcome and the latency of requests for the reader."""
 
 from core.journal.events import Outcome, Span
-from core.language import decimal, marked, tr
+from core.lib.language import decimal, marked, tr
 
 OUTCOMES: dict[str, str] = {
     Outcome.SUCCESS: marked("succeeded"),

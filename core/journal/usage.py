@@ -1,4 +1,4 @@
-"""Reads the resource usage of a cluster over time. `core.engine.nodes.usage_samples` records it."""
+"""Reads the resource usage of a cluster over time. `core.simulator.engine.nodes.usage_samples` records it."""
 
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple

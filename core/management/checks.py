@@ -10,13 +10,13 @@ from typing import Literal, NamedTuple
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from cluster_viz import paths, programs
-from cluster_viz.mounts import is_on_windows_drive
-from core.kubectl.trials import try_diff, try_helm, try_kubectl
-from core.labs.demos.script_registry import demo_scripts
-from core.labs.parsing.problems import BadLab
-from core.processes import redis_server
-from core.processes.trials import Version, choose, dotted
+from core.lib.instance import paths, programs
+from core.lib.instance.mounts import is_on_windows_drive
+from core.simulator.processes import redis_server
+from core.simulator.processes.trials import Version, choose, dotted
+from core.teaching.labs.demos.script_registry import demo_scripts
+from core.teaching.labs.parsing.problems import BadLab
+from core.terminal.kubectl.trials import try_diff, try_helm, try_kubectl
 
 
 class Result(NamedTuple):

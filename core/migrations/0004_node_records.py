@@ -1,4 +1,4 @@
-"""What lies on the nodes' disks is written in types now (`core/runtime/records.py`): the rows of before, in their new shape."""
+"""What lies on the nodes' disks is written in types now (`core/kubernetes/runtime/records.py`): the rows of before, in their new shape."""
 
 from django.db import migrations
 

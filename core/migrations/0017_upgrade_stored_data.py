@@ -1,4 +1,4 @@
-"""Converts objects, node records, journal events and checkpoints of earlier versions (see `core.engine.lifecycle.upgrade`)."""
+"""Converts objects, node records, journal events and checkpoints of earlier versions (see `core.simulator.engine.lifecycle.upgrade`)."""
 
 import io
 import json
@@ -23,8 +23,8 @@ def convert(rows, column, upgrade):
 
 
 def upgrade_cluster(apps, cluster_id):
-    from core.engine.history import clusterfile
-    from core.engine.lifecycle import upgrade
+    from core.simulator.engine.history import clusterfile
+    from core.simulator.engine.lifecycle import upgrade
 
     def rows(model):
         return apps.get_model("core", model).objects.filter(cluster_id=cluster_id)

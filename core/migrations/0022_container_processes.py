@@ -1,4 +1,4 @@
-"""Gives the stored containers their processes (see `core.engine.lifecycle.upgrade_nodes`).
+"""Gives the stored containers their processes (see `core.simulator.engine.lifecycle.upgrade_nodes`).
 
 Saved checkpoints stay as they are, and are converted when they are opened.
 """
@@ -12,8 +12,8 @@ BATCH = 200
 
 
 def upgrade_cluster(apps, cluster):
-    from core.engine.lifecycle import upgrade_nodes
-    from core.engine.lifecycle.checkpoint import Table
+    from core.simulator.engine.lifecycle import upgrade_nodes
+    from core.simulator.engine.lifecycle.checkpoint import Table
 
     def rows(name):
         return apps.get_model("core", name).objects.filter(cluster_id=cluster.pk)

@@ -18,12 +18,12 @@
 
 `limits.py` sets the resource limits of one cluster.
 
-May import: `impairments`, `kube`, `language`. Start with: `cluster.py`.
+Start with: `cluster.py`.
 """
 
 from django.db.backends.signals import connection_created
 
-from core.impairments import PARTITION, Link, Links
+from core.lib.impairments import PARTITION, Link, Links
 from core.models.access import ApiToken, ViewLink, maker
 from core.models.audit import AuditBatch
 from core.models.campus import Identity, IdentityProvider, OutgoingScore, ResourceLink, VerifiedLogin

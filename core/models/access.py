@@ -8,7 +8,7 @@ from core.models.cluster import Cluster
 from core.models.fields import JSONField
 
 maker: ContextVar[int | None] = ContextVar("maker", default=None)
-"""The ID of the user who owns the clusters that this request creates. `core.dashboard.guards.middleware` sets it."""
+"""The ID of the user who owns the clusters that this request creates. `core.web.common.guards.middleware` sets it."""
 
 
 class ApiToken(models.Model):

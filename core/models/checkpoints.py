@@ -2,12 +2,13 @@
 
 from django.db import models
 
-from core.language import noted
+from core.lib.language import noted
 from core.models.cluster import Cluster
 
 
 class SavedCheckpoint(models.Model):
-    """One moment of a cluster: a file as `core.engine.history.clusterfile` writes it, and what there is to say of it.
+    """One moment of a cluster: a file as `core.simulator.engine.history.clusterfile` writes it, and what there is to say
+    of it.
 
     A migration that changes what rows hold has to raise the version of that format: these are rows, too.
     """

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import models
 
-from core.language import marked
+from core.lib.language import marked
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
 from core.models.prepared import prepared

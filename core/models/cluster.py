@@ -7,8 +7,8 @@ from django.conf import settings
 from django.db import connection, models, transaction
 from django.db.models import QuerySet
 
-from core.kube.leniencies import Leniency
-from core.language import noted
+from core.lib.kube.leniencies import Leniency
+from core.lib.language import noted
 from core.models import limits
 from core.models.fields import JSONField
 from core.models.prepared import prepared
@@ -32,11 +32,11 @@ class Cluster(models.Model):
     """One simulated cluster. Its row lock is the critical section of every change to it.
 
     Virtual time is `clock_base + (wall - clock_anchor) * speed`, in seconds since the Unix epoch; while `paused` it is
-    `clock_base`, and so it is while the cluster sleeps because nobody is there (`core.engine.lifecycle.suspension`).
-    Changing speed or pausing re-anchors, so time never jumps.
+    `clock_base`, and so it is while the cluster sleeps because nobody is there
+    (`core.simulator.engine.lifecycle.suspension`). Changing speed or pausing re-anchors, so time never jumps.
 
     The clock waits for the slowest role: it is held at `clock_limit` until the workers report progress
-    (`core.engine.pacing`). The time that it spent there is dropped, not made up.
+    (`core.simulator.engine.pacing`). The time that it spent there is dropped, not made up.
     """
 
     class Profile(models.TextChoices):
@@ -195,12 +195,12 @@ class Cluster(models.Model):
 
     @property
     def missing_addons(self) -> tuple[str, ...]:
-        """The add-ons that the cluster was created without (`core.kube.addons`)."""
+        """The add-ons that the cluster was created without (`core.lib.kube.addons`)."""
         return tuple(filter(None, self.without.split(",")))
 
     @property
     def leniency_names(self) -> frozenset[str]:
-        """The leniencies that the cluster keeps for its exercise (`core.kube.leniencies`)."""
+        """The leniencies that the cluster keeps for its exercise (`core.lib.kube.leniencies`)."""
         return frozenset(filter(None, (self.leniencies or "").split(",")))
 
     def allows(self, leniency: Leniency) -> bool:

@@ -1,7 +1,7 @@
 """The lock that gives a cluster one writer at a time.
 
 On PostgreSQL, it is the lock on the cluster's row. SQLite can only lock the whole database, so there it is a file lock,
-which a writer takes before the write lock (`cluster_viz.sqlite.turns`).
+which a writer takes before the write lock (`core.db.sqlite.turns`).
 """
 
 from collections.abc import Iterator
@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 
-from cluster_viz.sqlite.base import DatabaseWrapper
+from core.db.sqlite.base import DatabaseWrapper
 from core.models.cluster import Cluster
 from core.models.refusals import naming_refusals
 from core.models.write_ahead_log import adjust_log_size

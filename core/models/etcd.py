@@ -53,7 +53,7 @@ class Revision(models.Model):
 
     A no-op or membership change has an empty key. A transaction over several keys is several rows of one index, told
     apart by `sub`. `revision` is given when the entry is applied; what never committed has none.
-    A negative `cause` says which person sent the request (`core.kube.requests.client_cause`).
+    A negative `cause` says which person sent the request (`core.lib.kube.requests.client_cause`).
     """
 
     id = RowIdField(primary_key=True)

@@ -6,8 +6,8 @@ from typing import Any
 from django.db import models
 from django.db.models import QuerySet
 
-from core.impairments import PARTITION, Links
-from core.kube.controlplane import APISERVER, ETCD, KUBE_PROXY, STATIC_PODS, target_on
+from core.lib.impairments import PARTITION, Links
+from core.lib.kube.controlplane import APISERVER, ETCD, KUBE_PROXY, STATIC_PODS, target_on
 from core.models.cluster import Cluster
 from core.models.fields import JSONField
 from core.models.prepared import prepared
@@ -84,7 +84,7 @@ DROP, DRIFT, RELIST = LAPSES = "drop", "drift", "relist"
 """And of a component: its watch is to lose the next event (of the resource `peer`), it has lost one, it is to list anew."""
 
 DELAY, JITTER, LOSS, ONE_WAY, SLOW_DISK, HOLD = "delay", "jitter", "loss", "one-way", "slow-disk", "hold"
-"""The kinds of `core.impairments` that etcd applies."""
+"""The kinds of `core.lib.impairments` that etcd applies."""
 
 NO_PREVOTE = "no-prevote"
 """The etcd members run with `--pre-vote=false`."""

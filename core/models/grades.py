@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from core.language import marked
+from core.lib.language import marked
 from core.models.classroom import Classroom, Student
 from core.models.fields import JSONField
 from core.models.labs import ExperimentRun, LabRun, Showing

@@ -6,7 +6,7 @@ from core.models.fields import JSONField
 
 
 class StoredKit(models.Model):
-    """The files of one version of a course. `core.kits.storage` has the format of `content`."""
+    """The files of one version of a course. `core.terminal.kits.storage` has the format of `content`."""
 
     digest = models.CharField(max_length=64, primary_key=True, help_text="SHA-256 of the uncompressed content")
     name = models.CharField(max_length=100)

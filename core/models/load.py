@@ -6,7 +6,8 @@ from core.models.classroom import Student
 
 
 class ServerLoad(models.Model):
-    """At most one row, which only an instance under strain writes (`core.engine.capacity`). Times are wall-clock seconds."""
+    """At most one row, which only an instance under strain writes (`core.simulator.engine.capacity`). Times are
+    wall-clock seconds."""
 
     ID = 1
 
@@ -35,7 +36,7 @@ class ServerLoad(models.Model):
 
 
 class WaitingStudent(models.Model):
-    """A student who waits for a cluster (`core.classroom.waiting`). The ID gives the order of arrival."""
+    """A student who waits for a cluster (`core.teaching.classroom.waiting`). The ID gives the order of arrival."""
 
     student = models.OneToOneField(Student, on_delete=models.CASCADE, related_name="+")
     polled = models.FloatField(help_text="approximate wall-clock time of the waiting page's last request")

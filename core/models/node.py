@@ -1,7 +1,7 @@
 """A worker node's local state: what its container runtime keeps on the node. The API server cannot see it. And what lies in
 volumes, which are no node's own.
 
-The columns are what is looked up; `data` is the record itself as `core.runtime` defines it (JSON).
+The columns are what is looked up; `data` is the record itself as `core.kubernetes.runtime` defines it (JSON).
 """
 
 from hashlib import sha256

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 
 from django.db import DatabaseError, OperationalError
 
-from core.language import noted
+from core.lib.language import noted
 
 logger = logging.getLogger(__name__)
 

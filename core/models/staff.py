@@ -1,4 +1,4 @@
-"""The owner, co-teachers and assistants of a class or an upload. `core.dashboard.access.staff` has their roles."""
+"""The owner, co-teachers and assistants of a class or an upload. `core.web.common.access.staff` has their roles."""
 
 from django.conf import settings
 from django.db import models

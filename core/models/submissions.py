@@ -5,7 +5,7 @@ from typing import Any
 
 from django.db import models
 
-from core.language import ENGLISH, language, marked
+from core.lib.language import ENGLISH, language, marked
 from core.models.classroom import Student
 from core.models.cluster import Cluster
 from core.models.drills import ExamTask
@@ -66,7 +66,7 @@ class FrozenSubmission(models.Model):
 
     @property
     def files(self) -> dict[str, str]:
-        """The files from the home directory, as `core.workstation.task_files` encodes them."""
+        """The files from the home directory, as `core.terminal.workstation.task_files` encodes them."""
         return load_json(zlib.decompress(self.packed_files).decode()) if self.packed_files else {}
 
     @files.setter

@@ -1,4 +1,4 @@
-"""A writer's turn, for code that needs it before or across transactions (`cluster_viz.sqlite.turns`).
+"""A writer's turn, for code that needs it before or across transactions (`core.db.sqlite.turns`).
 
 The SQLite backend takes the turn for each write and transaction by itself. PostgreSQL locks rows, and needs no turns.
 """
@@ -8,7 +8,7 @@ from contextlib import contextmanager, nullcontext
 
 from django.db import DEFAULT_DB_ALIAS, connections
 
-from cluster_viz.sqlite.base import DatabaseWrapper
+from core.db.sqlite.base import DatabaseWrapper
 from core.models.refusals import naming_refusals
 
 

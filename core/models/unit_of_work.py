@@ -16,8 +16,8 @@ from typing import Any
 
 from django.db import DatabaseError, connection, transaction
 
-from cluster_viz.sqlite.base import READ
-from core.kube.errors import StaleState
+from core.db.sqlite.base import READ
+from core.lib.kube.errors import StaleState
 from core.models.cluster import Cluster
 from core.models.cluster_lock import lock_cluster
 from core.models.prepared import prepared_cursor

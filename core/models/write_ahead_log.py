@@ -9,7 +9,7 @@ from time import monotonic
 
 from django.db import connection
 
-from cluster_viz.sqlite.base import LOG_BYTES, set_log_size
+from core.db.sqlite.base import LOG_BYTES, set_log_size
 
 BYTES_MIN, BYTES_PER_GUEST = 2 << 20, 1 << 20
 NODES_PER_GUEST = 32  # that count as one guest

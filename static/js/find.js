@@ -1,5 +1,5 @@
 // @ts-check
-// Find: the server lists what matches a query (core/dashboard/search.py), and the event `cv:filter` passes the matches to the
+// Find: the server lists what matches a query (core/web/dashboard/search.py), and the event `cv:filter` passes the matches to the
 // diagram. Its detail is {subjects}, which is null without a filter. The filter follows the cluster until you clear it.
 import { asked, keepAsked } from './address.js';
 import { listenEverywhere } from './keys.js';

@@ -1,4 +1,4 @@
-// Shows the definition of a marked glossary term (core/glossary/markup.py) on hover, on keyboard focus and on the first tap.
+// Shows the definition of a marked glossary term (core/lib/glossary/markup.py) on hover, on keyboard focus and on the first tap.
 // The listeners are on the window, so they also cover terms that htmx swaps in. The tooltip is a popover: the browser draws
 // it in the top layer, where no pane can clip it.
 const TERM = '.glossary-term';

@@ -1,4 +1,4 @@
-// What the page says, in its reader's language: core/language for scripts. A page that is not English has loaded its
+// What the page says, in its reader's language: core/lib/language for scripts. A page that is not English has loaded its
 // catalogue (static/locale, written by `make messages`) before any module, so a table may be translated where it is made.
 
 const ENGLISH = { code: 'en', form: (count) => Number(count !== 1), messages: {} };

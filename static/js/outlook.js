@@ -1,5 +1,5 @@
 // @ts-check
-// The line above the diagram: what is wrong, the present state, and the next timer. core/dashboard/outlook.py writes the text.
+// The line above the diagram: what is wrong, the present state, and the next timer. core/web/dashboard/outlook.py writes the text.
 // The page counts down by itself.
 import { setText } from './dom.js';
 import { CLOCK } from './events.gen.js';

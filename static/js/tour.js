@@ -1,5 +1,5 @@
 // A row of a panel that plays on the diagram: its sentence, and its acts one after the other (`data-play`, made by
-// core/dashboard/inspect/widgets/animation.py). How long each is to be seen, and where its dots are then. Pure.
+// core/web/dashboard/inspect/widgets/animation.py). How long each is to be seen, and where its dots are then. Pure.
 
 export const FLIGHT = 620; // milliseconds that dots are under way
 const LETTER = 42; // milliseconds it takes to read one

@@ -8,14 +8,14 @@ from string import Template
 import pytest
 import yaml
 
-from core.labs.drills.baseline import ACCESS
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.setup import set_up
-from core.labs.drills.verdict import Check
-from core.labs.loading.registry import lab_named
-from core.labs.parsing.fields import BadLab
-from core.labs.runner.virtual_cluster import START
-from core.language import retold, speaking
+from core.lib.language import retold, speaking
+from core.teaching.labs.drills.baseline import ACCESS
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.setup import set_up
+from core.teaching.labs.drills.verdict import Check
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.runner.virtual_cluster import START
 from tests.drills.test_verdict import drill_in, verdicts
 
 pytestmark = pytest.mark.django_db(transaction=True)

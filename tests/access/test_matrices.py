@@ -4,10 +4,10 @@ import pytest
 from django.test import Client
 from playwright.sync_api import expect
 
-from core.apiserver.access.authorization import ROLES
-from core.dashboard.matrices.model import SIDE_MAX
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.kubernetes.apiserver.access.authorization import ROLES
 from core.models import LabRun
-from core.readmodel.secrecy import EXPLANATIONS
+from core.web.dashboard.matrices.model import SIDE_MAX
 from tests.axe import violations
 from tests.chromium import chromium
 from tests.dashboard.geometry import overlapping_panes

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from core.apiserver.access.authorization import (
+from core.kubernetes.apiserver.access.authorization import (
     BINDINGS,
     CLUSTER_BINDINGS,
     CLUSTER_ROLES,
@@ -15,8 +15,8 @@ from core.apiserver.access.authorization import (
     Attributes,
     Authorizer,
 )
-from core.apiserver.access.permissions import Permission, Permissions, user_of
-from core.kube.objects import key_of
+from core.kubernetes.apiserver.access.permissions import Permission, Permissions, user_of
+from core.lib.kube.objects import key_of
 from tests.soak import cases
 
 SUBJECTS = [

@@ -5,16 +5,16 @@ from random import Random
 
 import pytest
 
-from core.kube.steps import TooComplex
-from core.kube.wellknown import NAMESPACE_NAME
-from core.network.objects import POLICIES, ListedObjects
-from core.network.packet import send
-from core.network.policy import Peer
-from core.network.ports import PROTOCOLS, Ports
-from core.network.possible_peers import address_ranges, future_namespaces, possible_pods
-from core.network.reachability import Reachability
-from core.network.rules import Packet
-from core.network.topology import Network, Node, Pod, Server, WalkResult
+from core.lib.kube.steps import TooComplex
+from core.lib.kube.wellknown import NAMESPACE_NAME
+from core.linux.network.objects import POLICIES, ListedObjects
+from core.linux.network.packet import send
+from core.linux.network.policy import Peer
+from core.linux.network.ports import PROTOCOLS, Ports
+from core.linux.network.possible_peers import address_ranges, future_namespaces, possible_pods
+from core.linux.network.reachability import Reachability
+from core.linux.network.rules import Packet
+from core.linux.network.topology import Network, Node, Pod, Server, WalkResult
 from tests.builders import make_pod
 from tests.soak import cases
 

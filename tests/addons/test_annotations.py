@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.apiserver.verbs.effectless import said
-from core.kernel.load.branches import branches
-from core.kube.ingresses import ANNOTATION_PREFIX, CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES
-from core.programs.http import Request
+from core.kubernetes.apiserver.verbs.effectless import said
+from core.lib.kube.ingresses import ANNOTATION_PREFIX, CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES
+from core.linux.kernel.load.branches import branches
+from core.linux.programs.http import Request
 from tests.addons.cluster import kubectl, with_backends
 from tests.network.test_connections import sh
 from tests.network.test_ingress import ingress
@@ -101,7 +101,7 @@ def test_source_ranges(world):
 
 def test_a_malformed_range_in_the_configmap_admits_no_client(world, monkeypatch):
     for ranges, expected in (("192.0.2.0/24,", "403 Forbidden"), ("192.0.2.0/99", "503 Service"), ("", "200 OK")):
-        monkeypatch.setattr("core.network.ingress.Proxy.config", {"whitelist-source-range": ranges})
+        monkeypatch.setattr("core.linux.network.ingress.Proxy.config", {"whitelist-source-range": ranges})
         check(world, [("", "", expected)])
 
 

@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from core.engine.history.clusterfile.tasks import is_valid_task
-from core.kube.errors import ApiError
-from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
-from core.kube.streams import PortForward
-from core.kube.users import USERS
-from core.network.objects import POLICIES
+from core.lib.kube.errors import ApiError
+from core.lib.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
+from core.lib.kube.streams import PortForward
+from core.lib.kube.users import USERS
+from core.linux.network.objects import POLICIES
+from core.simulator.engine.history.clusterfile.tasks import is_valid_task
 from tests.addons.cluster import kubectl, with_backends
 from tests.addons.test_annotations import EXTERNAL, annotated, curl
 from tests.load.cluster import arrivals, expose, run_pods

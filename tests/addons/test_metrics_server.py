@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from core.kube.errors import NotFound
-from core.kube.resources import API_SERVICES
-from core.network.objects import POLICIES
+from core.lib.kube.errors import NotFound
+from core.lib.kube.resources import API_SERVICES
+from core.linux.network.objects import POLICIES
 from tests.addons.cluster import kubectl
 from tests.dashboard.demo import moment_of
 from tests.kubectl.virtual import run_kubectl

@@ -1,6 +1,6 @@
 """The texts of an Invalid answer."""
 
-from core.apimachinery.causes import duplicate, invalid, invalid_value, not_supported, required
+from core.lib.apimachinery.causes import duplicate, invalid, invalid_value, not_supported, required
 
 
 def test_invalid_lists_every_cause_once() -> None:

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.apimachinery import cel, steps
-from core.kube.requests import User
+from core.lib.apimachinery import cel, steps
+from core.lib.kube.requests import User
 
 OBJECT = {"i": 5, "s": "Hello World", "l": [3, 1, 2], "m": {"b": "B", "a": "A"}}
 

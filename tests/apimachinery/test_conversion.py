@@ -4,11 +4,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery import schema
-from core.apimachinery.conversion import CONVERSIONS, answered, from_stored, spoken_row, stored_row, to_stored
-from core.kube.errors import success
-from core.kube.requests import Request
-from core.kube.resources import REGISTRY, TABLE
+from core.lib.apimachinery import schema
+from core.lib.apimachinery.conversion import CONVERSIONS, answered, from_stored, spoken_row, stored_row, to_stored
+from core.lib.kube.errors import success
+from core.lib.kube.requests import Request
+from core.lib.kube.resources import REGISTRY, TABLE
 
 VIEW = REGISTRY["events.events.k8s.io"]
 STORED = {

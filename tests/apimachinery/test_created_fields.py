@@ -4,12 +4,12 @@ from random import Random
 
 import pytest
 
-from core.apimachinery.fields import Author, update
-from core.apimachinery.fields.created import first_entries
-from core.apimachinery.structs import completed
-from core.kube.definitions import definition_of, resolve, type_of
-from core.kube.objects import clone
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery.fields import Author, update
+from core.lib.apimachinery.fields.created import first_entries
+from core.lib.apimachinery.structs import completed
+from core.lib.kube.definitions import definition_of, resolve, type_of
+from core.lib.kube.objects import clone
+from core.lib.kube.resources import REGISTRY
 
 NOW = "2026-01-01T00:00:00Z"
 SCALARS = {"integer": [0, 1, 2], "boolean": [True, False]}

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery import decode, plainyaml
-from core.apimachinery.decode import decode_body
-from core.kube.errors import ApiError, BadRequest, TooLarge, UnsupportedMediaType
+from core.lib.apimachinery import decode, plainyaml
+from core.lib.apimachinery.decode import decode_body
+from core.lib.kube.errors import ApiError, BadRequest, TooLarge, UnsupportedMediaType
 
 JSON, YAML, MERGE = "application/json", "application/yaml", "application/merge-patch+json"
 

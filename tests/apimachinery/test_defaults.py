@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from core.apimachinery.defaults import DEFAULTERS, apply_defaults
-from core.kube.objects import Obj, clone
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery.defaults import DEFAULTERS, apply_defaults
+from core.lib.kube.objects import Obj, clone
+from core.lib.kube.resources import REGISTRY
 
 
 def defaulted(name: str, obj: Obj) -> Obj:

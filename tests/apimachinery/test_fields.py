@@ -4,13 +4,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery.fields import Author, apply, paths, update
-from core.apimachinery.fields.typed import Malformed, members
-from core.apimachinery.structs import completed
-from core.kube.definitions import definition_of
-from core.kube.errors import Conflict
-from core.kube.objects import clone
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery.fields import Author, apply, paths, update
+from core.lib.apimachinery.fields.typed import Malformed, members
+from core.lib.apimachinery.structs import completed
+from core.lib.kube.definitions import definition_of
+from core.lib.kube.errors import Conflict
+from core.lib.kube.objects import clone
+from core.lib.kube.resources import REGISTRY
 
 THEN, NOW = "2026-01-01T00:00:00Z", "2026-01-01T00:01:00Z"
 CONFIG_MAPS = definition_of(REGISTRY["configmaps"])

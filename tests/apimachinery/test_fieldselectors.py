@@ -4,9 +4,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery.fieldselectors import FIELDS, field_selector
-from core.kube.errors import BadRequest
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery.fieldselectors import FIELDS, field_selector
+from core.lib.kube.errors import BadRequest
+from core.lib.kube.resources import REGISTRY
 
 META = {"name": "web", "namespace": "shop"}
 POD = {"metadata": META, "spec": {"nodeName": "node-1", "hostNetwork": True}, "status": {"phase": "Running"}}

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery import formats
+from core.lib.apimachinery import formats
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery.labelselectors import label_selector
-from core.kube.errors import BadRequest
+from core.lib.apimachinery.labelselectors import label_selector
+from core.lib.kube.errors import BadRequest
 
 SETS = {
     "web": {"app": "web", "tier": "front", "size": "10"},

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.apimachinery.logoptions import container_meant, log_options
-from core.kube.errors import BadRequest, Invalid
-from core.kube.podlogs import LogOptions
-from core.kube.times import parse_timestamp
+from core.lib.apimachinery.logoptions import container_meant, log_options
+from core.lib.kube.errors import BadRequest, Invalid
+from core.lib.kube.podlogs import LogOptions
+from core.lib.kube.times import parse_timestamp
 
 NOW = 1_767_225_600.0
 

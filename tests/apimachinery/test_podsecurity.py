@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.apimachinery.podsecurity.labels import PREFIX, Level, policy_of
-from core.apimachinery.podsecurity.standards import describe, violations
+from core.lib.apimachinery.podsecurity.labels import PREFIX, Level, policy_of
+from core.lib.apimachinery.podsecurity.standards import describe, violations
 
 UNCONFINED = {"type": "Unconfined"}
 UNSAFE = {

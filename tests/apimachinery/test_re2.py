@@ -5,7 +5,7 @@ from itertools import product
 
 import pytest
 
-from core.apimachinery import re2, steps
+from core.lib.apimachinery import re2, steps
 
 TEXTS = ["".join(letters) for length in range(5) for letters in product("aB -", repeat=length)]
 

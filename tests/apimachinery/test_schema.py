@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
-from core.apimachinery import schema
-from core.apimachinery.compiled import validator
-from core.kube.errors import BadRequest
-from core.kube.objects import Obj, clone
-from core.kube.resources import REGISTRY, TABLE, Resource
-from core.kube.times import is_timestamp, parse_timestamp
+from core.lib.apimachinery import schema
+from core.lib.apimachinery.compiled import validator
+from core.lib.kube.errors import BadRequest
+from core.lib.kube.objects import Obj, clone
+from core.lib.kube.resources import REGISTRY, TABLE, Resource
+from core.lib.kube.times import is_timestamp, parse_timestamp
 
 PODS, SECRETS, EVENTS = (REGISTRY[name] for name in ("pods", "secrets", "events"))
 POD: Obj = {

@@ -3,12 +3,12 @@
 import pytest
 import yaml
 
-from core.apimachinery.serverconfig import audit, encryption
-from core.apimachinery.serverconfig.decoding import ConfigError
-from core.apiserver.access.attributes import Attributes
-from core.apiserver.audit.policy import rule_for
-from core.kube.requests import User
-from core.kube.resources import REGISTRY
+from core.kubernetes.apiserver.access.attributes import Attributes
+from core.kubernetes.apiserver.audit.policy import rule_for
+from core.lib.apimachinery.serverconfig import audit, encryption
+from core.lib.apimachinery.serverconfig.decoding import ConfigError
+from core.lib.kube.requests import User
+from core.lib.kube.resources import REGISTRY
 
 KEY = "{aescbc: {keys: [{name: a, secret: AAAAAAAAAAAAAAAAAAAAAA==}]}}"
 POD_LOG = Attributes("get", "", "pods", "log", "shop", "web")

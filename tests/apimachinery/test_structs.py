@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.apimachinery import structs
-from core.apimachinery.structs import completed
-from core.kube.definitions import definitions
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery import structs
+from core.lib.apimachinery.structs import completed
+from core.lib.kube.definitions import definitions
+from core.lib.kube.resources import REGISTRY
 
 NODE_INFO = dict.fromkeys(
     (

@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
-from core.apimachinery import formats, schema
-from core.apimachinery.defaults import apply_defaults
-from core.apimachinery.validation import Cause, invalid, validate_create, validate_update
-from core.kube.errors import Invalid
-from core.kube.objects import Obj, clone
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery import formats, schema
+from core.lib.apimachinery.defaults import apply_defaults
+from core.lib.apimachinery.validation import Cause, invalid, validate_create, validate_update
+from core.lib.kube.errors import Invalid
+from core.lib.kube.objects import Obj, clone
+from core.lib.kube.resources import REGISTRY
 
 SUBDOMAIN, LABEL = formats.SUBDOMAIN, formats.LABEL
 

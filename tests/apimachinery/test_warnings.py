@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.apimachinery.warnings import warnings_for
+from core.lib.apimachinery.warnings import warnings_for
 
 REQUIRED, PREFERRED = (
     "requiredDuringSchedulingIgnoredDuringExecution",

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.requests import User
+from core.lib.kube.requests import User
 from tests.world import World
 
 ALICE = User("alice", ("devs", "system:authenticated"))
@@ -16,7 +16,7 @@ def world(transactional_db):
 @pytest.fixture
 def refused(world):
     """The error that a request is answered with."""
-    from core.kube.errors import ApiError
+    from core.lib.kube.errors import ApiError
 
     def ask(*args, **more):
         with pytest.raises(ApiError) as caught:

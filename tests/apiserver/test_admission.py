@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.apiserver.admission.runtimeclass import merged
+from core.kubernetes.apiserver.admission.runtimeclass import merged
 from core.models import Cluster
 from tests.apiserver.objects import config_map, namespace, pod, service
 from tests.told import answers, watch
@@ -261,7 +261,7 @@ def test_exceeded_quota_says_by_how_much(world, refused):
 
 
 def test_two_in_one_batch_cannot_both_take_the_last(world):
-    from core.kube.requests import ADMIN, Request
+    from core.lib.kube.requests import ADMIN, Request
 
     world.create("resourcequotas", quota(services="2"))  # the service kubernetes is one of them
     first, second = world.host.server.execute(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.requests import PatchType
+from core.lib.kube.requests import PatchType
 from tests.apiserver.objects import deployment
 
 RESOURCE = "deployments.apps"

@@ -7,12 +7,12 @@ from unittest.mock import Mock
 import pytest
 
 from bench.manifests import config_map, deployment
-from core.apimachinery.steps import PAUSE_EVERY
-from core.apiserver.section import evaluation
-from core.apiserver.section.in_flight import EvaluationWait
-from core.kube.errors import Invalid, TooManyRequests
-from core.kube.requests import ADMIN, Request
-from core.kube.resources import ADMISSION
+from core.kubernetes.apiserver.section import evaluation
+from core.kubernetes.apiserver.section.in_flight import EvaluationWait
+from core.lib.apimachinery.steps import PAUSE_EVERY
+from core.lib.kube.errors import Invalid, TooManyRequests
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.resources import ADMISSION
 from core.models import Cluster
 from tests.world import World
 

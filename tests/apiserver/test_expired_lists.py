@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.errors import Expired
+from core.lib.kube.errors import Expired
 from tests.world import World
 
 

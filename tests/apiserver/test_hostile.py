@@ -4,9 +4,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from core.kube.errors import ApiError, BadRequest, Invalid, NotFound
-from core.kube.requests import ADMIN, PatchType, Request
-from core.kube.resources import REGISTRY
+from core.lib.kube.errors import ApiError, BadRequest, Invalid, NotFound
+from core.lib.kube.requests import ADMIN, PatchType, Request
+from core.lib.kube.resources import REGISTRY
 from tests.apiserver.objects import config_map, deployment, namespace, pod, service
 
 pytestmark = pytest.mark.long

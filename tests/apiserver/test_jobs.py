@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.errors import Invalid
+from core.lib.kube.errors import Invalid
 
 TEMPLATE = {"spec": {"restartPolicy": "Never", "containers": [{"name": "c", "image": "busybox:1.36"}]}}
 

@@ -13,15 +13,15 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.section.in_flight import InFlight, is_awaited
-from core.apiserver.server import ApiServer
-from core.apiserver.store.watch import Watch
-from core.engine.clock import ManualClock
-from core.engine.creation import clusters
-from core.etcd import Change, Outcome, Pending, Transaction, changes_since
-from core.faults import NothingToDo, act
-from core.kube.errors import ApiError, StoreTimeout
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.section.in_flight import InFlight, is_awaited
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.apiserver.store.watch import Watch
+from core.kubernetes.etcd import Change, Outcome, Pending, Transaction, changes_since
+from core.lib.kube.errors import ApiError, StoreTimeout
+from core.lib.kube.requests import ADMIN, Request
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.creation import clusters
+from core.simulator.faults import NothingToDo, act
 from tests.apiserver.history import Entry, NotLinearizable, Op, check
 from tests.world import START
 

@@ -1,6 +1,6 @@
 """With a kubelet's credentials, you cannot make its node attract Pods."""
 
-from core.kube.requests import PatchType, Request, node_user
+from core.lib.kube.requests import PatchType, Request, node_user
 from tests.webhooks.cluster import error_of, submit
 from tests.world import World
 

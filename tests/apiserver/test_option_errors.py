@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apiserver.section.options import check
-from core.kube.errors import Invalid
-from core.kube.requests import Request
+from core.kubernetes.apiserver.section.options import check
+from core.lib.kube.errors import Invalid
+from core.lib.kube.requests import Request
 
 
 @pytest.mark.parametrize(

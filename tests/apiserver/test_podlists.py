@@ -4,13 +4,13 @@ from random import Random
 
 import orjson
 
-from core.apimachinery.clienttime import all_to_client_time
-from core.apiserver import podlists
-from core.apiserver.http.negotiation import Form
-from core.apiserver.http.views import shown
-from core.kube.resources import REGISTRY
-from core.kube.timerecord import TimeRecord, set_record
-from core.kube.times import timestamp
+from core.kubernetes.apiserver import podlists
+from core.kubernetes.apiserver.http.negotiation import Form
+from core.kubernetes.apiserver.http.views import shown
+from core.lib.apimachinery.clienttime import all_to_client_time
+from core.lib.kube.resources import REGISTRY
+from core.lib.kube.timerecord import TimeRecord, set_record
+from core.lib.kube.times import timestamp
 from tests.apiserver.objects import pod
 
 

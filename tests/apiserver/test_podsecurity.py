@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apimachinery.podsecurity.labels import PREFIX
-from core.kube.errors import Forbidden, Invalid
-from core.kube.requests import ADMIN, PatchType, Request
+from core.lib.apimachinery.podsecurity.labels import PREFIX
+from core.lib.kube.errors import Forbidden, Invalid
+from core.lib.kube.requests import ADMIN, PatchType, Request
 from tests.apiserver.objects import pod
 from tests.told import answers, watch
 

@@ -6,12 +6,12 @@ import orjson
 import pytest
 from django.db import connection
 
-from core.apimachinery import cel, steps, validation
-from core.engine.history.clusterfile.consistency import can_be_stored
-from core.kube.errors import ApiError
-from core.kube.requests import PatchType
-from core.kube.resources import ADMISSION, CRDS, REGISTRY
+from core.lib.apimachinery import cel, steps, validation
+from core.lib.kube.errors import ApiError
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import ADMISSION, CRDS, REGISTRY
 from core.models import ClusterObject
+from core.simulator.engine.history.clusterfile.consistency import can_be_stored
 from tests.apiserver.conftest import ALICE
 from tests.apiserver.objects import namespace, pod
 from tests.apiserver.test_podsecurity import send

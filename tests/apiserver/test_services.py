@@ -4,7 +4,7 @@ import ipaddress
 
 import pytest
 
-from core.kube.requests import PatchType
+from core.lib.kube.requests import PatchType
 from tests.apiserver.objects import service
 
 RANGE = ipaddress.ip_network("10.96.0.0/12")

@@ -1,6 +1,6 @@
 """Clusters share the sets of equal RBAC rules."""
 
-from core.apiserver.access.authorization import compiled
+from core.kubernetes.apiserver.access.authorization import compiled
 
 
 def test_equal_lists_share_one_set():

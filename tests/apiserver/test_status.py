@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.strategies import strategy_of
-from core.kube.objects import Obj
-from core.kube.requests import PatchType
-from core.kube.resources import REGISTRY
+from core.kubernetes.apiserver.strategies import strategy_of
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import REGISTRY
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

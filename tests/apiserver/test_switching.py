@@ -5,10 +5,10 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.apiserver.admission.registry import PLUGINS
-from core.apiserver.admission.switching import NotSwitched, UnknownPlugin, purpose, switch
 from core.journal.events import AdmissionSwitched
 from core.journal.reading import newest
+from core.kubernetes.apiserver.admission.registry import PLUGINS
+from core.kubernetes.apiserver.admission.switching import NotSwitched, UnknownPlugin, purpose, switch
 from core.models import Cluster
 from tests.apiserver.objects import pod
 from tests.controllers.stage import deployment

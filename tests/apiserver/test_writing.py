@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kube.errors import Invalid
-from core.kube.objects import clone
-from core.kube.requests import PatchType
+from core.lib.kube.errors import Invalid
+from core.lib.kube.objects import clone
+from core.lib.kube.requests import PatchType
 from tests.apiserver.objects import config_map, deployment, pod
 from tests.kinds import STORED, examples, row_of
 
@@ -229,7 +229,7 @@ def test_status_patch_keeps_other_conditions(world):
 
 
 def test_requests_of_one_batch_see_each_other(world):
-    from core.kube.requests import ADMIN, Request
+    from core.lib.kube.requests import ADMIN, Request
 
     made, changed, gone, missing = world.host.server.execute(
         [

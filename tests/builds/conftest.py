@@ -3,7 +3,7 @@ from contextlib import closing
 
 import pytest
 
-from core.workstation.virtual_shell import VirtualShell
+from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.world import World
 
 

@@ -2,8 +2,8 @@
 
 import re
 
-from core.engine.nodes import image_store
 from core.models import ImageRecord
+from core.simulator.engine.nodes import image_store
 
 CACHED = (
     "FROM alpine\nCOPY a /\nRUN cat /a > /copy\nARG MODE=slow\nCOPY b /\nRUN echo $MODE > /mode\nCMD cat /copy /mode\n"

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.workstation.docker.dockerfile import parse
-from core.workstation.docker.dockerignore import is_ignored, parse_patterns
-from core.workstation.docker.errors import BuildError
-from core.workstation.docker.words import assignments
+from core.terminal.workstation.docker.dockerfile import parse
+from core.terminal.workstation.docker.dockerignore import is_ignored, parse_patterns
+from core.terminal.workstation.docker.errors import BuildError
+from core.terminal.workstation.docker.words import assignments
 
 
 def instruction(line):

@@ -5,11 +5,11 @@ from contextlib import closing
 
 import pytest
 
-from core.engine.history import forks
-from core.engine.history.clusterfile import BadFile
-from core.engine.history.rewind import rewound
-from core.engine.lifecycle.checkpoint import take
 from core.models import Cluster, ImageRecord
+from core.simulator.engine.history import forks
+from core.simulator.engine.history.clusterfile import BadFile
+from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.lifecycle.checkpoint import take
 from tests.builds.conftest import Workstation
 from tests.world import World
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.workstation.limits import RUNNING_CONTAINERS_MAX
+from core.terminal.workstation.limits import RUNNING_CONTAINERS_MAX
 from tests.workstation.learner import learner_at
 from tests.world import World
 

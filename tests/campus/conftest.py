@@ -4,8 +4,8 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from core.campus import id_tokens
-from core.classroom import assignments, courses
+from core.teaching.campus import id_tokens
+from core.teaching.classroom import assignments, courses
 from tests.campus.platform import Platform, running_platform
 
 

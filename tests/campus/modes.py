@@ -3,7 +3,7 @@
 from collections import Counter
 from datetime import datetime
 
-from core.campus.lti import CLAIM
+from core.teaching.campus.lti import CLAIM
 from tests.campus.platform import Platform, Refused
 
 EXTENSION = "https://canvas.instructure.com/lti/submission"

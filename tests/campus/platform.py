@@ -19,8 +19,8 @@ from uuid import uuid4
 
 import jwt
 
-from core.campus.grade_service import SCORE_SCOPE, SCORE_TYPE
-from core.campus.registration import _new_key
+from core.teaching.campus.grade_service import SCORE_SCOPE, SCORE_TYPE
+from core.teaching.campus.registration import _new_key
 from tests.tools.table import TOOLS
 
 

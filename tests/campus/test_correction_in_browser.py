@@ -6,7 +6,7 @@ import time
 import pytest
 from playwright.sync_api import expect
 
-from core.classroom import dates
+from core.teaching.classroom import dates
 from tests.campus.modes import Canvas, Moodle
 from tests.campus.platform import running_platform
 from tests.campus.test_exam_in_browser import (

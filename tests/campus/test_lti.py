@@ -7,11 +7,11 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from core.campus import lti, outbox
-from core.campus.lti import CLAIM
-from core.classroom import runs
-from core.dashboard.access import student_sessions
 from core.models import Enrollment, IdentityProvider, OutgoingScore, Student
+from core.teaching.campus import lti, outbox
+from core.teaching.campus.lti import CLAIM
+from core.teaching.classroom import runs
+from core.web.common.access import student_sessions
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.campus import outbox
 from core.models import Classroom, IdentityProvider
+from core.teaching.campus import outbox
 from tests.classroom.test_policy import Assigned
 
 

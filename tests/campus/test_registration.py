@@ -3,8 +3,8 @@
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.campus import oidc, registration
 from core.models import IdentityProvider
+from core.teaching.campus import oidc, registration
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

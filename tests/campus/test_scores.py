@@ -5,9 +5,9 @@ import pytest
 from django.test import Client
 from django.utils.http import http_date
 
-from core.campus import outbox
-from core.classroom import runs
 from core.models import Classroom, Enrollment, IdentityProvider, Student
+from core.teaching.campus import outbox
+from core.teaching.classroom import runs
 from tests.campus.modes import Canvas, Moodle
 from tests.campus.platform import Refused
 from tests.campus.test_lti import launch

@@ -5,9 +5,9 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from core.campus.lti import CLAIM, GRADE_SERVICE
-from core.campus.registration import _new_key
 from core.models import Enrollment
+from core.teaching.campus.lti import CLAIM, GRADE_SERVICE
+from core.teaching.campus.registration import _new_key
 from tests.campus.modes import Canvas
 from tests.campus.test_lti import LAUNCH, begin, launch
 

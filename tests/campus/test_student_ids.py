@@ -7,11 +7,11 @@ import yaml
 from django.core.management import call_command
 from django.test import Client
 
-from core.campus.lti import CLAIM
-from core.classroom import assignments, roster, roster_import, runs
-from core.classroom.roster_file import Entry
-from core.dashboard.access import student_sessions
 from core.models import Enrollment, Student
+from core.teaching.campus.lti import CLAIM
+from core.teaching.classroom import assignments, roster, roster_import, runs
+from core.teaching.classroom.roster_file import Entry
+from core.web.common.access import student_sessions
 from tests.campus.modes import Canvas, Moodle
 from tests.campus.test_lti import ENTER, LAUNCH, begin, launch
 from tests.classroom.test_exam_access import open_sockets

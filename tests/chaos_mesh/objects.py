@@ -1,6 +1,6 @@
 """Chaos Mesh objects that select the Pods with the label `app: web`."""
 
-from core.chaos_mesh.kinds import API_VERSION, TEMPLATES
+from core.lib.chaos_mesh.kinds import API_VERSION, TEMPLATES
 
 
 def pods_of(app):

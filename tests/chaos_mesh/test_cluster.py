@@ -7,21 +7,21 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from cluster_viz.paths import STATIC
-from core.chaos_mesh.kinds import FROM_INSTRUCTOR, GROUP, PAUSE, RESOURCES
-from core.engine.injection import chaos
-from core.engine.lifecycle import checkpoint
-from core.faults import NothingToDo, act
 from core.journal.actors import TEACHER
 from core.journal.events import Intervened
 from core.journal.reading import newest
-from core.kube.errors import Forbidden, Invalid
-from core.kube.requests import ADMIN
-from core.kube.resources import CRDS
-from core.labs.game_days.guard_rails import has_chaos_objects
-from core.language import retold, speaking
+from core.lib.chaos_mesh.kinds import FROM_INSTRUCTOR, GROUP, PAUSE, RESOURCES
+from core.lib.instance.paths import STATIC
+from core.lib.kube.errors import Forbidden, Invalid
+from core.lib.kube.requests import ADMIN
+from core.lib.kube.resources import CRDS
+from core.lib.language import retold, speaking
 from core.models import Cluster, Fault, LabRun, Programme
-from core.workstation.virtual_shell import VirtualShell
+from core.simulator.engine.injection import chaos
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.faults import NothingToDo, act
+from core.teaching.labs.game_days.guard_rails import has_chaos_objects
+from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.chaos_mesh.objects import delay, experiment, network, pods_of, schedule, stress
 from tests.dashboard.views.test_commands import said
 from tests.world import World, played_once
@@ -310,7 +310,7 @@ def test_an_external_target_can_be_a_headless_service_or_one_of_its_pods(world, 
 
 
 def test_an_experiment_waits_while_the_cluster_has_too_many_faults(world, monkeypatch):
-    monkeypatch.setattr("core.faults.pods.ACTIVE_MAX", 1)
+    monkeypatch.setattr("core.simulator.faults.pods.ACTIVE_MAX", 1)
     create(world, delay(name="first", duration="5s"))
     create(world, delay())
     assert (faults(world), reasons(world)) == (1, ["Started", "Failed"])
@@ -319,7 +319,7 @@ def test_an_experiment_waits_while_the_cluster_has_too_many_faults(world, monkey
 
 
 def test_a_frequent_schedule_keeps_only_its_newest_ended_faults(world, monkeypatch):
-    monkeypatch.setattr("core.faults.pods.ENDED_KEPT", 2)
+    monkeypatch.setattr("core.simulator.faults.pods.ENDED_KEPT", 2)
     create(world, delay(name="lasting"))
     create(world, schedule("@every 2s", delay(duration="1s")))
     world.run(12)

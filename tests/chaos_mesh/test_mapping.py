@@ -8,13 +8,13 @@ from random import Random
 import pytest
 import yaml
 
-from core.chaos_mesh import check
-from core.chaos_mesh.effects import effects_of
-from core.chaos_mesh.experiment import Experiment, schemas
-from core.chaos_mesh.schedules import Schedule
-from core.chaos_mesh.selection import CannotSelect, select
-from core.chaos_mesh.warnings import warnings_for
-from core.faults.experiments.parsing import InvalidExperiment, parse
+from core.lib.chaos_mesh import check
+from core.lib.chaos_mesh.effects import effects_of
+from core.lib.chaos_mesh.experiment import Experiment, schemas
+from core.lib.chaos_mesh.schedules import Schedule
+from core.lib.chaos_mesh.selection import CannotSelect, select
+from core.lib.chaos_mesh.warnings import warnings_for
+from core.simulator.faults.experiments.parsing import InvalidExperiment, parse
 from tests.chaos_mesh.objects import delay, experiment, network, pods_of, schedule, stress
 
 NODES = [{"metadata": {"name": f"n{number}", "labels": {"zone": zone}}} for number, zone in enumerate("ab")]

@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
-from core.resilience.analysis import analyze
-from core.resilience.manifests import read_files
-from core.resilience.results import Options, Verdict
+from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.results import Options, Verdict
 from tests.chaos_mesh.objects import delay, experiment, network, pods_of, schedule
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.apiserver.http.rates import Rates
-from core.classroom import roster, student_views
-from core.dashboard.guards import rate_limits
-from core.dashboard.guards.attempts import Tries
+from core.kubernetes.apiserver.http.rates import Rates
+from core.teaching.classroom import roster, student_views
+from core.web.common.guards import rate_limits
+from core.web.common.guards.attempts import Tries
 
 
 @pytest.fixture(autouse=True)

@@ -7,11 +7,11 @@ from typing import Any
 from django.contrib.auth.models import User
 from django.test import Client
 
-from cluster_viz.public import parse_origin
-from core.classroom import roster
-from core.dashboard.access.links import key_of, share
-from core.labs.loading.registry import lab_named
+from core.lib.instance.public import parse_origin
 from core.models import Classroom, Cluster, Course, Enrollment, Student
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
+from core.web.common.access.links import key_of, share
 from tests.world import World
 
 OUTSIDERS = ("bob", "eve", "vic", "sam")

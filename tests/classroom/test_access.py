@@ -14,11 +14,11 @@ from django.core.management import call_command
 from django.test import Client
 from django.utils import timezone
 
-from core.apiserver.http.certificates import ALWAYS
-from core.classroom import roster
-from core.dashboard.access.sessions import SessionStore
-from core.labs.loading.registry import lab_named
+from core.kubernetes.apiserver.http.certificates import ALWAYS
 from core.models import ApiToken, Cluster
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
+from core.web.common.access.sessions import SessionStore
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

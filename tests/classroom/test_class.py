@@ -6,11 +6,11 @@ import io
 import pytest
 from django.test import Client
 
-from core.apiserver.http.rates import Rates
-from core.classroom import roster
-from core.dashboard.guards import rate_limits
+from core.kubernetes.apiserver.http.rates import Rates
 from core.models import Classroom, Cluster, Component, Course, Enrollment, Student
 from core.models.limits import GUEST
+from core.teaching.classroom import roster
+from core.web.common.guards import rate_limits
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

@@ -5,14 +5,14 @@ from itertools import product
 import pytest
 from django.db import transaction
 
-from core.campus import outbox
-from core.engine.clock import WallClock
-from core.labs.drills import jobs
-from core.labs.drills.verdict import Verdict
-from core.labs.exams import ending
-from core.labs.runner import checks
-from core.labs.runs.activities import activities
 from core.models import Classroom, Enrollment, Exam, IdentityProvider, OutgoingScore, Student
+from core.simulator.engine.clock import WallClock
+from core.teaching.campus import outbox
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import ending
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.activities import activities
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_exams import four_tasks
 from tests.drills.test_runs import NAME

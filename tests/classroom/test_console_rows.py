@@ -6,10 +6,10 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from core.classroom import progress
-from core.classroom.console_rows import render_rows
-from core.labs.loading.registry import lab_named
 from core.models import Cluster, Component, Course, Enrollment, LabRun, Student
+from core.teaching.classroom import progress
+from core.teaching.classroom.console_rows import render_rows
+from core.teaching.labs.loading.registry import lab_named
 
 pytestmark = pytest.mark.django_db
 

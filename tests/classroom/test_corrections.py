@@ -8,14 +8,14 @@ import pytest
 from django.db.models import F
 from django.utils.html import strip_tags
 
-from core.campus import outbox
-from core.classroom import gradebook, roster, runs
-from core.engine.clock import WallClock
-from core.labs.exams import ending
-from core.labs.exams.formats import FORMATS
-from core.labs.exams.results import points_of_task
-from core.labs.exams.running import start_exam
 from core.models import Classroom, Course, Exam, ExamTask, GradeChange, IdentityProvider, OutgoingScore, Student
+from core.simulator.engine.clock import WallClock
+from core.teaching.campus import outbox
+from core.teaching.classroom import gradebook, roster, runs
+from core.teaching.labs.exams import ending
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.exams.results import points_of_task
+from core.teaching.labs.exams.running import start_exam
 from tests.classroom.test_exam_tasks import TASK, choose, create_service, results, write_answer
 from tests.classroom.test_policy import Assigned, in_hours
 from tests.drills.test_exams import outcomes

@@ -9,11 +9,11 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from core.classroom import dates
-from core.dashboard.access.student_sessions import record_seen
-from core.engine.creation import clusters
-from core.labs.runs.activities import assign_cluster
 from core.models import Classroom, Cluster, Course, Enrollment, Student
+from core.simulator.engine.creation import clusters
+from core.teaching.classroom import dates
+from core.teaching.labs.runs.activities import assign_cluster
+from core.web.common.access.student_sessions import record_seen
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 

@@ -15,21 +15,21 @@ from channels.testing import WebsocketCommunicator
 from django.http import HttpResponse
 from django.urls import URLPattern, URLResolver, get_resolver, reverse
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.http.endpoints import paths
-from core.dashboard.access.links import key_of
-from core.dashboard.access.rights import Permission
-from core.dashboard.api.operations import OPERATIONS
-from core.dashboard.converters import ClusterName
-from core.dashboard.guards.permissions import BY_METHOD, BY_ROUTE, CLUSTERS
-from core.dashboard.guards.sockets import FORBIDDEN, guarded
-from core.dashboard.routing import SOCKETS, websocket_application
-from core.engine.clock import WallClock
-from core.engine.lifecycle.servers import server_by_name
-from core.kube.registry import BUILT_IN
-from core.kube.resources import TABLE
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.endpoints import paths
+from core.lib.kube.registry import BUILT_IN
+from core.lib.kube.resources import TABLE
 from core.models import limits
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.lifecycle.servers import server_by_name
+from core.web.common.access.links import key_of
+from core.web.common.access.rights import Permission
+from core.web.common.converters import ClusterName
+from core.web.common.guards.permissions import BY_METHOD, BY_ROUTE, CLUSTERS
+from core.web.dashboard.api.operations import OPERATIONS
+from core.web.dashboard.routing import SOCKETS, websocket_application
+from core.web.dashboard.socket_guard import FORBIDDEN, guarded
 from tests.classroom.people import OUTSIDERS, People, allow_embedding, gather
 from tests.http.client import Client as KubernetesClient
 

@@ -9,9 +9,9 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from cluster_viz import public
-from core.dashboard.access.links import key_of, share, take_back
+from core.lib.instance import public
 from core.models import Component
+from core.web.common.access.links import key_of, share, take_back
 from tests.classroom.people import allow_embedding
 from tests.world import World
 

@@ -4,11 +4,11 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from core.classroom import assignments, roster
-from core.dashboard.guards.permissions import CLUSTERS
-from core.dashboard.guards.sockets import admitted
-from core.dashboard.routing import SOCKETS
 from core.models import ApiToken, Classroom, Cluster, Course, Enrollment, Exam, GradeChange, limits
+from core.teaching.classroom import assignments, roster
+from core.web.common.guards.permissions import CLUSTERS
+from core.web.dashboard.routing import SOCKETS
+from core.web.dashboard.socket_guard import admitted
 from tests.campus.conftest import mode, platform
 from tests.campus.test_lti import ENTER, launch
 from tests.classroom.test_doors import ROUTES, SAMPLES

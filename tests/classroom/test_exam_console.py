@@ -7,8 +7,8 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils.html import strip_tags
 
-from core.classroom import assignments, courses
 from core.models import Cluster, Exam, ExamTask, LabRun, Student
+from core.teaching.classroom import assignments, courses
 
 pytestmark = pytest.mark.django_db
 

@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.apiserver.access.tokens import signing_key
-from core.classroom import assignments, runs
-from core.labs.drills import jobs
-from core.labs.drills.verdict import Verdict
-from core.labs.exams import ending
+from core.kubernetes.apiserver.access.tokens import signing_key
 from core.models import Classroom, Cluster, Enrollment, Exam, ExamTask
-from core.workstation.task_files import learner_files
+from core.teaching.classroom import assignments, runs
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import ending
+from core.terminal.workstation.task_files import learner_files
 from tests.classroom.test_exam_tasks import TASK, choose, shared, upload_task, write_answer
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_exams import four_tasks, outcomes

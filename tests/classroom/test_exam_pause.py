@@ -6,14 +6,14 @@ import pytest
 from asgiref.sync import async_to_sync, sync_to_async
 from django.urls import reverse
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.application import KubernetesApplication
-from core.dashboard.guards.sockets import guarded
-from core.engine.clock import WallClock
-from core.engine.lifecycle.servers import server_by_name
-from core.labs.exams import ending
-from core.labs.runner import checks
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
 from core.models import Cluster, Exam
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.lifecycle.servers import server_by_name
+from core.teaching.labs.exams import ending
+from core.teaching.labs.runner import checks
+from core.web.dashboard.socket_guard import guarded
 from tests.classroom.test_policy import Assigned
 from tests.http.client import Client as KubernetesClient
 

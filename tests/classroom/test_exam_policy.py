@@ -2,16 +2,16 @@
 
 import pytest
 
-from core.classroom import assignments
-from core.engine.creation import clusters
-from core.labs.drills import jobs
-from core.labs.drills.verdict import Verdict
-from core.labs.exams import early_checks, ending, timing
-from core.labs.exams.running import open_task
-from core.labs.runner.jobs import JobDied
 from core.models import Classroom, Cluster, Exam, ExamTask
 from core.models.exam_pause import is_in_locked_exam
-from core.workstation.command_log import record_command
+from core.simulator.engine.creation import clusters
+from core.teaching.classroom import assignments
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import early_checks, ending, timing
+from core.teaching.labs.exams.running import open_task
+from core.teaching.labs.runner.jobs import JobDied
+from core.terminal.workstation.command_log import record_command
 from tests.classroom.test_policy import Assigned, in_hours
 from tests.drills.test_exams import fail, four_tasks, outcomes
 from tests.drills.test_runs import NAME, Learner, broken_cluster

@@ -7,18 +7,18 @@ from math import inf
 
 import pytest
 
-from core.classroom import assignments
-from core.engine.clock import ManualClock
-from core.kernel.inodes import FILE, Inode
-from core.labs.authoring import uploads
-from core.labs.drills import jobs
-from core.labs.drills.script import read_scripts
-from core.labs.exams import early_checks, ending, plans
-from core.labs.exams.formats import FORMATS
-from core.labs.loading.registry import DRILLS, lab_named
-from core.labs.runner.jobs import JobStalled
+from core.linux.kernel.inodes import FILE, Inode
 from core.models import Classroom, Enrollment, Exam, ExamTask
-from core.workstation.home import HomeDirectory, home_of_exam, home_of_student
+from core.simulator.engine.clock import ManualClock
+from core.teaching.classroom import assignments
+from core.teaching.labs.authoring import uploads
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.script import read_scripts
+from core.teaching.labs.exams import early_checks, ending, plans
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.loading.registry import DRILLS, lab_named
+from core.teaching.labs.runner.jobs import JobStalled
+from core.terminal.workstation.home import HomeDirectory, home_of_exam, home_of_student
 from tests.classroom.test_policy import Assigned
 from tests.classroom.test_staff import login, shared, upload
 from tests.drills.test_exams import outcomes

@@ -7,19 +7,19 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from core.classroom import answers, roster
-from core.dashboard.access.visitor import TEACHER
-from core.faults import act
-from core.labs.answer_types import BadAnswer
-from core.labs.clauses import Must
-from core.labs.expressions import Expression
-from core.labs.loading.registry import lab_named
-from core.labs.pages.step_state import announced_faults
-from core.labs.pages.views import column
-from core.labs.runs.grading import grade
-from core.labs.runs.report import spreadsheet
-from core.labs.steps import Diagnose
 from core.models import Cluster, Component, LabRun
+from core.simulator.faults import act
+from core.teaching.classroom import answers, roster
+from core.teaching.labs.answer_types import BadAnswer
+from core.teaching.labs.clauses import Must
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.pages.step_state import announced_faults
+from core.teaching.labs.pages.views import column
+from core.teaching.labs.runs.grading import grade
+from core.teaching.labs.runs.report import spreadsheet
+from core.teaching.labs.steps import Diagnose
+from core.web.common.access.visitor import TEACHER
 from tests.classroom.people import student_in
 from tests.labs import words
 from tests.labs.test_catalogue import CATALOGUE

@@ -3,9 +3,9 @@
 import pytest
 from django.test import Client
 
-from core.classroom import roster
-from core.labs.loading.registry import lab_named
 from core.models import Course, Student
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 

@@ -14,25 +14,25 @@ import yaml
 from django.apps import apps
 from django.db import connection
 
-from core.classroom import courses, grade_changes, personal_data, retention, runs, scores
-from core.classroom.submissions import closing, contents
-from core.engine.clock import ManualClock, wall_time
-from core.engine.creation import clusters
-from core.engine.history import forks
 from core.journal.actors import author
-from core.kernel.inodes import FILE, Inode
-from core.labs.drills import jobs
-from core.labs.drills.verdict import Verdict
-from core.labs.exams import ending, plans
-from core.labs.exams.formats import DrawnTask
-from core.labs.loading.registry import editions_folder
-from core.labs.runner import checks
-from core.labs.runs.result import lab_of
-from core.labs.runs.written_answers import written_answers
+from core.linux.kernel.inodes import FILE, Inode
 from core.models import Cluster, Course, Enrollment, Exam, ExamTask, FrozenSubmission, LabRun, Student
 from core.models.refusals import FULL, NotWritable
-from core.workstation.command_log import record_command
-from core.workstation.home import HomeDirectory, home_of_exam, home_of_student
+from core.simulator.engine.clock import ManualClock, wall_time
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks
+from core.teaching.classroom import courses, grade_changes, personal_data, retention, runs, scores
+from core.teaching.classroom.submissions import closing, contents
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import ending, plans
+from core.teaching.labs.exams.formats import DrawnTask
+from core.teaching.labs.loading.registry import editions_folder
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.result import lab_of
+from core.teaching.labs.runs.written_answers import written_answers
+from core.terminal.workstation.command_log import record_command
+from core.terminal.workstation.home import HomeDirectory, home_of_exam, home_of_student
 from tests.classroom.test_policy import GOAL, QUESTION, Assigned, folder, home, in_hours
 from tests.classroom.test_staff import staffed
 from tests.drills.test_exams import outcomes

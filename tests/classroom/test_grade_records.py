@@ -4,10 +4,10 @@ import time
 
 import pytest
 
-from core.classroom import gradebook, pinning
-from core.engine.creation import clusters
-from core.labs.loading import registry
 from core.models import Cluster, Course, GradeChange
+from core.simulator.engine.creation import clusters
+from core.teaching.classroom import gradebook, pinning
+from core.teaching.labs.loading import registry
 from tests.classroom.test_policy import GOAL, QUESTION, Assigned, folder
 from tests.labs.test_authoring import home, write_lab
 

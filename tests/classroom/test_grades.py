@@ -4,13 +4,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from core.classroom import dates
-from core.classroom.gradebook_csv import DIALECTS
-from core.classroom.grades import Status, Work, adjusted, grade_of
-from core.classroom.roster_file import Entry
-from core.classroom.roster_import import plan
-from core.dashboard.errors import BadRequest
 from core.models import Enrollment
+from core.teaching.classroom import dates
+from core.teaching.classroom.gradebook_csv import DIALECTS
+from core.teaching.classroom.grades import Status, Work, adjusted, grade_of
+from core.teaching.classroom.roster_file import Entry
+from core.teaching.classroom.roster_import import plan
+from core.web.common.errors import BadRequest
 
 BERLIN, DUE = "Europe/Berlin", 6000.0
 

@@ -6,13 +6,13 @@ import zipfile
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.classroom import assignments, runs
-from core.engine.lifecycle import checkpoint
-from core.labs.authoring.unzipping import lab_files
-from core.labs.loading.loader import read_lab
-from core.labs.parsing.problems import BadLab
-from core.labs.runs.activities import activities
 from core.models import Classroom, Cluster, Course, Enrollment
+from core.simulator.engine.lifecycle import checkpoint
+from core.teaching.classroom import assignments, runs
+from core.teaching.labs.authoring.unzipping import lab_files
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.labs.runs.activities import activities
 from tests.dashboard.demo import moment_of
 from tests.labs.test_authoring import write_lab
 from tests.why.asked import asked

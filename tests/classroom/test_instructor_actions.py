@@ -8,25 +8,25 @@ import yaml
 from django.core.management import call_command
 from django.test import Client as Browser
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.access.shells import record_shell
-from core.apiserver.http.door import Door
-from core.apiserver.http.incoming import Incoming
-from core.classroom import roster
-from core.engine.injection import chaos, node_drain
-from core.engine.lifecycle.servers import server_of
 from core.journal.actors import STUDENT, TEACHER, author
 from core.journal.events import ClockSet, Continued, ShellUsed
-from core.kube.errors import Forbidden
-from core.kube.requests import BY_INSTRUCTOR, PatchType, Request
-from core.kubectl.client import Client, user_of
-from core.labs import teacher_undo
-from core.labs.clauses import Never
-from core.labs.expressions import Expression
-from core.labs.loading.registry import lab_named
-from core.labs.pages.step_state import ANNOUNCED_MAX, announced_faults
-from core.labs.runner.virtual_cluster import state_of
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.access.shells import record_shell
+from core.kubernetes.apiserver.http.door import Door
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.lib.kube.errors import Forbidden
+from core.lib.kube.requests import BY_INSTRUCTOR, PatchType, Request
 from core.models import Cluster, ClusterObject, DrillEvent, Fault, JournalEntry, LabRun, Revision
+from core.simulator.engine.injection import chaos, node_drain
+from core.simulator.engine.lifecycle.servers import server_of
+from core.teaching.classroom import roster
+from core.teaching.labs import teacher_undo
+from core.teaching.labs.clauses import Never
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.pages.step_state import ANNOUNCED_MAX, announced_faults
+from core.teaching.labs.runner.virtual_cluster import state_of
+from core.terminal.kubectl.client import Client, user_of
 from tests.classroom.people import student_in
 from tests.classroom.test_fairness import begun, goals, graded, play, with_goals
 from tests.dashboard.hand import client_of

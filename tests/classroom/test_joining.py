@@ -9,17 +9,17 @@ import pytest
 from django.db import connection
 from django.test import Client
 
-from core.classroom import recovery_words, roster
-from core.dashboard.guards import rate_limits
-from core.dashboard.guards.sockets import admitted
-from core.engine.creation import clusters
-from core.engine.history import forks
-from core.engine.lifecycle import checkpoint
 from core.hosting import limits
 from core.hosting.bodies import limit_of
 from core.journal.events import Continued
-from core.labs.loading.registry import lab_named
 from core.models import Classroom, Cluster, Enrollment, LabRun, Student
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle import checkpoint
+from core.teaching.classroom import recovery_words, roster
+from core.teaching.labs.loading.registry import lab_named
+from core.web.common.guards import rate_limits
+from core.web.dashboard.socket_guard import admitted
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 

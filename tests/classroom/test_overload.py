@@ -5,13 +5,13 @@ import re
 import pytest
 from django.test import Client
 
-from core.classroom import roster, student_views
-from core.dashboard.guards.attempts import Tries
-from core.engine.roles import NODES, ROLES
-from core.labs.loading.registry import lab_named
-from core.labs.runs.activities import LabActivity
 from core.models import Cluster, RoleState, ServerLoad, Student, WaitingStudent
-from core.processes import load_monitor
+from core.simulator.engine.roles import NODES, ROLES
+from core.simulator.processes import load_monitor
+from core.teaching.classroom import roster, student_views
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runs.activities import LabActivity
+from core.web.common.guards.attempts import Tries
 from tests.wall_clock import stop_wall_clock
 
 pytestmark = pytest.mark.django_db

@@ -10,15 +10,15 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.urls import reverse
 
-from core.classroom import courses, dates, pinning, roster, scores
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.faults import act
 from core.journal.actors import STUDENT
-from core.labs.loading import editions
-from core.labs.loading.registry import editions_folder
-from core.labs.pages.views import session_of
 from core.models import ArchivedRun, Classroom, Cluster, GradeChange, LabRun, Student
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.faults import act
+from core.teaching.classroom import courses, dates, pinning, roster, scores
+from core.teaching.labs.loading import editions
+from core.teaching.labs.loading.registry import editions_folder
+from core.teaching.labs.pages.views import session_of
 from tests.labs.test_authoring import home, write_lab
 
 __all__ = ["home"]

@@ -3,14 +3,14 @@
 import pytest
 from django.urls import reverse
 
-from core.classroom import courses
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.faults import act
 from core.journal.actors import author
-from core.labs.exams import ending
-from core.labs.loading.registry import DRILLS
 from core.models import Cluster, Component, Course, Exam, ExamTask, GradeChange, Student
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.faults import act
+from core.teaching.classroom import courses
+from core.teaching.labs.exams import ending
+from core.teaching.labs.loading.registry import DRILLS
 from tests.classroom.test_corrections import (
     assert_grade,
     assigned_exam,

@@ -4,9 +4,9 @@ import time
 
 import pytest
 
-from core.classroom import retention, roster
-from core.labs.loading.registry import lab_named
 from core.models import Cluster, Course, Enrollment, Student
+from core.teaching.classroom import retention, roster
+from core.teaching.labs.loading.registry import lab_named
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

@@ -5,16 +5,16 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from core.apiserver.http.identity import Identities
-from core.apiserver.http.incoming import Incoming
-from core.apiserver.http.signing import ClusterAuthority
-from core.classroom import assignments, courses, roster, runs
-from core.engine.clock import WallClock
-from core.engine.history import forks
-from core.engine.lifecycle.checkpoint import take
-from core.kube.errors import Unauthorized
-from core.kubectl.client import Client
+from core.kubernetes.apiserver.http.identity import Identities
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.kubernetes.apiserver.http.signing import ClusterAuthority
+from core.lib.kube.errors import Unauthorized
 from core.models import Cluster
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle.checkpoint import take
+from core.teaching.classroom import assignments, courses, roster, runs
+from core.terminal.kubectl.client import Client
 from tests.engine.test_copied_credentials import SECRET, opens, secret_token, world
 
 __all__ = ["world"]

@@ -6,14 +6,14 @@ import pytest
 from django.test import Client
 from django.utils.html import escape
 
-from core.classroom import courses, roster
-from core.classroom.answers import Reveal
-from core.classroom.room import views
-from core.classroom.room.lab_polls import lab_chart
-from core.labs.answer_types import Click, Number
-from core.labs.loading.registry import drill_catalog, lab_named
-from core.labs.runs.activities import activities
 from core.models import Classroom, Enrollment, OwnPoll, Student, Vote
+from core.teaching.classroom import courses, roster
+from core.teaching.classroom.answers import Reveal
+from core.teaching.classroom.room import views
+from core.teaching.classroom.room.lab_polls import lab_chart
+from core.teaching.labs.answer_types import Click, Number
+from core.teaching.labs.loading.registry import drill_catalog, lab_named
+from core.teaching.labs.runs.activities import activities
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from core.classroom.roster_file import FILE_MAX, Columns, parse_roster
-from core.classroom.roster_file.table import COLUMNS_MAX, ROWS_MAX
+from core.teaching.classroom.roster_file import FILE_MAX, Columns, parse_roster
+from core.teaching.classroom.roster_file.table import COLUMNS_MAX, ROWS_MAX
 
 STUDENTS = [("007", "Ada Lovelace"), ("0815", "Jürgen Groß"), ("4711", "Ada Lovelace")]
 CLEAN = "Student ID,Name\n007,Ada Lovelace\n0815,Jürgen Groß\n4711,Ada Lovelace\n"

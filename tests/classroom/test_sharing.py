@@ -8,13 +8,13 @@ from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 from django.test import Client
 
-from core.dashboard.access.links import take_back
-from core.dashboard.access.rights import LOOKS_ON
-from core.dashboard.guards import sockets
-from core.dashboard.inspect.panel_access import NOT_FOR_ALL
-from core.dashboard.inspect.registry import PANELS
-from core.dashboard.routing import websocket_application
 from core.models import Cluster, Component
+from core.web.common.access.links import take_back
+from core.web.common.access.rights import LOOKS_ON
+from core.web.dashboard import socket_guard as sockets
+from core.web.dashboard.inspect.panel_access import NOT_FOR_ALL
+from core.web.dashboard.inspect.registry import PANELS
+from core.web.dashboard.routing import websocket_application
 from tests.builders import make_pod
 from tests.classroom.people import address_of
 from tests.dashboard.demo import working_world

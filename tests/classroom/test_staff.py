@@ -10,18 +10,18 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import resolve, reverse
 
-from core.classroom import courses
-from core.dashboard.access.visitor import Visitor
-from core.dashboard.api import paths as api
-from core.dashboard.guards.middleware import is_allowed
-from core.dashboard.guards.sockets import admitted
-from core.dashboard.routing import SOCKETS
-from core.engine.history import forks
-from core.labs.authoring import uploads
-from core.labs.exams.activity import ExamActivity
-from core.labs.exams.running import drill_domains
-from core.labs.loading.registry import DRILLS, lab_names
 from core.models import Cluster, Course, DrillEvent, Enrollment, EtcdMember, Exam, LabRun, Student
+from core.simulator.engine.history import forks
+from core.teaching.classroom import courses
+from core.teaching.labs.authoring import uploads
+from core.teaching.labs.exams.activity import ExamActivity
+from core.teaching.labs.exams.running import drill_domains
+from core.teaching.labs.loading.registry import DRILLS, lab_names
+from core.web.common import api_paths as api
+from core.web.common.access.visitor import Visitor
+from core.web.common.guards.middleware import is_allowed
+from core.web.dashboard.routing import SOCKETS
+from core.web.dashboard.socket_guard import admitted
 from tests.classroom.test_doors import ROUTES, SAMPLES
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_exams import four_tasks

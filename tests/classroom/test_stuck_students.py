@@ -4,11 +4,11 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from core.classroom import assignments, courses, roster
-from core.engine.clock import WallClock
-from core.faults import act
 from core.journal.actors import STUDENT
 from core.models import LabRun, Student
+from core.simulator.engine.clock import WallClock
+from core.simulator.faults import act
+from core.teaching.classroom import assignments, courses, roster
 from tests.classroom.test_console_rows import seat
 from tests.labs.test_authoring import home, write_lab
 

@@ -3,8 +3,8 @@
 import pytest
 from django.test import Client
 
-from core.classroom import courses, roster, roster_import
 from core.models import Enrollment
+from core.teaching.classroom import courses, roster, roster_import
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

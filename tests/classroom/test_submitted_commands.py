@@ -3,12 +3,12 @@
 import pytest
 from asgiref.sync import async_to_sync
 
-from core.classroom import personal_data
-from core.engine.clock import wall_time
 from core.models import Cluster, Enrollment, FrozenSubmission
-from core.workstation import command_log
-from core.workstation.home import home_of_student, home_of_user
-from core.workstation.workstation import Workstation
+from core.simulator.engine.clock import wall_time
+from core.teaching.classroom import personal_data
+from core.terminal.workstation import command_log
+from core.terminal.workstation.home import home_of_student, home_of_user
+from core.terminal.workstation.workstation import Workstation
 from tests.classroom.test_frozen_submissions import hand_in, one_task, review, write
 from tests.classroom.test_policy import Assigned, folder, home, in_hours
 from tests.drills.test_exams import outcomes

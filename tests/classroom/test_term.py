@@ -13,9 +13,9 @@ from playwright.sync_api import Browser, Page, expect
 
 from bench.restarting import kill_all
 from bench.student import MERGE
-from core.classroom import dates
-from core.labs.drills.steps import Cause
-from core.labs.loading.registry import lab_named
+from core.teaching.classroom import dates
+from core.teaching.labs.drills.steps import Cause
+from core.teaching.labs.loading.registry import lab_named
 from tests.chromium import chromium
 from tests.machine import Machine
 

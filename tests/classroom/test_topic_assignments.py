@@ -4,10 +4,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from core.classroom import assignments, dates, waiting
-from core.labs.course.topics import topic_named, topics
-from core.labs.runs.progress import Progress
 from core.models import Classroom, Course, Exam, GradeChange, LabRun
+from core.teaching.classroom import assignments, dates, waiting
+from core.teaching.labs.course.topics import topic_named, topics
+from core.teaching.labs.runs.progress import Progress
 from tests.classroom.test_policy import Assigned, in_hours
 
 pytestmark = pytest.mark.django_db(transaction=True)

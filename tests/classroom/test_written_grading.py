@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.classroom import roster
-from core.labs.loading.loader import read_lab
-from core.labs.runs.lab_run import LabSession
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.runs.lab_run import LabSession
 from tests.labs.test_authoring import home, write_lab
 
 __all__ = ["home"]

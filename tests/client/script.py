@@ -5,13 +5,13 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Any
 
-from core.client import Agenda, Informers
-from core.client.calls import Call
-from core.client.loopid import LoopId
-from core.client.reconciler import Context
-from core.kube.errors import ApiError, Expired
-from core.kube.objects import Key, Obj, key_of
-from core.kube.requests import Request
+from core.kubernetes.client import Agenda, Informers
+from core.kubernetes.client.calls import Call
+from core.kubernetes.client.loopid import LoopId
+from core.kubernetes.client.reconciler import Context
+from core.lib.kube.errors import ApiError, Expired
+from core.lib.kube.objects import Key, Obj, key_of
+from core.lib.kube.requests import Request
 
 
 @dataclass

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.client import Agenda
+from core.kubernetes.client import Agenda
 
 
 def test_loops_are_served_in_the_order_they_became_ready():

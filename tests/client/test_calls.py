@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.client.calls import Client, creation, deletion, replacement
-from core.kube.errors import Conflict, NotFound
-from core.kube.requests import PatchType, Request, User
+from core.kubernetes.client.calls import Client, creation, deletion, replacement
+from core.lib.kube.errors import Conflict, NotFound
+from core.lib.kube.requests import PatchType, Request, User
 from tests.client.script import answered, pod
 
 ME = User("me")

@@ -1,8 +1,8 @@
 """Who was told: all who heard of a change, and nobody else."""
 
-from core.client.delivery import NAMED_MAX, Delivery
 from core.journal.events import WatchDelivered
-from core.kube.objects import Key
+from core.kubernetes.client.delivery import NAMED_MAX, Delivery
+from core.lib.kube.objects import Key
 from tests.client.script import Happened, pod
 
 

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.client import Informers
-from core.kube.objects import Key
+from core.kubernetes.client import Informers
+from core.lib.kube.objects import Key
 from tests.client.script import Happened, Script, by_node, pod
 
 

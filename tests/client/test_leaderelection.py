@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.client import LeaderElection
-from core.client.loopid import LoopId
-from core.kube.errors import Conflict, NotFound, Unavailable
-from core.kube.requests import User
+from core.kubernetes.client import LeaderElection
+from core.kubernetes.client.loopid import LoopId
+from core.lib.kube.errors import Conflict, NotFound, Unavailable
+from core.lib.kube.requests import User
 from tests.client.script import Script, answered, context
 
 MOMENT = "1970-01-01T00:00:{:09.6f}Z".format

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.client.loopid import LoopId
+from core.kubernetes.client.loopid import LoopId
 
 
 @pytest.mark.parametrize(

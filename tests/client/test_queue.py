@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.client import Agenda, WorkQueue
-from core.client.queue import Resting
+from core.kubernetes.client import Agenda, WorkQueue
+from core.kubernetes.client.queue import Resting
 
 
 @pytest.fixture

@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from core.client import Reconciler
-from core.client.delivery import Delivery
-from core.client.loopid import LoopId
-from core.client.reconciler import Phase, by_controller_uid, by_namespace
 from core.journal.events import Compared
-from core.kube.objects import owner_reference
-from core.kube.requests import User
+from core.kubernetes.client import Reconciler
+from core.kubernetes.client.delivery import Delivery
+from core.kubernetes.client.loopid import LoopId
+from core.kubernetes.client.reconciler import Phase, by_controller_uid, by_namespace
+from core.lib.kube.objects import owner_reference
+from core.lib.kube.requests import User
 from tests.client.script import Script, by_node, context, pod
 
 SET = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web", "uid": "u1"}}

@@ -1,7 +1,7 @@
 """Events: what is said once is an Event, what is said again counts on it."""
 
-from core.client import Agenda, Recorder
-from core.kube.requests import User
+from core.kubernetes.client import Agenda, Recorder
+from core.lib.kube.requests import User
 
 POD = {"kind": "Pod", "metadata": {"name": "web", "namespace": "shop", "uid": "u1", "resourceVersion": "5"}}
 

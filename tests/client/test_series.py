@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.client import Agenda, SeriesRecorder
-from core.kube.requests import User
+from core.kubernetes.client import Agenda, SeriesRecorder
+from core.lib.kube.requests import User
 
 POD = {"kind": "Pod", "metadata": {"name": "web", "namespace": "shop", "uid": "u1", "resourceVersion": "5"}}
 

@@ -1,7 +1,7 @@
 """What the tests of the cloud's machines share."""
 
-from core.faults import act
-from core.kube.taints import taints_of
+from core.lib.kube.taints import taints_of
+from core.simulator.faults import act
 
 
 def do(world, verb, target):

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.hostpaths import LOCAL_PATH, MINIKUBE, provisioned_directory
-from core.kube.storage import PROVISIONED_BY
+from core.lib.kube.hostpaths import LOCAL_PATH, MINIKUBE, provisioned_directory
+from core.lib.kube.storage import PROVISIONED_BY
 from tests.kubectl.virtual import run_kubectl
 from tests.volumes import CLAIMS, CLASSES, VOLUMES, make_claim, make_class, make_volume
 from tests.world import World

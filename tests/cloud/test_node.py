@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.objects import condition, is_true
-from core.kube.taints import UNINITIALIZED, taints_of
+from core.lib.kube.objects import condition, is_true
+from core.lib.kube.taints import UNINITIALIZED, taints_of
 from tests.builders import make_pod
 from tests.cloud.machines import do, keys
 from tests.world import World

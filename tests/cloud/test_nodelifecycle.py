@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kube.errors import NotFound
-from core.kube.objects import is_true
-from core.kube.taints import SHUTDOWN
+from core.lib.kube.errors import NotFound
+from core.lib.kube.objects import is_true
+from core.lib.kube.taints import SHUTDOWN
 from core.models import Component, Container, Fault, Sandbox
 from tests.builders import make_pod
 from tests.cloud.machines import do, keys

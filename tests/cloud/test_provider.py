@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.cloud.provider import FIRST, LAST, NETWORK, ProviderError, allot
+from core.kubernetes.cloud.provider import FIRST, LAST, NETWORK, ProviderError, allot
 
 POOL = [f"{NETWORK}.{number}" for number in range(FIRST, LAST + 1)]
 

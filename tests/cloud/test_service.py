@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.cloud.service import FINALIZER, addresses_of
-from core.kube.errors import NotFound
+from core.kubernetes.cloud.service import FINALIZER, addresses_of
+from core.kubernetes.runtime.records import Rules
+from core.lib.kube.errors import NotFound
 from core.models import Component, State
-from core.runtime.records import Rules
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

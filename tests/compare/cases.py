@@ -6,9 +6,9 @@ from typing import Any
 import orjson
 import yaml
 
-from core.kube.objects import Obj
-from core.kube.requests import PatchType
-from core.kube.resources import Resource
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import Resource
 from tests.compare.mutations import Mutation
 from tests.compare.servers import Call
 

@@ -8,9 +8,9 @@ from random import Random
 
 import orjson
 
-from core.kube.definitions import definition_name
-from core.kube.objects import Obj
-from core.kube.resources import ADMISSION, CRDS, Resource
+from core.lib.kube.definitions import definition_name
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import ADMISSION, CRDS, Resource
 from tests import kinds
 from tests.compare import cases
 from tests.compare.differences import Findings, compare

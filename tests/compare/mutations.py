@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any, NamedTuple
 
-from core.kube.definitions import definitions
-from core.kube.objects import Obj
+from core.lib.kube.definitions import definitions
+from core.lib.kube.objects import Obj
 
 Path = tuple[str | int, ...]
 

@@ -14,9 +14,9 @@ import orjson
 import requests
 import yaml
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.server import ApiServer
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.server import ApiServer
 from tests.http.client import Client
 from tests.world import World
 

@@ -5,7 +5,7 @@ from unittest.mock import Mock, patch
 
 import pytest
 
-from core.kube.apiservices import NOT_PROXIED
+from core.lib.kube.apiservices import NOT_PROXIED
 from tests.compare.__main__ import main
 from tests.compare.comparison import Comparison
 from tests.compare.differences import Difference, compare, known, topic_of

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.faults import NothingToDo, act
-from core.kubeadm.addons import COREFILE
-from core.why.asking import ask
+from core.analysis.why.asking import ask
+from core.lib.kubeadm.addons import COREFILE
+from core.simulator.faults import NothingToDo, act
 from tests.dashboard.demo import moment_of
 from tests.nodes.shell import on_workstation
 from tests.why.asked import told

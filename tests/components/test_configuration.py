@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.apiserver.admission.registry import PLUGINS
-from core.controllers import REGISTRY
-from core.kubeadm.addons import COREFILE
-from core.programs.control_plane import admission
-from core.programs.control_plane.controller_manager import CONTROLLERS, disabled_controllers
-from core.programs.control_plane.flags import FlagError, parse
-from core.programs.coredns.config import load
-from core.programs.coredns.corefile import CorefileError
+from core.kubernetes.apiserver.admission.registry import PLUGINS
+from core.kubernetes.controllers import REGISTRY
+from core.lib.kubeadm.addons import COREFILE
+from core.linux.programs.control_plane import admission
+from core.linux.programs.control_plane.controller_manager import CONTROLLERS, disabled_controllers
+from core.linux.programs.control_plane.flags import FlagError, parse
+from core.linux.programs.coredns.config import load
+from core.linux.programs.coredns.corefile import CorefileError
 
 
 @pytest.mark.parametrize(

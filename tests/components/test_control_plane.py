@@ -4,8 +4,8 @@ import shlex
 
 import pytest
 
-from core.apiserver.http.directory import Directory
-from core.kube.errors import Unavailable
+from core.kubernetes.apiserver.http.directory import Directory
+from core.lib.kube.errors import Unavailable
 from tests.nodes.shell import on_node, on_workstation
 from tests.world import World
 

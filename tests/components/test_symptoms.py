@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.etcd import group_status
-from core.kube.times import parse_timestamp
+from core.kubernetes.etcd import group_status
+from core.lib.kube.times import parse_timestamp
 from tests.compare.faults.simulated import SimulatedControlPlane, act
 from tests.components.test_control_plane import log_on_node, renew, run
 from tests.nodes.etcd import etcd_world, succeed, with_credentials

@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.kube.objects import is_true
-from core.kubeadm import files, paths
-from core.kubelet.startup.credentials import ApiServer
-from core.kubelet.startup.start import start_kubelet
-from core.runtime.node_files import FileTree, changed
-from core.runtime.nodefs import initial_tree
-from core.runtime.systemd.records import DEFAULT_SETTINGS
-from core.runtime.systemd.unit_files import StartFailed
+from core.kubernetes.kubelet.startup.credentials import ApiServer
+from core.kubernetes.kubelet.startup.start import start_kubelet
+from core.kubernetes.runtime.node_files import FileTree, changed
+from core.kubernetes.runtime.nodefs import initial_tree
+from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS
+from core.kubernetes.runtime.systemd.unit_files import StartFailed
+from core.lib.kube.objects import is_true
+from core.lib.kubeadm import files, paths
 from tests.kubelet.pods import make_pod, messages, ready, status
 from tests.kubelet.test_static_pods import NODE, write
 from tests.nodes.shell import on_node, on_workstation

@@ -9,19 +9,19 @@ from random import Random
 
 import pytest
 
-from core.kube.settings.setting import read_declarations
-from core.kubeadm import manifests, paths
-from core.kubelet.startup.options import all_settings
-from core.programs.control_plane import flags
-from core.programs.control_plane.validation import flag_errors
-from core.programs.coredns import validation
-from core.programs.coredns.config import load
-from core.programs.coredns.corefile import CorefileError
-from core.programs.servers.nginx import directives
-from core.programs.servers.nginx.config import Sources, build
-from core.programs.servers.nginx.syntax import ConfigError
-from core.runtime.node_files import NodeFiles
-from core.runtime.nodefs import CONTAINERD_CONFIG
+from core.kubernetes.kubelet.startup.options import all_settings
+from core.kubernetes.runtime.node_files import NodeFiles
+from core.kubernetes.runtime.nodefs import CONTAINERD_CONFIG
+from core.lib.kube.settings.setting import read_declarations
+from core.lib.kubeadm import manifests, paths
+from core.linux.programs.control_plane import flags
+from core.linux.programs.control_plane.validation import flag_errors
+from core.linux.programs.coredns import validation
+from core.linux.programs.coredns.config import load
+from core.linux.programs.coredns.corefile import CorefileError
+from core.linux.programs.servers.nginx import directives
+from core.linux.programs.servers.nginx.config import Sources, build
+from core.linux.programs.servers.nginx.syntax import ConfigError
 from tests.configuration.test_kubelet import start
 from tests.nodes.shell import on_node
 from tests.world import World

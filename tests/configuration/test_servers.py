@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.kubeadm.addons import COREFILE
-from core.programs.coredns.config import load
-from core.programs.coredns.corefile import CorefileError
-from core.programs.servers.nginx.config import Sources, build
+from core.lib.kubeadm.addons import COREFILE
+from core.linux.programs.coredns.config import load
+from core.linux.programs.coredns.corefile import CorefileError
+from core.linux.programs.servers.nginx.config import Sources, build
 from tests.components.test_add_ons import RESTART_DNS, run, set_corefile, with_a_client
 from tests.components.test_configuration import resolvers
 from tests.kernel.node import Node

@@ -1,10 +1,10 @@
 """A cluster on which only the controllers act: the test plays the kubelets, by writing pods' status as they would."""
 
-from core.controllers import REGISTRY
-from core.engine import roles
-from core.kube.objects import clone, is_deleting, is_true, labels_of
-from core.kube.requests import Request
-from core.kube.times import timestamp
+from core.kubernetes.controllers import REGISTRY
+from core.lib.kube.objects import clone, is_deleting, is_true, labels_of
+from core.lib.kube.requests import Request
+from core.lib.kube.times import timestamp
+from core.simulator.engine import roles
 from tests.world import World
 
 LABELS = {"app": "web"}
@@ -79,7 +79,7 @@ class Stage(World):
 
     @property
     def admin(self):
-        from core.kube.requests import ADMIN
+        from core.lib.kube.requests import ADMIN
 
         return ADMIN
 

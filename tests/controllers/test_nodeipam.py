@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.controllers.nodes.nodeipam import RANGES, pod_range
-from core.kube.objects import condition, is_true
+from core.kubernetes.controllers.nodes.nodeipam import RANGES, pod_range
+from core.lib.kube.objects import condition, is_true
 from tests.builders import make_pod
 from tests.cloud.machines import do
 from tests.world import World

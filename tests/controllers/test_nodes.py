@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from core.controllers.nodes.nodelifecycle import GRACE, ZoneState, eviction_rate, zone_state
-from core.controllers.nodes.tainteviction import stay_seconds
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import act
-from core.kube.errors import NotFound
-from core.kube.objects import clone, condition, is_deleting, is_true
-from core.kube.times import micro_timestamp, timestamp
+from core.kubernetes.controllers.nodes.nodelifecycle import GRACE, ZoneState, eviction_rate, zone_state
+from core.kubernetes.controllers.nodes.tainteviction import stay_seconds
+from core.lib.kube.errors import NotFound
+from core.lib.kube.objects import clone, condition, is_deleting, is_true
+from core.lib.kube.times import micro_timestamp, timestamp
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import act
 from tests.controllers.stage import LABELS, make_stage, pod, replica_set, service
 from tests.world import World
 
@@ -202,9 +202,9 @@ def test_a_restarted_controller_gives_every_node_its_grace_again(monkeypatch):
     stage = make_stage(monkeypatch)
     Nodes(stage, ["a"])
     stage.run(30)
-    from core.engine.loop.drive import Driver
-    from core.engine.loop.host import Host
-    from core.engine.roles import ROLES
+    from core.simulator.engine.loop.drive import Driver
+    from core.simulator.engine.loop.host import Host
+    from core.simulator.engine.roles import ROLES
 
     stage.host = Host(stage.cluster.pk, ROLES, stage.clock, "another process")
     stage.driver = Driver(stage.host)

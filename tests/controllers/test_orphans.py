@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.controllers.batch.job.tracking import TRACKING
-from core.kube.objects import controller_of, finalizers_of, is_true
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.controllers.batch.job.tracking import TRACKING
+from core.lib.kube.objects import controller_of, finalizers_of, is_true
+from core.lib.kube.requests import ADMIN, Request
 from tests.controllers.stage import LABELS, template
 from tests.controllers.workloads.test_daemonset import daemon_set
 from tests.controllers.workloads.test_statefulset import stateful_set

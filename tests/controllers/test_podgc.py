@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.controllers.pods import podgc
+from core.kubernetes.controllers.pods import podgc
 from tests.builders import make_pod
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.controllers.batch.job.indexes import format_indexes, parse_indexes, pending_indexes
-from core.controllers.batch.job.policies import matched_rule, met_policy
+from core.kubernetes.controllers.batch.job.indexes import format_indexes, parse_indexes, pending_indexes
+from core.kubernetes.controllers.batch.job.policies import matched_rule, met_policy
 
 
 def ended(code, container="work", **condition):

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.controllers.cluster.rootca import DESCRIBED, DESCRIPTION, NAME
-from core.controllers.nodes.nodettl import ANNOTATION, STEPS, next_step
-from core.faults import act
-from core.kube.objects import clone
+from core.kubernetes.controllers.cluster.rootca import DESCRIBED, DESCRIPTION, NAME
+from core.kubernetes.controllers.nodes.nodettl import ANNOTATION, STEPS, next_step
+from core.lib.kube.objects import clone
+from core.simulator.faults import act
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import is_deleting
+from core.lib.kube.objects import is_deleting
 from tests.controllers.batch.test_cronjob import cron_job
 from tests.controllers.stage import deployment, pod, template
 from tests.controllers.workloads.test_daemonset import daemon_set

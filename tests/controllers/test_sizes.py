@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.controllers.workloads.deployment.sizes import (
+from core.kubernetes.controllers.workloads.deployment.sizes import (
     Limits,
     limits,
     notes,
@@ -12,7 +12,7 @@ from core.controllers.workloads.deployment.sizes import (
     size_of_new,
     sizes_of_old,
 )
-from core.controllers.workloads.replicas import scaled
+from core.kubernetes.controllers.workloads.replicas import scaled
 
 
 def replica_set(name, replicas, available=0, age=0, **annotations):

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 
 STRING, INTEGER, NUMBER = {"type": "string"}, {"type": "integer"}, {"type": "number"}
 PRESERVE = {"x-kubernetes-preserve-unknown-fields": True}

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.errors import Forbidden
-from core.kube.resources import CRDS
+from core.lib.kube.errors import Forbidden
+from core.lib.kube.resources import CRDS
 from tests.apiserver.conftest import ALICE
 from tests.apiserver.objects import config_map, namespace
 from tests.customresources.widgets import SCALE, WIDGETS, definition, version, widget

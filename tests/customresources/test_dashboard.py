@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.feed.custom import status_of
-from core.dashboard.feed.snapshot import snapshot
-from core.kubectl.client import Client
-from core.kubectl.manifest import applying, editing
-from core.kubectl.target import Target
+from core.terminal.kubectl.client import Client
+from core.terminal.kubectl.manifest import applying, editing
+from core.terminal.kubectl.target import Target
+from core.web.dashboard.feed.custom import status_of
+from core.web.dashboard.feed.snapshot import snapshot
 from tests.customresources.test_kubectl import DEFINITION, manifest
 from tests.customresources.widgets import WIDGETS, definition, widget
 

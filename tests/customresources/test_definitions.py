@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.engine.history import retention
-from core.kube.errors import ApiError, Forbidden, NotFound
-from core.kube.requests import ADMIN, DRY_RUN, Request
-from core.kube.resources import CRDS
+from core.lib.kube.errors import ApiError, Forbidden, NotFound
+from core.lib.kube.requests import ADMIN, DRY_RUN, Request
+from core.lib.kube.resources import CRDS
+from core.simulator.engine.history import retention
 from tests.customresources.widgets import WIDGETS, conditions, definition, version, widget
 from tests.world import World
 
@@ -114,7 +114,7 @@ def test_a_cleanup_ends_although_its_last_objects_went_concurrently(transactiona
     world.create(WIDGETS, widget(metadata=HELD))
     world.api("delete", CRDS, "", WIDGETS)
     with monkeypatch.context() as patched:
-        patched.setattr("core.apiserver.strategies.customresources.finish_cleanup", lambda *args: None)
+        patched.setattr("core.kubernetes.apiserver.strategies.customresources.finish_cleanup", lambda *args: None)
         world.patch(WIDGETS, "default", "a", {"metadata": {"finalizers": None}})
     assert len(world.all(CRDS)) == 1
     world.run(retention.EVERY + 1)

@@ -5,12 +5,12 @@ import io
 import orjson
 import pytest
 
-from core.engine.history.clusterfile.consistency import can_be_stored
-from core.engine.history.forks import fork, pack, unpack
-from core.engine.lifecycle import checkpoint
-from core.kube.resources import CRDS
-from core.readmodel.cluster_view import ClusterView
-from core.readmodel.history import path_of
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.history import path_of
+from core.lib.kube.resources import CRDS
+from core.simulator.engine.history.clusterfile.consistency import can_be_stored
+from core.simulator.engine.history.forks import fork, pack, unpack
+from core.simulator.engine.lifecycle import checkpoint
 from tests.customresources.widgets import WIDGETS, definition, widget
 from tests.world import World
 

@@ -3,13 +3,13 @@
 import pytest
 from django.db import connection
 
-from core.apimachinery import cel
-from core.apimachinery.structural import rules
-from core.apimachinery.structural.nodes import RULES, Node
-from core.apimachinery.structural.schemachecks import validate_schema
-from core.kube.errors import Invalid
-from core.kube.requests import ADMIN, PatchType, Request
-from core.kube.resources import CRDS
+from core.lib.apimachinery import cel
+from core.lib.apimachinery.structural import rules
+from core.lib.apimachinery.structural.nodes import RULES, Node
+from core.lib.apimachinery.structural.schemachecks import validate_schema
+from core.lib.kube.errors import Invalid
+from core.lib.kube.requests import ADMIN, PatchType, Request
+from core.lib.kube.resources import CRDS
 from tests.customresources.widgets import WIDGETS, definition, version, widget
 
 INT, TEXT = {"type": "integer"}, {"type": "string", "maxLength": 20}

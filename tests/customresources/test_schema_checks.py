@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.apimachinery.defaults import apply_defaults
-from core.apimachinery.schema import conform
-from core.apimachinery.validation import validate_create, validate_update
-from core.kube.errors import BadRequest
-from core.kube.objects import clone
-from core.kube.resources import CRDS, REGISTRY
+from core.lib.apimachinery.defaults import apply_defaults
+from core.lib.apimachinery.schema import conform
+from core.lib.apimachinery.validation import validate_create, validate_update
+from core.lib.kube.errors import BadRequest
+from core.lib.kube.objects import clone
+from core.lib.kube.resources import CRDS, REGISTRY
 from tests.customresources.schemas import EMBEDDED, INT_OR_STRING, INTEGER, SET, STRING, array, fields, map_list
 from tests.customresources.widgets import definition, version
 

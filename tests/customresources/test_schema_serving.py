@@ -3,11 +3,11 @@
 import orjson
 import pytest
 
-from core.apiserver.http import openapi
-from core.kube.errors import BadRequest, Conflict, Invalid, TooLarge
-from core.kube.registry import Registry
-from core.kube.requests import PatchType
-from core.kube.resources import CRDS
+from core.kubernetes.apiserver.http import openapi
+from core.lib.kube.errors import BadRequest, Conflict, Invalid, TooLarge
+from core.lib.kube.registry import Registry
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import CRDS
 from tests.customresources.schemas import INT_OR_STRING, INTEGER, PRESERVE, SET, STRING, array, fields, map_list
 from tests.customresources.widgets import WIDGETS, definition, version, widget
 

@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.apimachinery import customresources, steps
-from core.apimachinery.customversions import from_storage
-from core.apimachinery.structural.limits import MESSAGES_MAX
-from core.apimachinery.structural.stringformats import check_of
-from core.apimachinery.validation import can_be_slow, customobjects
-from core.kube.customresources import versions_of
-from core.kube.errors import BadRequest, TooLarge
+from core.lib.apimachinery import customresources, steps
+from core.lib.apimachinery.customversions import from_storage
+from core.lib.apimachinery.structural.limits import MESSAGES_MAX
+from core.lib.apimachinery.structural.stringformats import check_of
+from core.lib.apimachinery.validation import can_be_slow, customobjects
+from core.lib.kube.customresources import versions_of
+from core.lib.kube.errors import BadRequest, TooLarge
 from tests.customresources.schemas import (
     EMBEDDED,
     INT_OR_STRING,

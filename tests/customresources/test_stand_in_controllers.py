@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.requests import ADMIN, DRY_RUN, Request
+from core.lib.kube.requests import ADMIN, DRY_RUN, Request
 from tests.customresources.widgets import WIDGETS, definition, widget
 
 RBAC = "rbac.authorization.k8s.io"

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 
 WIDGETS = "widgets.example.com"
 ANYTHING = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from core.dashboard.feed import broadcast
-from core.engine.lifecycle import servers
+from core.simulator.engine.lifecycle import servers
+from core.web.dashboard.feed import broadcast
 from tests.chromium import chromium
 from tests.dashboard.staging import stage
 from tests.machine import Machine

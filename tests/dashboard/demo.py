@@ -4,9 +4,9 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
-from core.engine.creation.demo import deployment, service
+from core.analysis.readmodel.cluster_view import ClusterView, EventT, Past
 from core.models import Cluster
-from core.readmodel.cluster_view import ClusterView, EventT, Past
+from core.simulator.engine.creation.demo import deployment, service
 from tests.wall_clock import stop_wall_clock
 from tests.world import World, played_once
 

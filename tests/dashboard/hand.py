@@ -1,7 +1,7 @@
 """A person's hand in a driven cluster: the client that the page has, and commands of the terminal in virtual time."""
 
-from core.kubectl.cli.invocation import told
-from core.kubectl.cli.line import Refused, read
+from core.terminal.kubectl.cli.invocation import told
+from core.terminal.kubectl.cli.line import Refused, read
 from tests.kubectl.virtual import STEPS_MAX, client_of, run_kubectl
 from tests.world import World
 

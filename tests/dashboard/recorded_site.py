@@ -18,8 +18,8 @@ from django.contrib.staticfiles.finders import find
 from django.test import Client
 from playwright.sync_api import Page, WebSocketRoute
 
-from core.dashboard.security import POLICY
-from core.engine.clock import WallClock
+from core.simulator.engine.clock import WallClock
+from core.web.common.security import POLICY
 from tests.world import World
 
 Responses = dict[str, bytes]

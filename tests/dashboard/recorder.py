@@ -3,12 +3,12 @@
 import json
 from typing import Any
 
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reader import FeedReader
-from core.dashboard.feed.reading import read_batch, status_at, status_of
-from core.dashboard.feed.snapshot import snapshot
-from core.faults import act
 from core.models import Cluster
+from core.simulator.faults import act
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reader import FeedReader
+from core.web.dashboard.feed.reading import read_batch, status_at, status_of
+from core.web.dashboard.feed.snapshot import snapshot
 from tests.world import World
 
 EVERY = 0.1  # wall seconds between two batches

@@ -6,13 +6,13 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from core.analysis.readmodel.cluster_view import ClusterView, EventT, Past, WatchState
 from core.journal.happening import Happening
-from core.kube.objects import Key, Obj, key_of
-from core.kube.resources import find_by_kind
-from core.kube.times import timestamp
+from core.kubernetes.runtime import Disk
+from core.lib.kube.objects import Key, Obj, key_of
+from core.lib.kube.resources import find_by_kind
+from core.lib.kube.times import timestamp
 from core.models import Cluster
-from core.readmodel.cluster_view import ClusterView, EventT, Past, WatchState
-from core.runtime import Disk
 
 NOW = 1_767_225_600.0  # 2026-01-01T00:00:00Z
 LONG = 60.0  # seconds for which everything has been as it is

@@ -3,7 +3,7 @@
 import pytest
 from django.template import Context, Template
 
-from core.dashboard.moments import moment_address
+from core.web.dashboard.moments import moment_address
 
 STARTED = 1_767_225_600.123
 

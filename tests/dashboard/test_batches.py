@@ -4,18 +4,18 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.store.stored import Stored
-from core.apiserver.store.watchcache import Event
-from core.dashboard.feed.batches import BRIEF, FULL, Position, batch
-from core.dashboard.feed.gists import gist
-from core.dashboard.feed.lineage import Lineage
-from core.dashboard.feed.telling import journal_of, told
 from core.journal.events import Dropped, Intervened, RaftMessage, RequestAnswered
 from core.journal.happening import Happening
 from core.journal.reading import Entry, RawEntry
-from core.kube.objects import Key, Obj
-from core.language import speaking
+from core.kubernetes.apiserver.store.stored import Stored
+from core.kubernetes.apiserver.store.watchcache import Event
+from core.lib.kube.objects import Key, Obj
+from core.lib.language import speaking
 from core.models.fields import dump_json, load_json
+from core.web.dashboard.feed.batches import BRIEF, FULL, Position, batch
+from core.web.dashboard.feed.gists import gist
+from core.web.dashboard.feed.lineage import Lineage
+from core.web.dashboard.feed.telling import journal_of, told
 from tests.journal.examples import EXAMPLES
 
 

@@ -5,21 +5,21 @@ from io import BytesIO
 import pytest
 import yaml
 
-from core.dashboard.inspect.registry import PANELS
-from core.engine.history import checkpoints, forks
-from core.engine.lifecycle import suspension
-from core.engine.loop import control
-from core.kube.requests import PatchType
-from core.kube.times import parse_timestamp, timestamp
-from core.kubectl.cli.grammar import parse_command
-from core.kubectl.cli.verbs.table import perform
-from core.kubectl.client import Client
-from core.kubectl.describers.common import time_text
-from core.kubectl.manifest import editing
-from core.kubectl.object_actions import place
-from core.kubectl.target import Target
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.requests import PatchType
+from core.lib.kube.times import parse_timestamp, timestamp
 from core.models import Cluster
-from core.readmodel.cluster_view import ClusterView
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.lifecycle import suspension
+from core.simulator.engine.loop import control
+from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.verbs.table import perform
+from core.terminal.kubectl.client import Client
+from core.terminal.kubectl.describers.common import time_text
+from core.terminal.kubectl.manifest import editing
+from core.terminal.kubectl.object_actions import place
+from core.terminal.kubectl.target import Target
+from core.web.dashboard.inspect.registry import PANELS
 from tests.dashboard.demo import working_world
 from tests.world import START
 

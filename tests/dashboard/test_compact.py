@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.feed.compact import columns, compact
-from core.kube.definitions import VERSION
-from core.kube.podsummary import summary
-from core.readmodel.pod_states import dots_of, tone_of
+from core.analysis.readmodel.pod_states import dots_of, tone_of
+from core.lib.kube.definitions import VERSION
+from core.lib.kube.podsummary import summary
+from core.web.dashboard.feed.compact import columns, compact
 
 
 def pod(phase: str = "Running", *states: dict[str, Any], **meta: Any) -> dict[str, Any]:

@@ -1,7 +1,7 @@
 """What differs between two clusters, without either."""
 
-from core.dashboard.comparing import Odd, odd_objects, odd_parts
-from core.kubectl.field_diff import Difference
+from core.terminal.kubectl.field_diff import Difference
+from core.web.dashboard.comparing import Odd, odd_objects, odd_parts
 
 
 def pod(phase="Running", **meta):

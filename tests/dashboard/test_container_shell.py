@@ -4,10 +4,10 @@ import pytest
 from asgiref.sync import async_to_sync, sync_to_async
 from channels.testing import WebsocketCommunicator
 
-from core.dashboard.routing import websocket_application
-from core.faults import act
-from core.kube.requests import User
-from core.processes.streams import client
+from core.lib.kube.requests import User
+from core.simulator.faults import act
+from core.simulator.processes.streams import client
+from core.web.dashboard.routing import websocket_application
 from tests.streams.inline import opener, with_pods
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -57,6 +57,6 @@ def test_a_shell_needs_the_permission_to_exec(world, monkeypatch) -> None:
     role, subject = {"kind": "ClusterRole", "name": "view"}, {"kind": "User", "name": "bob"}
     binding = {"metadata": {"name": "bob"}, "roleRef": role, "subjects": [subject]}
     world.create("clusterrolebindings.rbac.authorization.k8s.io", binding)
-    monkeypatch.setattr("core.kubectl.client.user_of", lambda *_, **__: User("bob", ()))
+    monkeypatch.setattr("core.terminal.kubectl.client.user_of", lambda *_, **__: User("bob", ()))
     end = async_to_sync(session)("default/box/c", '{"t": "input", "text": "exit\\r"}')[1]
     assert 'cannot create resource "pods/exec"' in end["error"]

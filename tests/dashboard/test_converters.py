@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.dashboard.converters import ClusterName
+from core.web.common.converters import ClusterName
 
 NAMES = {
     "lab": "lab",

@@ -8,7 +8,7 @@ from xml.etree import ElementTree
 import pytest
 from playwright.sync_api import Browser, Page, Request, expect
 
-from cluster_viz.public import EMBED_ORIGINS
+from core.lib.instance.public import EMBED_ORIGINS
 from tests.dashboard.recorded_site import web_server
 from tests.machine import Machine, eventually
 

@@ -9,18 +9,18 @@ import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 
-from core.apiserver.server import ApiServer
-from core.dashboard.feed import pacing, scribe
-from core.dashboard.feed.batches import BRIEF, FULL
-from core.dashboard.feed.broadcast import QUEUE_MAX, RESET, Subscriber
-from core.dashboard.feed.consumers import NOT_SENT, ClusterConsumer
-from core.dashboard.routing import websocket_application
-from core.engine.lifecycle import suspension
-from core.engine.lifecycle.servers import server_of
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster
 from core.models.refusals import READ_ONLY, NotWritable
 from core.models.turns import turn
+from core.simulator.engine.lifecycle import suspension
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.dashboard.feed import pacing, scribe
+from core.web.dashboard.feed.batches import BRIEF, FULL
+from core.web.dashboard.feed.broadcast import QUEUE_MAX, RESET, Subscriber
+from core.web.dashboard.feed.consumers import NOT_SENT, ClusterConsumer
+from core.web.dashboard.routing import websocket_application
 from tests.world import World
 
 

@@ -6,8 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from unittest.mock import Mock
 
-from core.dashboard.feed import broadcast, pacing
-from core.dashboard.feed.batches import FULL
+from core.web.dashboard.feed import broadcast, pacing
+from core.web.dashboard.feed.batches import FULL
 
 
 def read_round(monkeypatch, vendor, due):

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from core.dashboard.feed.snapshot import snapshot_then
+from core.web.dashboard.feed.snapshot import snapshot_then
 from tests.dashboard.recorder import Recorder
 from tests.machine import ROOT
 from tests.world import World

@@ -3,8 +3,8 @@
 import pytest
 from django.http import QueryDict
 
-from core.dashboard import forms
-from core.dashboard.errors import BadRequest
+from core.web.common import forms
+from core.web.common.errors import BadRequest
 
 
 @pytest.mark.parametrize(

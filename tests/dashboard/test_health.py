@@ -5,10 +5,10 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from core.engine.creation.demo import deployment
-from core.faults.verbs import act
-from core.incidents.objects import warnings
-from core.kube.requests import PatchType
+from core.analysis.incidents.objects import warnings
+from core.lib.kube.requests import PatchType
+from core.simulator.engine.creation.demo import deployment
+from core.simulator.faults.verbs import act
 from tests.dashboard.demo import working_world
 from tests.incidents.readers import agreed_incidents
 from tests.world import World

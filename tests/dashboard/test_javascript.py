@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from docs.messages import OTHERS, ROOT
+from tools.docs.messages import OTHERS, ROOT
 
 TESTS = Path(__file__).parent / "js"
 FITTING = {

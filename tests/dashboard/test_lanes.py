@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponse
 from django.test import RequestFactory
 from django.urls import reverse
 
-from core.dashboard.pages import THREADS, Pages
+from core.web.common.pages import THREADS, Pages
 
 
 def test_the_teacher_does_not_wait_behind_the_class(rf: RequestFactory, monkeypatch: pytest.MonkeyPatch) -> None:

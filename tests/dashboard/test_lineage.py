@@ -3,12 +3,12 @@
 import pytest
 from django.db.models import Value
 
-from core.dashboard.feed import lineage as lineages
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.lineage import OF_NO_PERSON, Lineage, Link, is_person
-from core.dashboard.feed.reading import read_batch
-from core.dashboard.feed.snapshot import snapshot, writes
 from core.models import Cluster
+from core.web.dashboard.feed import lineage as lineages
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.lineage import OF_NO_PERSON, Lineage, Link, is_person
+from core.web.dashboard.feed.reading import read_batch
+from core.web.dashboard.feed.snapshot import snapshot, writes
 from tests.apiserver.objects import deployment
 from tests.builders import make_pod
 from tests.world import World

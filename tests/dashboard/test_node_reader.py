@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.feed.nodes import NodeReader
-from core.engine.lifecycle.servers import server_of
-from core.engine.nodes import kubelets
-from core.faults import act
 from core.models import Cluster, LabRun
+from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.engine.nodes import kubelets
+from core.simulator.faults import act
+from core.web.dashboard.feed.nodes import NodeReader
 from tests.builders import make_service
 from tests.dashboard.demo import working_world
 

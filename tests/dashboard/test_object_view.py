@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from core.labs.loading.registry import lab_named
+from core.teaching.labs.loading.registry import lab_named
 from tests.axe import violations
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels
 from tests.machine import Machine

@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.dashboard.parts.names import parts_problem
-from core.dashboard.parts.rendering import detail_of, part_names
-from core.dashboard.parts.subjects import part_about
-from core.kube.objects import key_of, labels_of
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.lib.kube.objects import key_of, labels_of
 from core.models import LabRun
-from core.readmodel.cluster_view import ClusterView
-from core.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.web.dashboard.parts.names import parts_problem
+from core.web.dashboard.parts.rendering import detail_of, part_names
+from core.web.dashboard.parts.subjects import part_about
 from tests.dashboard.recorded_site import in_virtual_time, responses_of
 from tests.dashboard.scenes import clusters
 from tests.world import World

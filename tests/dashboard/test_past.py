@@ -5,11 +5,11 @@ from contextlib import suppress
 
 import pytest
 
-from core.dashboard.feed import snapshot as feed
-from core.dashboard.feed.snapshot import Picture, snapshot_then
-from core.faults import NothingToDo, UnknownTarget, act
-from core.kube.errors import StoreTimeout
+from core.lib.kube.errors import StoreTimeout
 from core.models import Cluster
+from core.simulator.faults import NothingToDo, UnknownTarget, act
+from core.web.dashboard.feed import snapshot as feed
+from core.web.dashboard.feed.snapshot import Picture, snapshot_then
 from tests.builders import make_pod
 from tests.dashboard.demo import working_world
 from tests.world import World

@@ -4,8 +4,8 @@ import pytest
 from django.template.loader import render_to_string
 from playwright.sync_api import Route, expect
 
-from core.labs.demos.script_registry import script_named
-from core.labs.demos.views import told
+from core.teaching.labs.demos.script_registry import script_named
+from core.teaching.labs.demos.views import told
 from tests.chromium import chromium
 from tests.dashboard.recorded_site import responses_of
 from tests.dashboard.scenes import clusters

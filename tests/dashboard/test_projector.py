@@ -11,9 +11,9 @@ from django.core.management import call_command
 from django.template.loader import render_to_string
 from playwright.sync_api import Browser, Page, expect
 
-from core.faults import act
-from core.labs.demos.script_registry import demo_scripts
-from core.labs.demos.views import told
+from core.simulator.faults import act
+from core.teaching.labs.demos.script_registry import demo_scripts
+from core.teaching.labs.demos.views import told
 from tests.chromium import chromium
 from tests.dashboard.demo import working_world
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes

@@ -7,13 +7,13 @@ from django.db import connections
 from django.http import HttpResponse
 from django.test import RequestFactory
 
-from core.apiserver.http.rates import Rates
-from core.dashboard import read_shares
-from core.dashboard.guards import rate_limits
-from core.dashboard.pages import Pages
-from core.dashboard.read_shares import Read, ReadShares
+from core.kubernetes.apiserver.http.rates import Rates
 from core.models import Student, ViewLink
-from core.processes.cpu_shares import BURST, SHARE
+from core.simulator.processes.cpu_shares import BURST, SHARE
+from core.web.common import read_shares
+from core.web.common.guards import rate_limits
+from core.web.common.pages import Pages
+from core.web.common.read_shares import Read, ReadShares
 from tests.classroom.people import gather
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

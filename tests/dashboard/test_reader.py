@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.feed.batches import BRIEF, Position
-from core.dashboard.feed.reader import FeedReader
-from core.dashboard.feed.reading import status_of
-from core.faults import act
 from core.journal.tail import POLL
 from core.models import Cluster, LabRun
+from core.simulator.faults import act
+from core.web.dashboard.feed.batches import BRIEF, Position
+from core.web.dashboard.feed.reader import FeedReader
+from core.web.dashboard.feed.reading import status_of
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -6,16 +6,16 @@ import pytest
 from django.template.loader import render_to_string
 from playwright.sync_api import Browser
 
-from core.classroom.answers import Reveal
-from core.classroom.room.chart import Chart, counted_bar
-from core.classroom.room.content import Content
-from core.classroom.room.forms import CHOICE_MAX, QUESTION_MAX
-from core.classroom.room.lab_polls import lab_chart
-from core.classroom.room.own_polls import LETTERS
-from core.classroom.room.views import qr_code
-from core.labs.answer_types import Choice
-from core.labs.loading.registry import lab_catalog
-from core.language import speaking
+from core.lib.language import speaking
+from core.teaching.classroom.answers import Reveal
+from core.teaching.classroom.room.chart import Chart, counted_bar
+from core.teaching.classroom.room.content import Content
+from core.teaching.classroom.room.forms import CHOICE_MAX, QUESTION_MAX
+from core.teaching.classroom.room.lab_polls import lab_chart
+from core.teaching.classroom.room.own_polls import LETTERS
+from core.teaching.classroom.room.views import qr_code
+from core.teaching.labs.answer_types import Choice
+from core.teaching.labs.loading.registry import lab_catalog
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels
 from tests.machine import ROOT
 

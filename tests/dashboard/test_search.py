@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.search import search
-from core.kube.objects import key_of
-from core.kube.pods import node_of
-from core.readmodel.secrecy import EXPLANATIONS
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.lib.kube.objects import key_of
+from core.lib.kube.pods import node_of
+from core.web.dashboard.search import search
 from tests.builders import make_pod
 from tests.load.shop import fault, shop, tasks_of
 from tests.traffic.clusters import view_of

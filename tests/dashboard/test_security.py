@@ -6,7 +6,7 @@ import pytest
 from django.http import HttpRequest, HttpResponse
 from django.test import RequestFactory
 
-from core.dashboard.security import NOT_JSON, OTHER_SITE, POLICY, content_security_policy, guarded
+from core.web.common.security import NOT_JSON, OTHER_SITE, POLICY, content_security_policy, guarded
 
 JSON = "application/json"
 TOKEN = "a" * 32

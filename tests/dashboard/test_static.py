@@ -13,9 +13,9 @@ from django.core.handlers.asgi import ASGIHandler
 from django.http.response import HttpResponseBase
 from django.test import Client, RequestFactory
 
-from cluster_viz.paths import STATIC
-from core.dashboard import static
-from core.dashboard.static import COMMENT_LINES, StaticFiles
+from core.lib.instance.paths import STATIC
+from core.web.common import static
+from core.web.common.static import COMMENT_LINES, StaticFiles
 
 pytestmark = pytest.mark.django_db  # an answer that is closed looks after connections
 

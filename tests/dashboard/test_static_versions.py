@@ -10,8 +10,8 @@ from django.core.management import call_command
 from django.template.loader import render_to_string
 from django.templatetags.static import static as static_url
 
-from core.dashboard import static, static_versions
-from core.dashboard.static_versions import scan
+from core.web.common import static, static_versions
+from core.web.common.static_versions import scan
 from tests.dashboard.test_static import FILES
 
 

@@ -10,7 +10,7 @@ from django.conf import settings
 from django.template.loader import render_to_string
 from django.test import Client
 
-from core.dashboard.static import IMPORT
+from core.web.common.static import IMPORT
 from tests.dashboard.demo import working_world
 
 pytestmark = pytest.mark.django_db(transaction=True)

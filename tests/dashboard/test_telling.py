@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from core.kube.errors import ApiError
+from core.lib.kube.errors import ApiError
 from tests.dashboard.recorder import EVERY, Recorder, UnpolledRecorder
 from tests.world import World
 

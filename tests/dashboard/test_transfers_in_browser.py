@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import expect
 
-from core.dashboard.terminal.browser import FETCH_BYTES
+from core.web.dashboard.terminal.browser import FETCH_BYTES
 from tests.kits.course import configmap
 
 pytestmark = pytest.mark.slow

@@ -8,8 +8,8 @@ from django.db import connection
 from django.test import Client
 from django.utils.html import escape
 
-from core.dashboard import trouble
 from core.models.refusals import FULL, READ_ONLY
+from core.web.common import trouble
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

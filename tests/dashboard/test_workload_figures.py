@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from core.dashboard.parts.load import _samples
-from core.dashboard.parts.workload import _services
 from core.journal.events import RequestsCounted, UsageSampled
 from core.journal.reading import Entry
+from core.web.dashboard.parts.load import _samples
+from core.web.dashboard.parts.workload import _services
 from tests.builders import make_service
 from tests.dashboard.scene import NOW, scene
 from tests.why.test_slow_services import IDLE, OVERLOADED, edge, pod

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.labs.drills import jobs
-from core.labs.drills.proofs import seeds_to_prove
-from core.labs.loading.registry import DRILLS
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.proofs import seeds_to_prove
+from core.teaching.labs.loading.registry import DRILLS
 from tests.soak import cases
 
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())

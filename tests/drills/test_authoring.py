@@ -8,13 +8,13 @@ import zipfile
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.labs.authoring import uploads
-from core.labs.drills.session import DrillSession, lab_of
-from core.labs.drills.starting import start_drill
-from core.labs.loading.loader import read_lab, source_texts
-from core.labs.loading.registry import DRILLS, drill_catalog, lab_catalog
-from core.labs.loading.translatable import texts_of
-from core.labs.parsing.fields import BadLab
+from core.teaching.labs.authoring import uploads
+from core.teaching.labs.drills.session import DrillSession, lab_of
+from core.teaching.labs.drills.starting import start_drill
+from core.teaching.labs.loading.loader import read_lab, source_texts
+from core.teaching.labs.loading.registry import DRILLS, drill_catalog, lab_catalog
+from core.teaching.labs.loading.translatable import texts_of
+from core.teaching.labs.parsing.fields import BadLab
 from tests.drills.proving import FOLDERS
 
 SAMPLE = DRILLS / "37-service-unreachable"

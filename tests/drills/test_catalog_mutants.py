@@ -4,10 +4,10 @@ import random
 
 import pytest
 
-from core.labs.drills.mutants.registry import MUTATIONS
-from core.labs.drills.mutants.report import check_mutants
-from core.labs.drills.proofs import SEEDS, seeds_to_prove
-from core.labs.loading.loader import lab_name
+from core.teaching.labs.drills.mutants.registry import MUTATIONS
+from core.teaching.labs.drills.mutants.report import check_mutants
+from core.teaching.labs.drills.proofs import SEEDS, seeds_to_prove
+from core.teaching.labs.loading.loader import lab_name
 from tests.drills.proving import FOLDERS
 from tests.soak import cases
 

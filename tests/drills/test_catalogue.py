@@ -1,6 +1,6 @@
 """What holds for every built-in drill without running it."""
 
-from core.labs.loading.registry import drill_catalog, lab_catalog, lab_named
+from core.teaching.labs.loading.registry import drill_catalog, lab_catalog, lab_named
 from tests.drills.proving import FOLDERS
 
 

@@ -9,11 +9,11 @@ import pytest
 from django.core.management import call_command
 from django.utils import translation
 
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.proofs import seeds_to_prove
-from core.labs.loading.loader import read_lab, source_texts
-from core.labs.loading.registry import DRILLS, drill_catalog, lab_named
-from core.labs.parsing.problems import BadLab
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.proofs import seeds_to_prove
+from core.teaching.labs.loading.loader import read_lab, source_texts
+from core.teaching.labs.loading.registry import DRILLS, drill_catalog, lab_named
+from core.teaching.labs.parsing.problems import BadLab
 
 SAMPLE = DRILLS / "85-pod-stays-pending"
 

@@ -7,17 +7,17 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from core.kits.attachment import attach_to_cluster, kit_configmaps
-from core.kits.storage import store
-from core.kube.resources import SERVED
-from core.labs.drills.changes.comparison import disallowed_changes, misplaced_objects
-from core.labs.drills.changes.entries import parse_entry
-from core.labs.drills.changes.fields import field_values
-from core.labs.drills.changes.validation import entry_errors
-from core.labs.drills.setup import set_up
-from core.labs.drills.verdict import Check
-from core.labs.parsing.fields import BadLab
-from core.labs.runner.virtual_cluster import START
+from core.lib.kube.resources import SERVED
+from core.teaching.labs.drills.changes.comparison import disallowed_changes, misplaced_objects
+from core.teaching.labs.drills.changes.entries import parse_entry
+from core.teaching.labs.drills.changes.fields import field_values
+from core.teaching.labs.drills.changes.validation import entry_errors
+from core.teaching.labs.drills.setup import set_up
+from core.teaching.labs.drills.verdict import Check
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.runner.virtual_cluster import START
+from core.terminal.kits.attachment import attach_to_cluster, kit_configmaps
+from core.terminal.kits.storage import store
 from tests.drills.test_verdict import drill_in, verdicts
 from tests.kits.course import kit_of
 

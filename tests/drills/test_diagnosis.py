@@ -5,13 +5,13 @@ import re
 
 import pytest
 
-from core.labs.drills import jobs
-from core.labs.drills.results import result_of
-from core.labs.drills.session import DrillSession
-from core.labs.drills.verdict import Verdict
-from core.labs.runner.virtual_cluster import VirtualCluster
+from core.analysis.readmodel.secrecy import INTERNALS
 from core.models import Classroom, Course, Enrollment, Exam, LabRun, Student
-from core.readmodel.secrecy import INTERNALS
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.results import result_of
+from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster
 from tests.drills import test_runs
 from tests.drills.test_runs import NAME, SEED, Learner
 

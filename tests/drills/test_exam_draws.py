@@ -4,10 +4,10 @@ from collections import Counter
 
 import pytest
 
-from core.labs.drills.drill import DOMAINS
-from core.labs.exams import plans
-from core.labs.exams.drawing import Candidate, blueprint, draw, duration, pool_of
-from core.labs.exams.formats import FORMATS
+from core.teaching.labs.drills.drill import DOMAINS
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.drawing import Candidate, blueprint, draw, duration, pool_of
+from core.teaching.labs.exams.formats import FORMATS
 
 CANDIDATES = [
     Candidate(f"{domain}-{difficulty}-{number}", domain, difficulty, minutes + number, is_repair=number == 3)

@@ -3,16 +3,16 @@
 import pytest
 from asgiref.sync import async_to_sync
 
-from core.classroom import roster
-from core.engine.clock import WallClock
-from core.labs.drills import jobs
-from core.labs.drills.verdict import Verdict
-from core.labs.exams import plans
-from core.labs.exams.formats import DrawnTask
 from core.models import Cluster, Enrollment, Exam, Home, LabRun
 from core.models.exam_pause import is_home_locked
-from core.workstation.home import files_of_student, home_of_student, home_of_user
-from core.workstation.task_files import home_in, learner_files
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import roster
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.formats import DrawnTask
+from core.terminal.workstation.home import files_of_student, home_of_student, home_of_user
+from core.terminal.workstation.task_files import home_in, learner_files
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_exams import four_tasks, outcomes
 from tests.drills.test_tasks import ANSWER, NAME, SEED, write

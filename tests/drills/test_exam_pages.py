@@ -5,16 +5,16 @@ import re
 import pytest
 from django.urls import reverse
 
-from core.classroom import assignments, exam_results
-from core.labs.course.topics import topic_of
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.exam_column import documentation_of
-from core.labs.exams import running
-from core.labs.exams.results import review_choices
-from core.labs.loading.registry import drill_catalog
-from core.labs.runs.activities import activities
 from core.models import Classroom, Exam, ExamTask, Student
-from core.workstation.command_log import record_command
+from core.teaching.classroom import assignments, exam_results
+from core.teaching.labs.course.topics import topic_of
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.exam_column import documentation_of
+from core.teaching.labs.exams import running
+from core.teaching.labs.exams.results import review_choices
+from core.teaching.labs.loading.registry import drill_catalog
+from core.teaching.labs.runs.activities import activities
+from core.terminal.workstation.command_log import record_command
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_exams import Candidate, four_tasks
 
@@ -97,7 +97,7 @@ def test_the_study_plan_orders_topics_by_lost_points(client, credit, verdict):
 
 def test_a_class_gets_weighted_points_and_no_study_plan_before_the_debrief(settings, monkeypatch):
     settings.IS_SHARED = True
-    monkeypatch.setattr("core.labs.exams.activity.open_task", lambda task: None)
+    monkeypatch.setattr("core.teaching.labs.exams.activity.open_task", lambda task: None)
     work = Assigned("exam/cka")
     page, assignment = work.open(), Classroom.objects.get()
     finish("passed")

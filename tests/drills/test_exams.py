@@ -9,19 +9,19 @@ from django.contrib.auth.models import User
 from django.db.models import F
 from django.test import Client
 
-from core.classroom import assignments, courses, roster, runs
-from core.classroom.assignments import Schedule
-from core.classroom.grades import Submission
-from core.labs.drills import jobs
-from core.labs.drills.drill import DOMAINS
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.verdict import Verdict
-from core.labs.exams import early_checks, ending, plans
-from core.labs.exams.formats import FORMATS, DrawnTask, draw
-from core.labs.loading.registry import lab_named
-from core.labs.runner import checks
-from core.labs.runs.activities import Score, activities
 from core.models import Cluster, Exam, ExamTask, LabRun, Student
+from core.teaching.classroom import assignments, courses, roster, runs
+from core.teaching.classroom.assignments import Schedule
+from core.teaching.classroom.grades import Submission
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.drill import DOMAINS
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.exams import early_checks, ending, plans
+from core.teaching.labs.exams.formats import FORMATS, DrawnTask, draw
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.activities import Score, activities
 from tests.drills.test_runs import NAME, SEED, Learner, broken_cluster
 
 DRILLS = {f"{domain}-{number}": domain for domain in DOMAINS for number in range(8)}

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.labs.drills.goal_list import goal_names
-from core.labs.parsing.fields import BadLab
+from core.teaching.labs.drills.goal_list import goal_names
+from core.teaching.labs.parsing.fields import BadLab
 from tests.drills.test_tampering import shipped, task, verdict_after
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -4,11 +4,11 @@ import copy
 
 import pytest
 
-from core.kube.objects import key_of
-from core.kube.users import USERS
-from core.labs.drills.baseline import regressions, settings_of
-from core.labs.drills.guard_rails import GuardRails, sentence
-from core.runtime.descriptions.configmaps import CLASS, LAB, shared_configmaps
+from core.kubernetes.runtime.descriptions.configmaps import CLASS, LAB, shared_configmaps
+from core.lib.kube.objects import key_of
+from core.lib.kube.users import USERS
+from core.teaching.labs.drills.baseline import regressions, settings_of
+from core.teaching.labs.drills.guard_rails import GuardRails, sentence
 
 OPENED = 1_767_225_600.0
 CONTAINER = {

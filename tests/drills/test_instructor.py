@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.engine.clock import ManualClock
-from core.faults import act
 from core.journal.actors import TEACHER
-from core.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
-from core.labs.drills.results import result_of
-from core.labs.runner import checks
+from core.lib.kube.requests import ADMIN, BY_INSTRUCTOR, PatchType, Request
 from core.models import Cluster, LabRun
+from core.simulator.engine.clock import ManualClock
+from core.simulator.faults import act
+from core.teaching.labs.drills.results import result_of
+from core.teaching.labs.runner import checks
 from tests.drills.test_exams import Candidate, four_tasks, outcomes  # noqa: F401
 from tests.drills.test_runs import learner  # noqa: F401
 from tests.world import World

@@ -5,19 +5,19 @@ import io
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.labs.drills import jobs
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.mutants.grading import KILLED, REJECTED, SURVIVED, grade
-from core.labs.drills.mutants.mutant import Mutant
-from core.labs.drills.mutants.registry import mutants_of
-from core.labs.drills.mutants.report import check_mutants
-from core.labs.drills.mutants.solution import Solution
-from core.labs.drills.script import Script, read_script, read_scripts
-from core.labs.drills.setup import set_up_drill
-from core.labs.loading.loader import read_lab
-from core.labs.parsing.fields import BadLab
-from core.labs.runner.scenario import Exchange
-from core.labs.runner.virtual_cluster import START
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.mutants.grading import KILLED, REJECTED, SURVIVED, grade
+from core.teaching.labs.drills.mutants.mutant import Mutant
+from core.teaching.labs.drills.mutants.registry import mutants_of
+from core.teaching.labs.drills.mutants.report import check_mutants
+from core.teaching.labs.drills.mutants.solution import Solution
+from core.teaching.labs.drills.script import Script, read_script, read_scripts
+from core.teaching.labs.drills.setup import set_up_drill
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.runner.virtual_cluster import START
 
 pytestmark = pytest.mark.long
 

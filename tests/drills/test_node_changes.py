@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.kube.times import DAY
-from core.labs.cel_context import CelContext, mark
-from core.labs.drills.changes.snapshot import snapshot_of
-from core.labs.expressions import Expression
-from core.labs.loading.registry import lab_named
-from core.labs.runner.virtual_cluster import START, VirtualCluster
+from core.lib.kube.times import DAY
+from core.teaching.labs.cel_context import CelContext, mark
+from core.teaching.labs.drills.changes.snapshot import snapshot_of
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -4,12 +4,12 @@ import resource
 
 import pytest
 
-from core.labs.drills import jobs, overload, verdict
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.loading.registry import lab_named
-from core.labs.runner.script import read_script
-from core.labs.runner.server import run_proofs
-from core.labs.runner.work import metered
+from core.teaching.labs.drills import jobs, overload, verdict
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runner.script import read_script
+from core.teaching.labs.runner.server import run_proofs
+from core.teaching.labs.runner.work import metered
 from tests.drills.test_runs import NAME, SEED, broken_cluster
 
 pytestmark = pytest.mark.long

@@ -5,15 +5,15 @@ from dataclasses import replace
 import pytest
 from markdown_it import MarkdownIt
 
-from core.engine.clock import ManualClock
-from core.labs.drills import jobs, practice
-from core.labs.drills.timeline import read_timeline, timeline_of
-from core.labs.drills.verdict import Verdict
-from core.labs.loading.registry import lab_named
-from core.labs.runs.attempts import Attempt
-from core.labs.runs.progress import Progress
-from core.language import speaking
+from core.lib.language import speaking
 from core.models import Cluster, LabRun
+from core.simulator.engine.clock import ManualClock
+from core.teaching.labs.drills import jobs, practice
+from core.teaching.labs.drills.timeline import read_timeline, timeline_of
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runs.attempts import Attempt
+from core.teaching.labs.runs.progress import Progress
 from tests.drills.test_runs import NAME, Learner, broken_cluster
 from tests.workstation.learner import learner_at
 from tests.world import World

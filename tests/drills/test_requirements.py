@@ -5,12 +5,12 @@ import shutil
 import pytest
 from django.core.management import call_command
 
-from core.labs.drills.practice import listed, suggestion
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import DRILLS
-from core.labs.parsing.problems import BadLab
-from core.labs.runs.progress import Progress
 from core.models import Cluster
+from core.teaching.labs.drills.practice import listed, suggestion
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import DRILLS
+from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.labs.runs.progress import Progress
 
 
 def requiring(program, tmp_path):

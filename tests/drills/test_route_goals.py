@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.kube.gateways import GATEWAYS, HTTP_ROUTES
-from core.kube.ingresses import CONTROLLER, INGRESS_CLASSES, INGRESSES
-from core.kube.wellknown import SERVICE_NAME
-from core.labs.drills.access.comparison import access_difference, read_access_goal
-from core.labs.drills.access.snapshot import AccessState
-from core.labs.parsing.fields import BadLab, Fields
-from core.network.objects import SLICES
+from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
+from core.lib.kube.ingresses import CONTROLLER, INGRESS_CLASSES, INGRESSES
+from core.lib.kube.wellknown import SERVICE_NAME
+from core.linux.network.objects import SLICES
+from core.teaching.labs.drills.access.comparison import access_difference, read_access_goal
+from core.teaching.labs.drills.access.snapshot import AccessState
+from core.teaching.labs.parsing.fields import BadLab, Fields
 from tests.gateway.builders import gateway, path, route, rule
 
 HOST = "shop.example.com"

@@ -8,19 +8,19 @@ from functools import cache
 import pytest
 from django.core.management import call_command
 
-from core.engine.clock import ManualClock
-from core.engine.history.past import earliest
-from core.kernel.inodes import FILE, Inode
-from core.labs.drills import jobs
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.results import DrillResult, result_of
-from core.labs.drills.verdict import Failure, Verdict
-from core.labs.loading.registry import DRILLS, lab_named
-from core.labs.mismatch import Mismatch
-from core.labs.runner import checks
-from core.labs.runs.grading import grade
+from core.linux.kernel.inodes import FILE, Inode
 from core.models import ClusterObject, JournalEntry, LabRun, Revision
-from core.workstation.task_files import learner_files
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.history.past import earliest
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.results import DrillResult, result_of
+from core.teaching.labs.drills.verdict import Failure, Verdict
+from core.teaching.labs.loading.registry import DRILLS, lab_named
+from core.teaching.labs.mismatch import Mismatch
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.grading import grade
+from core.terminal.workstation.task_files import learner_files
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -9,16 +9,16 @@ import pytest
 import yaml
 from django.core import signing
 
-from core.labs.authoring.uploads import remove
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.saving import views
-from core.labs.drills.saving.files import as_markdown, as_yaml
-from core.labs.drills.saving.manifests import merge_patch
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import drill_catalog
-from core.labs.parsing.text import displayed_text, html, misfits
-from core.labs.parsing.variants import VARIABLE
 from core.models import Cluster
+from core.teaching.labs.authoring.uploads import remove
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.saving import views
+from core.teaching.labs.drills.saving.files import as_markdown, as_yaml
+from core.teaching.labs.drills.saving.manifests import merge_patch
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import drill_catalog
+from core.teaching.labs.parsing.text import displayed_text, html, misfits
+from core.teaching.labs.parsing.variants import VARIABLE
 from tests.dashboard.hand import kubectl
 from tests.world import World
 
@@ -67,7 +67,7 @@ def test_broken_cluster_becomes_a_proven_drill(client, tmp_path, monkeypatch):
     Cluster.objects.update(clock_base=world.now, paused=True)
     url = f"/clusters/{world.cluster.name}/save-as-drill/"
     page = client.get(url)
-    initial, found = page.context["form"].initial, signing.loads(page.context["signed"], salt=views.__name__)
+    initial, found = page.context["form"].initial, signing.loads(page.context["signed"], salt=views.SALT)
     assert [obj["metadata"]["name"] for obj in found["objects"]] == ["page", "web"]
     assert [line.split()[2] for line in found["setup"]] == ["node/worker-1", "deployment/web"]
     assert initial["repair"] == "kubectl rollout undo deployment/web -n default"

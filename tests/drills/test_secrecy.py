@@ -10,21 +10,21 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.urls import reverse
 
-from core.dashboard.access.rights import Permission
-from core.dashboard.api import paths as api
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reader import FeedReader
-from core.dashboard.guards.drill_routes import CLOSED_ROUTES
-from core.dashboard.guards.permissions import BY_ROUTE
-from core.dashboard.inspect import drill_panels
-from core.dashboard.inspect.registry import PANELS
-from core.dashboard.routing import SOCKETS
-from core.engine.lifecycle.servers import server_of
-from core.labs.drills import jobs
-from core.labs.loading.registry import DRILLS
-from core.labs.runner.virtual_cluster import VirtualCluster
+from core.analysis.readmodel.secrecy import CLOSED
 from core.models import Cluster, ClusterObject, Component, EtcdMember, Fault
-from core.readmodel.secrecy import CLOSED
+from core.simulator.engine.lifecycle.servers import server_of
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.loading.registry import DRILLS
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.web.common import api_paths as api
+from core.web.common.access.rights import Permission
+from core.web.common.guards.drill_routes import CLOSED_ROUTES
+from core.web.common.guards.permissions import BY_ROUTE
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reader import FeedReader
+from core.web.dashboard.inspect import drill_panels
+from core.web.dashboard.inspect.registry import PANELS
+from core.web.dashboard.routing import SOCKETS
 from tests.classroom.people import address_of
 from tests.classroom.test_doors import ROUTES
 from tests.drills.test_runs import NAME, Learner, broken_cluster

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from core.kube.leniencies import CURRENT_RELEASE
+from core.lib.kube.leniencies import CURRENT_RELEASE
 from tests.drills.test_tampering import SPEC, mutate, task, verdict_after
 from tests.drills.test_verdict import drill_in
 

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from core.labs.loading.loader import lab_name
+from core.teaching.labs.loading.loader import lab_name
 from tests.drills.proving import FOLDERS
 from tests.drills.solutions.grading import grade
 from tests.drills.solutions.parsing import CASES, read_solutions

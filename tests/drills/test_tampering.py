@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from core.kube.users import USERS
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.setup import set_up
-from core.labs.drills.verdict import Check, judge
-from core.labs.drills.worked_repair import worked_repair
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import DRILLS
-from core.labs.runner.virtual_cluster import START
-from core.runtime.descriptions.configmaps import CLASS, shared_configmaps
+from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_configmaps
+from core.lib.kube.users import USERS
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.setup import set_up
+from core.teaching.labs.drills.verdict import Check, judge
+from core.teaching.labs.drills.worked_repair import worked_repair
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import DRILLS
+from core.teaching.labs.runner.virtual_cluster import START
 from tests.drills.test_verdict import drill_in
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -8,26 +8,26 @@ from functools import cache
 import pytest
 from django.core.management import call_command
 
-from core.engine.clock import ManualClock
-from core.engine.creation.clusters import BadCluster
-from core.kernel.inodes import FILE, Inode
-from core.labs.authoring import uploads
-from core.labs.drills import jobs
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.results import result_of
-from core.labs.drills.session import DrillSession
-from core.labs.drills.starting import start_drill
-from core.labs.drills.verdict import Failure, Verdict
-from core.labs.exams import plans
-from core.labs.exams.formats import DrawnTask
-from core.labs.loading.registry import DRILLS, lab_named
-from core.labs.mismatch import Mismatch
-from core.labs.runner import checks
-from core.labs.runs.grading import grade
-from core.labs.runs.points import maximum_of, points_of
+from core.linux.kernel.inodes import FILE, Inode
 from core.models import Enrollment, Home, LabRun
-from core.workstation.home import HomeDirectory, home_of_student, home_of_user
-from core.workstation.task_files import attach_home, learner_files
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.creation.clusters import BadCluster
+from core.teaching.labs.authoring import uploads
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.results import result_of
+from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.starting import start_drill
+from core.teaching.labs.drills.verdict import Failure, Verdict
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.formats import DrawnTask
+from core.teaching.labs.loading.registry import DRILLS, lab_named
+from core.teaching.labs.mismatch import Mismatch
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.grading import grade
+from core.teaching.labs.runs.points import maximum_of, points_of
+from core.terminal.workstation.home import HomeDirectory, home_of_student, home_of_user
+from core.terminal.workstation.task_files import attach_home, learner_files
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_runs import SEED, Learner, set_up
 from tests.world import World

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.setup import set_up
-from core.labs.drills.verdict import judge
-from core.labs.loading.registry import lab_named
-from core.labs.runner.virtual_cluster import START
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.setup import set_up
+from core.teaching.labs.drills.verdict import judge
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runner.virtual_cluster import START
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.kube.leniencies import CURRENT_RELEASE
-from core.labs.drills.delays import long_delays
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.setup import set_up
-from core.labs.drills.verdict import NOT_READY, Check
-from core.labs.loading.loader import read_lab
-from core.labs.parsing.fields import BadLab
-from core.labs.runner.virtual_cluster import START
+from core.lib.kube.leniencies import CURRENT_RELEASE
+from core.teaching.labs.drills.delays import long_delays
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.setup import set_up
+from core.teaching.labs.drills.verdict import NOT_READY, Check
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.runner.virtual_cluster import START
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

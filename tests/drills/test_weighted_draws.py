@@ -4,14 +4,14 @@ from collections import Counter
 
 import pytest
 
-from core.labs.course.topics import competencies_of
-from core.labs.drills.curricula import COMPETENCIES, WEIGHTS
-from core.labs.drills.worked_repair import worked_repair
-from core.labs.exams import plans
-from core.labs.exams.drawing import duration
-from core.labs.exams.formats import FORMATS
-from core.labs.exams.weighted import CLUSTER_REPAIRS, draw, points_of
-from core.labs.loading.registry import lab_named
+from core.teaching.labs.course.topics import competencies_of
+from core.teaching.labs.drills.curricula import COMPETENCIES, WEIGHTS
+from core.teaching.labs.drills.worked_repair import worked_repair
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.drawing import duration
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.exams.weighted import CLUSTER_REPAIRS, draw, points_of
+from core.teaching.labs.loading.registry import lab_named
 
 CKA = FORMATS["cka"]
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.labs.drills.kept_fields import changed_fields
-from core.labs.drills.workarounds import find_workarounds
-from core.labs.parsing.fields import BadLab
+from core.teaching.labs.drills.kept_fields import changed_fields
+from core.teaching.labs.drills.workarounds import find_workarounds
+from core.teaching.labs.parsing.fields import BadLab
 from tests.drills.test_verdict import drill_in
 
 

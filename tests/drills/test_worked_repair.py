@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.labs.drills.script import read_scripts
-from core.labs.drills.worked_repair import worked_repair
+from core.teaching.labs.drills.script import read_scripts
+from core.teaching.labs.drills.worked_repair import worked_repair
 
 
 @pytest.mark.parametrize(

@@ -4,16 +4,16 @@ import random
 
 import pytest
 
-from core.apiserver.http import discovery
-from core.dashboard.actions import create_cluster
-from core.dashboard.errors import BadRequest
-from core.dashboard.inspect.controller.panel import controllers
-from core.engine.creation.clusters import BadCluster
-from core.kernel.errors import Errno
-from core.kube.addons import ADDONS
-from core.kube.errors import NotFound
-from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES
-from core.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.kubernetes.apiserver.http import discovery
+from core.lib.kube.addons import ADDONS
+from core.lib.kube.errors import NotFound
+from core.lib.kube.ingresses import CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES
+from core.linux.kernel.errors import Errno
+from core.simulator.engine.creation.clusters import BadCluster
+from core.web.common.errors import BadRequest
+from core.web.dashboard.actions import create_cluster
+from core.web.dashboard.inspect.controller.panel import controllers
 from tests.cloud.test_hostpath import start_pod
 from tests.kubectl.virtual import run_kubectl
 from tests.volumes import CLAIMS, make_claim

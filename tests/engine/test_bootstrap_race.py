@@ -5,9 +5,9 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.db import connection
 
-from core.engine.creation import clusters
 from core.journal import on_commit
 from core.models import Cluster, ClusterObject
+from core.simulator.engine.creation import clusters
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.engine import capacity
-from core.engine.capacity import Episode, Sample
-from core.engine.roles import CONTROL_PLANE, NODES, ROLES
 from core.models import Cluster
+from core.simulator.engine import capacity
+from core.simulator.engine.capacity import Episode, Sample
+from core.simulator.engine.roles import CONTROL_PLANE, NODES, ROLES
 
 START = 1_000_000.0
 CALM, STRAINED = Sample(40, 0), Sample(40, 40)

@@ -2,16 +2,16 @@
 
 import pytest
 
-from core.engine.clock import ManualClock
-from core.engine.injection import chaos
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import NothingToDo
-from core.faults.experiments import SHIPPED, text_of
 from core.journal.events import Intervened, ProgrammeTurned
 from core.journal.reading import newest
 from core.models import Cluster, Component, EtcdMember, Programme, State
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.injection import chaos
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import NothingToDo
+from core.simulator.faults.experiments import SHIPPED, text_of
 from tests.world import World, played_once
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -5,11 +5,6 @@ import json
 import pytest
 from django.apps import apps
 
-from core.engine.clock import ManualClock
-from core.engine.lifecycle import checkpoint
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
 from core.models import (
     ApiToken,
     AuditBatch,
@@ -27,6 +22,11 @@ from core.models import (
     ViewLink,
     WebhookCall,
 )
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
 from tests.builders import make_pod
 from tests.world import World
 

@@ -13,18 +13,18 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from core.engine.history.clusterfile import BadFile, Header, examine, read, read_header, write
-from core.engine.history.clusterfile.layout import OF_THE_CLUSTER, PARTS, VERSION, fields_of
-from core.engine.history.forks import pack, unpack
-from core.engine.lifecycle import checkpoint
-from core.engine.lifecycle.status import cluster_status
-from core.engine.lifecycle.upgrade_nodes import upgrade_nodes
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import act
-from core.kube.errors import ApiError
+from core.lib.kube.errors import ApiError
 from core.models import ApiToken, Cluster, Prediction, Programme, Revision
+from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, read_header, write
+from core.simulator.engine.history.clusterfile.layout import OF_THE_CLUSTER, PARTS, VERSION, fields_of
+from core.simulator.engine.history.forks import pack, unpack
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.lifecycle.status import cluster_status
+from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.controllers.workloads.test_autoscaler import make_hpa
 from tests.world import World

@@ -4,14 +4,14 @@ import re
 
 import pytest
 
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.engine.loop import control
-from core.engine.loop.host import Host
-from core.engine.roles import CONTROL_PLANE
-from core.faults import act
-from core.kube.objects import is_true
+from core.lib.kube.objects import is_true
 from core.models import Cluster, JournalEntry
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.loop import control
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import CONTROL_PLANE
+from core.simulator.faults import act
 from tests.world import START, World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

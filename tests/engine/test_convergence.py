@@ -5,18 +5,18 @@ from collections import Counter
 
 import pytest
 
-from core.engine.injection.node_drain import drain
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import VERBS, NothingToDo, act, targets
-from core.faults.burdens import RESOURCES
-from core.kube.errors import ApiError
-from core.kube.objects import Obj, is_true
-from core.kube.pods import is_finished
-from core.kubelet.serving import container_id
+from core.kubernetes.kubelet.serving import container_id
+from core.kubernetes.runtime.logs import logs
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj, is_true
+from core.lib.kube.pods import is_finished
 from core.models import Fault, Revision
-from core.runtime.logs import logs
+from core.simulator.engine.injection.node_drain import drain
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import VERBS, NothingToDo, act, targets
+from core.simulator.faults.burdens import RESOURCES
 from tests.engine.test_determinism import deployment
 from tests.soak import cases
 from tests.volumes import ATTACHMENTS, make_claim

@@ -16,23 +16,23 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from django.apps import apps
 from django.db import connection
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.identity import Identities
-from core.apiserver.http.incoming import Incoming
-from core.apiserver.http.signing import ClusterAuthority
-from core.classroom import roster
-from core.engine.clock import WallClock
-from core.engine.history import checkpoints, forks
-from core.engine.history.clusterfile import Header, read, write
-from core.engine.lifecycle.checkpoint import put, take
-from core.engine.nodes.account_files import stored_object
-from core.kube.errors import Unauthorized
-from core.kubectl.client import Client
-from core.labs.loading.registry import lab_named
-from core.labs.pages.views import session_of
-from core.labs.runs.submissions import Origin, create_submission, read_submission
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.identity import Identities
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.kubernetes.apiserver.http.signing import ClusterAuthority
+from core.lib.kube.errors import Unauthorized
+from core.linux.programs.etcdctl import snapshot_file
 from core.models import Cluster, SavedCheckpoint, VolumeContent
-from core.programs.etcdctl import snapshot_file
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.history.clusterfile import Header, read, write
+from core.simulator.engine.lifecycle.checkpoint import put, take
+from core.simulator.engine.nodes.account_files import stored_object
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.pages.views import session_of
+from core.teaching.labs.runs.submissions import Origin, create_submission, read_submission
+from core.terminal.kubectl.client import Client
 from tests.nodes.shell import on_workstation
 from tests.world import World
 

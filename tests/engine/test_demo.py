@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.engine.creation.demo import demo_objects
-from core.faults import act
 from core.journal.traffic import counts_between, totals_of
+from core.simulator.engine.creation.demo import demo_objects
+from core.simulator.faults import act
 from tests.world import World, played_once
 
 pytestmark = pytest.mark.django_db

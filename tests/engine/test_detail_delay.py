@@ -6,14 +6,14 @@ from unittest.mock import Mock
 import pytest
 
 from bench.manifests import deployment
-from core.engine.loop.drive import DETAIL_DELAY
-from core.engine.notes import Notes
-from core.engine.roles import CONTROL_PLANE
 from core.journal.events import Reconciled, RuntimeCalled, WatchDelivered
-from core.kube.objects import revision_of
-from core.kube.requests import ADMIN, Request
+from core.lib.kube.objects import revision_of
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, RoleState
-from core.processes import driver_cache, role_states, tasks
+from core.simulator.engine.loop.drive import DETAIL_DELAY
+from core.simulator.engine.notes import Notes
+from core.simulator.engine.roles import CONTROL_PLANE
+from core.simulator.processes import driver_cache, role_states, tasks
 from tests.engine.test_pacing import Workers
 
 pytestmark = pytest.mark.django_db

@@ -5,8 +5,8 @@ from functools import cache
 import orjson
 import pytest
 
-from core.faults import act
 from core.models import Cluster, JournalEntry, Revision
+from core.simulator.faults import act
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -4,12 +4,12 @@ from typing import ClassVar
 
 import pytest
 
-from core.client import Reconciler, again
-from core.engine import roles
-from core.faults import act
-from core.kube.errors import ApiError
-from core.kube.objects import clone
-from core.kube.requests import ADMIN
+from core.kubernetes.client import Reconciler, again
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import clone
+from core.lib.kube.requests import ADMIN
+from core.simulator.engine import roles
+from core.simulator.faults import act
 from tests.world import START, World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import LOOPS, ROLES
-from core.faults import NothingToDo, act
-from core.faults.watches import WATCH_NOTHING
 from core.journal.events import CopyMended, EventLost
 from core.journal.reading import newest
 from core.models import Component, Fault
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import LOOPS, ROLES
+from core.simulator.faults import NothingToDo, act
+from core.simulator.faults.watches import WATCH_NOTHING
 from tests.apiserver.objects import pod
 from tests.controllers.stage import deployment
 from tests.world import World, played_once

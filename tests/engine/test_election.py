@@ -2,16 +2,16 @@
 
 import pytest
 
-from core.client import LoopId
-from core.engine.clock import ManualClock
-from core.engine.lifecycle.checkpoint import take
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import NothingToDo, act
-from core.kube.objects import is_true
-from core.kube.resources import LEASES
+from core.kubernetes.client import LoopId
+from core.lib.kube.objects import is_true
+from core.lib.kube.resources import LEASES
 from core.models import JournalEntry, Revision
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.lifecycle.checkpoint import take
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import NothingToDo, act
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

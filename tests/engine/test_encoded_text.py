@@ -6,10 +6,10 @@ import io
 import random
 import tarfile
 
-from core.engine.history import encoded_text
-from core.engine.history.encoded_text import GZIP, SNAPSHOT, Rewriter
+from core.linux.programs.etcdctl import snapshot_file
 from core.models.fields import dump_json, load_json
-from core.programs.etcdctl import snapshot_file
+from core.simulator.engine.history import encoded_text
+from core.simulator.engine.history.encoded_text import GZIP, SNAPSHOT, Rewriter
 
 SECRET, OTHER = "Secret" * 8, "Public" * 8
 

@@ -5,18 +5,18 @@ from typing import ClassVar
 
 import pytest
 
-from core.client import Reconciler
-from core.engine import roles
-from core.engine.clock import ManualClock
-from core.engine.lifecycle.status import as_text, cluster_status
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import CONTROL_PLANE, LOOPS, ROLES
-from core.faults import act
-from core.kube.requests import ADMIN
+from core.kubernetes.client import Reconciler
+from core.lib.kube.requests import ADMIN
 from core.models import Failure, JournalEntry
-from core.processes import tasks
-from core.processes.role_backoff import RoleBackoffs
+from core.simulator.engine import roles
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.lifecycle.status import as_text, cluster_status
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import CONTROL_PLANE, LOOPS, ROLES
+from core.simulator.faults import act
+from core.simulator.processes import tasks
+from core.simulator.processes.role_backoff import RoleBackoffs
 from tests.world import START, World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.engine.creation import clusters
-from core.engine.loop.fence import Fence, Fenced
-from core.engine.loop.host import Host
-from core.engine.roles import CONTROL_PLANE, NODES, ROLES
 from core.models import Cluster, RoleState
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.loop.fence import Fence, Fenced
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import CONTROL_PLANE, NODES, ROLES
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

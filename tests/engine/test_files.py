@@ -14,11 +14,11 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.urls import reverse
 
-from core.engine.files import BadText, read_text, write_file
-from core.engine.history.clusterfile import BadFile, container, read
-from core.engine.lifecycle import kubeconfigs
 from core.management.commands import _command
 from core.models import Programme
+from core.simulator.engine.files import BadText, read_text, write_file
+from core.simulator.engine.history.clusterfile import BadFile, container, read
+from core.simulator.engine.lifecycle import kubeconfigs
 from tests.upgrade.clusters import FIXTURES
 from tests.world import World
 

@@ -5,17 +5,17 @@ from importlib import import_module
 
 import pytest
 
-from core.engine.creation import clusters, demo
-from core.engine.injection import chaos
-from core.engine.lifecycle import checkpoint
-from core.faults import NothingToDo, act
-from core.incidents.impact.queries import NotKept, cost_of, read_span
-from core.incidents.impact.serialization import report_of
-from core.incidents.impact.summary import caveat
-from core.incidents.predictions.forecast import NAME, PlannedFault, estimates, last_estimate
+from core.analysis.incidents.impact.queries import NotKept, cost_of, read_span
+from core.analysis.incidents.impact.serialization import report_of
+from core.analysis.incidents.impact.summary import caveat
+from core.analysis.incidents.predictions.forecast import NAME, PlannedFault, estimates, last_estimate
 from core.journal.events import Intervened
 from core.journal.reading import newest
 from core.models import Cluster, JournalEntry
+from core.simulator.engine.creation import clusters, demo
+from core.simulator.engine.injection import chaos
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.faults import NothingToDo, act
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

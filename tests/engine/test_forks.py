@@ -2,22 +2,22 @@
 
 import pytest
 
-from core.apiserver.server import ApiServer
-from core.engine.clock import ManualClock
-from core.engine.creation.clusters import BadCluster
-from core.engine.history.checkpoints import Why, keep
-from core.engine.history.forks import fork, reset
-from core.engine.lifecycle import kubeconfigs
-from core.engine.lifecycle.checkpoint import take
-from core.engine.loop.drive import Driver
-from core.engine.loop.fence import Fenced
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import act
 from core.journal import on_announcement
-from core.kube.errors import Expired
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.errors import Expired
+from core.lib.kube.requests import ADMIN, Request
 from core.models import ApiToken, Cluster, SavedCheckpoint
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.creation.clusters import BadCluster
+from core.simulator.engine.history.checkpoints import Why, keep
+from core.simulator.engine.history.forks import fork, reset
+from core.simulator.engine.lifecycle import kubeconfigs
+from core.simulator.engine.lifecycle.checkpoint import take
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.fence import Fenced
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.world import World
 

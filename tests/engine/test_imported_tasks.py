@@ -6,13 +6,13 @@ from copy import deepcopy
 import orjson
 import pytest
 
-from core.engine.history.clusterfile.consistency import NOT_READ
-from core.engine.history.clusterfile.tasks import is_valid_task
-from core.engine.history.clusterfile.type_checks import fits
-from core.kernel import scheduler
-from core.kubelet import prober
-from core.runtime.records import Container
-from core.runtime.stats import usage
+from core.kubernetes.kubelet import prober
+from core.kubernetes.runtime.records import Container
+from core.kubernetes.runtime.stats import usage
+from core.linux.kernel import scheduler
+from core.simulator.engine.history.clusterfile.consistency import NOT_READ
+from core.simulator.engine.history.clusterfile.tasks import is_valid_task
+from core.simulator.engine.history.clusterfile.type_checks import fits
 from tests.kernel.node import Node, Running
 from tests.kubelet.containers import Worker
 

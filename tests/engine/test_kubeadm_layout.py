@@ -4,23 +4,23 @@ import io
 
 import pytest
 
-from core.engine.history import checkpoints, forks
-from core.engine.history.clusterfile import Header, write
-from core.engine.history.rewind import rewound
-from core.engine.lifecycle import checkpoint
-from core.engine.lifecycle.status import cluster_status
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.nodes.volume_contents import stored_node_files
-from core.engine.roles import ROLES
-from core.faults import NothingToDo, act
-from core.incidents.impact.queries import cost_of
-from core.incidents.predictions.forecast import PlannedFault, last_estimate
+from core.analysis.incidents.impact.queries import cost_of
+from core.analysis.incidents.predictions.forecast import PlannedFault, last_estimate
 from core.journal.events import Intervened
-from core.kube.holders import leader_of
-from core.kube.objects import is_true
-from core.kube.resources import LEASES
+from core.lib.kube.holders import leader_of
+from core.lib.kube.objects import is_true
+from core.lib.kube.resources import LEASES
 from core.models import JournalEntry
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.history.clusterfile import Header, write
+from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.lifecycle.status import cluster_status
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.nodes.volume_contents import stored_node_files
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import NothingToDo, act
 from tests.builders import make_pod
 from tests.dashboard.demo import moment_of
 from tests.nodes.shell import on_node

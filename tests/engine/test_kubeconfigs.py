@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 import yaml
 
-from core.apiserver.http.certificates import FOLDER as PKI
-from core.engine.creation import clusters
-from core.engine.lifecycle import kubeconfigs
+from core.kubernetes.apiserver.http.certificates import FOLDER as PKI
 from core.models import ApiToken, Cluster
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle import kubeconfigs
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

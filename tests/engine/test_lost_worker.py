@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import CONTROL_PLANE, ROLES
-from core.faults import act
-from core.kube.hostpaths import LOCAL_PATH, MINIKUBE
-from core.kube.storage import DISK_DRIVER
+from core.lib.kube.hostpaths import LOCAL_PATH, MINIKUBE
+from core.lib.kube.storage import DISK_DRIVER
 from core.models import VolumeContent
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import CONTROL_PLANE, ROLES
+from core.simulator.faults import act
 from tests.cloud.test_hostpath import start_pod
 from tests.streams.inline import with_pods
 from tests.volumes import CLAIMS, CLASSES, VOLUMES, make_claim, make_class

@@ -6,15 +6,15 @@ import weakref
 import pytest
 
 from bench.manifests import deployment
-from core.apiserver.http.directory import Directory
-from core.engine import memory
-from core.engine.creation import clusters
-from core.engine.lifecycle import servers
-from core.engine.loop import control
-from core.engine.roles import CONTROL_PLANE
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.http.directory import Directory
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, RoleState
-from core.processes import tasks
+from core.simulator.engine import memory
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle import servers
+from core.simulator.engine.loop import control
+from core.simulator.engine.roles import CONTROL_PLANE
+from core.simulator.processes import tasks
 from tests.engine.test_pacing import Workers
 from tests.world import World
 

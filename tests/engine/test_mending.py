@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.engine.clock import ManualClock
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.kube.errors import NotFound
+from core.lib.kube.errors import NotFound
 from core.models import Cluster
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

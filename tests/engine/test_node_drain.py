@@ -2,16 +2,16 @@
 
 import pytest
 
-from core.engine.injection.dispatch import VERBS, do
-from core.engine.injection.node_drain import DRAIN, Drain, drain, stop_drain
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import NothingToDo, act
 from core.journal.events import DrainTurned
 from core.journal.reading import newest
 from core.journal.sentences import sentence
-from core.kube.errors import ApiError
+from core.lib.kube.errors import ApiError
+from core.simulator.engine.injection.dispatch import VERBS, do
+from core.simulator.engine.injection.node_drain import DRAIN, Drain, drain, stop_drain
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import NothingToDo, act
 from tests.builders import make_pod
 from tests.world import World, played_once
 

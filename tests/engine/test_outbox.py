@@ -2,9 +2,9 @@
 
 import logging
 
-from core.engine.loop.outbox import LARGE_BATCH, WAITING_MAX, WITH_LARGE_BATCH, WITH_SMALL_BATCH, Outbox
-from core.kube.errors import AlreadyExists, ApiError, StoreTimeout
-from core.kube.requests import Request, User
+from core.lib.kube.errors import AlreadyExists, ApiError, StoreTimeout
+from core.lib.kube.requests import Request, User
+from core.simulator.engine.loop.outbox import LARGE_BATCH, WAITING_MAX, WITH_LARGE_BATCH, WITH_SMALL_BATCH, Outbox
 
 EVENT = Request("create", "events", "default", user=User("system:kube-scheduler"))
 

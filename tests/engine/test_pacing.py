@@ -4,23 +4,23 @@ from types import SimpleNamespace
 
 import pytest
 
-from core.apiserver.http.directory import Directory
-from core.dashboard.feed.clock import clock_of
-from core.engine import pacing
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.engine.history import forks
-from core.engine.lifecycle.checkpoint import take
-from core.engine.lifecycle.status import as_text, cluster_status
-from core.engine.loop import control
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import CONTROL_PLANE, NODES, ROLES
-from core.faults import act
-from core.kube.objects import is_true
-from core.kube.resources import LEASES
+from core.kubernetes.apiserver.http.directory import Directory
+from core.lib.kube.objects import is_true
+from core.lib.kube.resources import LEASES
 from core.models import Cluster
-from core.processes.role_backoff import RoleBackoffs
+from core.simulator.engine import pacing
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle.checkpoint import take
+from core.simulator.engine.lifecycle.status import as_text, cluster_status
+from core.simulator.engine.loop import control
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import CONTROL_PLANE, NODES, ROLES
+from core.simulator.faults import act
+from core.simulator.processes.role_backoff import RoleBackoffs
+from core.web.dashboard.feed.clock import clock_of
 from tests.wall_clock import stop_wall_clock
 from tests.world import START, World
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.engine.history import checkpoints, retention
-from core.engine.history.past import earliest, moment_at, status_then
-from core.faults import act
 from core.models import Fault, JournalEntry, Revision
+from core.simulator.engine.history import checkpoints, retention
+from core.simulator.engine.history.past import earliest, moment_at, status_then
+from core.simulator.faults import act
 from tests.long_running import long_running_world, row_counts
 from tests.world import World
 

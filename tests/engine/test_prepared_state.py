@@ -7,19 +7,19 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.db import connection
 
-from core.apiserver.http.certificates import authority_pem
-from core.dashboard import gallery
-from core.engine.clock import ManualClock
-from core.engine.creation import clusters, prepared
-from core.engine.lifecycle.checkpoint import take
-from core.kube.addons import ADDONS
-from core.kube.errors import Unauthorized
-from core.kube.leniencies import LENIENCIES
-from core.kube.requests import ADMIN, Request
-from core.labs.runner.beginning import Beginning
-from core.labs.runner.virtual_cluster import VirtualCluster
+from core.kubernetes.apiserver.http.certificates import authority_pem
+from core.lib.kube.addons import ADDONS
+from core.lib.kube.errors import Unauthorized
+from core.lib.kube.leniencies import LENIENCIES
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, Revision
 from core.models.fields import load_json
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.creation import clusters, prepared
+from core.simulator.engine.lifecycle.checkpoint import take
+from core.teaching.labs.runner.beginning import Beginning
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.web.dashboard import gallery
 
 pytestmark = pytest.mark.django_db
 

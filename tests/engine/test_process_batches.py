@@ -3,12 +3,12 @@
 import pytest
 
 from bench.manifests import deployment
-from core.engine.loop.drive import BUSY_SAVE_EVERY
-from core.engine.nodes import process_batches
-from core.engine.nodes.process_batches import ACTIVE_FOR, FEW, SECONDS_MAX, ActiveClusters
-from core.engine.roles import NODES
-from core.kube.streams import Exec
+from core.lib.kube.streams import Exec
 from core.models import Container
+from core.simulator.engine.loop.drive import BUSY_SAVE_EVERY
+from core.simulator.engine.nodes import process_batches
+from core.simulator.engine.nodes.process_batches import ACTIVE_FOR, FEW, SECONDS_MAX, ActiveClusters
+from core.simulator.engine.roles import NODES
 from tests.engine.test_pacing import Workers
 from tests.load.cluster import expose
 

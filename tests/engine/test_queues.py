@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.engine.loop import control
-from core.faults import act
 from core.journal.events import Compared, QueuesStood, Reconciled
 from core.journal.reading import after, newest
 from core.models import Cluster
+from core.simulator.engine.loop import control
+from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.controllers.stage import deployment
 from tests.world import World

@@ -11,7 +11,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from core.kube.errors import ApiError
+from core.lib.kube.errors import ApiError
 from core.models import ClusterObject
 from tests.engine.test_convergence import writes_since
 from tests.world import World

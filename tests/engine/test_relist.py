@@ -3,10 +3,10 @@
 import orjson
 import pytest
 
-from core.faults import act
 from core.journal.events import Relisted
 from core.journal.reading import newest
 from core.models import ClusterObject
+from core.simulator.faults import act
 from tests.controllers.stage import deployment
 from tests.world import World
 

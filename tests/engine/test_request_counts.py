@@ -4,14 +4,14 @@ from types import SimpleNamespace
 
 import pytest
 
-from core.client import Agenda
-from core.engine.history import retention
-from core.engine.history.rewind import rewound
-from core.engine.nodes.request_counts import PATHS_MAX, RequestCounts
 from core.journal.events import RequestsCounted
 from core.journal.traffic import counts_between, totals_of
-from core.kernel.interfaces import Exchange
+from core.kubernetes.client import Agenda
+from core.linux.kernel.interfaces import Exchange
 from core.models import Cluster, JournalEntry
+from core.simulator.engine.history import retention
+from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.nodes.request_counts import PATHS_MAX, RequestCounts
 from tests.world import World
 
 

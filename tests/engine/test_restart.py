@@ -5,13 +5,13 @@
 
 import pytest
 
-from core.engine.clock import ManualClock
-from core.engine.lifecycle.status import cluster_status
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.faults import act
-from core.kube.objects import condition, is_true, labels_of
+from core.lib.kube.objects import condition, is_true, labels_of
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.lifecycle.status import cluster_status
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.faults import act
 from tests.kinds import STORED, examples, row_of
 from tests.world import World
 

@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from core.engine.history import retention
-from core.etcd import changes_since
-from core.etcd.history import range_at
-from core.etcd.mvcc import CompactedError
-from core.kube.errors import Forbidden
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.etcd import changes_since
+from core.kubernetes.etcd.history import range_at
+from core.kubernetes.etcd.mvcc import CompactedError
+from core.lib.kube.errors import Forbidden
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, Revision, limits
+from core.simulator.engine.history import retention
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

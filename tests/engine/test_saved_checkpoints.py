@@ -5,13 +5,13 @@ from itertools import pairwise
 
 import pytest
 
-from core.client import Agenda
-from core.engine.history import checkpoints
-from core.engine.history.checkpoints import Why, keep, opened, surplus
-from core.engine.history.forks import reset
-from core.engine.injection import dispatch
-from core.faults import NothingToDo
+from core.kubernetes.client import Agenda
 from core.models import Cluster, SavedCheckpoint
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.history.checkpoints import Why, keep, opened, surplus
+from core.simulator.engine.history.forks import reset
+from core.simulator.engine.injection import dispatch
+from core.simulator.faults import NothingToDo
 from tests.builders import make_pod
 from tests.world import World
 

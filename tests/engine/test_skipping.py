@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.engine.clock import WallClock
-from core.engine.history import checkpoints, forks
-from core.engine.loop import control
-from core.engine.loop.clock_changes import skip_to
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
 from core.models import Cluster, JournalEntry
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.loop import control
+from core.simulator.engine.loop.clock_changes import skip_to
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
 from tests.wall_clock import wall_time_from
 from tests.world import World
 

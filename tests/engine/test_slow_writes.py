@@ -4,18 +4,18 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.section.batcher import Batcher
-from core.apiserver.section.in_flight import InFlight
-from core.engine.history.rewind import rewound
-from core.engine.lifecycle import checkpoint
-from core.etcd import group_status
-from core.faults import act
 from core.journal.events import RaftMessage, RequestAnswered
 from core.journal.reading import of_kinds
-from core.kube.errors import AlreadyExists, ApiError
-from core.kube.objects import Obj
-from core.kube.requests import ADMIN, PatchType, Request
+from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.section.in_flight import InFlight
+from core.kubernetes.etcd import group_status
+from core.lib.kube.errors import AlreadyExists, ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import ADMIN, PatchType, Request
 from core.models import Cluster, JournalEntry
+from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.faults import act
 from tests.apiserver.objects import config_map
 from tests.builders import make_pod
 from tests.nodes.shell import on_workstation

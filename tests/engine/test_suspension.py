@@ -6,17 +6,17 @@ from io import StringIO
 import pytest
 from django.core.management import call_command
 
-from cluster_viz.environment import seconds_of
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.engine.injection import chaos
-from core.engine.lifecycle import checkpoint, servers, suspension
-from core.engine.loop import control
-from core.faults.experiments import text_of
 from core.journal.events import ClockSet
 from core.journal.reading import newest
+from core.lib.instance.environment import seconds_of
 from core.models import Cluster, Programme, RoleState
-from core.processes import tasks
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.injection import chaos
+from core.simulator.engine.lifecycle import checkpoint, servers, suspension
+from core.simulator.engine.loop import control
+from core.simulator.faults.experiments import text_of
+from core.simulator.processes import tasks
 
 pytestmark = pytest.mark.django_db(transaction=True)
 HOUR = 3600.0

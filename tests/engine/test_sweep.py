@@ -3,7 +3,7 @@
 import pytest
 
 from core.models import RoleState
-from core.processes.tasks import is_overdue
+from core.simulator.processes.tasks import is_overdue
 
 WALL, NOW = 1000.0, 5000.0
 

@@ -5,7 +5,7 @@ from itertools import islice
 
 import pytest
 
-from core.engine.tar_archives import tar_members
+from core.simulator.engine.tar_archives import tar_members
 
 END = bytes(1024)
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.faults import NothingToDo, UnknownTarget, act
 from core.journal.traffic import by_service, counted_between, counts_between, totals_of
-from core.kernel.capacity import load_of
-from core.kernel.usage import recent_millis
+from core.kubernetes.runtime.records import State
+from core.linux.kernel.capacity import load_of
+from core.linux.kernel.usage import recent_millis
 from core.models import Fault
-from core.runtime.records import State
+from core.simulator.faults import NothingToDo, UnknownTarget, act
 from tests.builders import make_service
 from tests.controllers.workloads.test_autoscaler import HPAS, make_deployment, make_hpa
 from tests.kubelet.pods import make_pod

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.apiserver.store.retained import RetainedObjects
-from core.engine.analysis.whatif import decide_again
 from core.journal.events import Decided
 from core.journal.reading import newest
+from core.kubernetes.apiserver.store.retained import RetainedObjects
+from core.simulator.engine.analysis.whatif import decide_again
 from tests.builders import make_pod
 from tests.dashboard.demo import working_world
 from tests.world import World

@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from core.etcd import Group, Op, group_status
-from core.etcd.members import founders
-from core.etcd.mvcc import Change, Outcome
-from core.faults import Done, act
+from core.kubernetes.etcd import Group, Op, group_status
+from core.kubernetes.etcd.members import founders
+from core.kubernetes.etcd.mvcc import Change, Outcome
 from core.models import Cluster, EtcdMember
+from core.simulator.faults import Done, act
 
 START = 1_767_225_600.0
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from types import ModuleType
 
-from core.etcd import raft
+from core.kubernetes.etcd import raft
 
 SOURCE = Path(raft.__path__[0])
 MODULES = (

@@ -26,8 +26,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from types import ModuleType
 
-from core.etcd import raft
-from core.etcd.raft import ELECTION_TICKS, Configuration, HardState, Message, Raft, Ready, Role, Type, needed
+from core.kubernetes.etcd import raft
+from core.kubernetes.etcd.raft import ELECTION_TICKS, Configuration, HardState, Message, Raft, Ready, Role, Type, needed
 
 FROM_FOLLOWER = {Type.APP_RESP, Type.HEARTBEAT_RESP}
 UNHEARD_TICKS_MAX = 4 * ELECTION_TICKS  # an answer counts for the window it falls into, and a handover doubles a window

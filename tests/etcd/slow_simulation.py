@@ -8,8 +8,8 @@ from collections import deque
 from collections.abc import Sequence
 from types import ModuleType
 
-from core.etcd import raft
-from core.etcd.raft import Message, Ready
+from core.kubernetes.etcd import raft
+from core.kubernetes.etcd.raft import Message, Ready
 from tests.etcd.simulation import Disk, Simulation
 
 DELAYS = (3, 10, 30, 200)  # steps: from half a tick to more than an election timeout

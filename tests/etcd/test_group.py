@@ -4,11 +4,11 @@ from collections.abc import Callable
 
 import pytest
 
-from core.etcd import Group, group_status, history, membership
-from core.etcd.mvcc import Change, CompactedError, Failure
-from core.faults import NothingToDo
 from core.journal.reading import of_kinds
+from core.kubernetes.etcd import Group, group_status, history, membership
+from core.kubernetes.etcd.mvcc import Change, CompactedError, Failure
 from core.models import JournalEntry, Revision
+from core.simulator.faults import NothingToDo
 from tests.etcd.conftest import Store, put
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -4,9 +4,9 @@ from collections.abc import Callable
 
 import pytest
 
-from core.etcd import Change, Failure, Group, Outcome, Pending
-from core.etcd.envelopes import INBOX_MAX
-from core.etcd.transaction import UNCOMMITTED_MAX
+from core.kubernetes.etcd import Change, Failure, Group, Outcome, Pending
+from core.kubernetes.etcd.envelopes import INBOX_MAX
+from core.kubernetes.etcd.transaction import UNCOMMITTED_MAX
 from core.models import JournalEntry
 from tests.etcd.conftest import Store
 

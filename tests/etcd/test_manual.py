@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.etcd import Change, Pending
+from core.kubernetes.etcd import Change, Pending
 from core.models import NO_PREVOTE, Fault
 from tests.etcd.conftest import Store
 

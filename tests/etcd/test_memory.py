@@ -4,7 +4,7 @@ from collections import deque
 
 import pytest
 
-from core.etcd.raft import HardState, Memory, Message, Raft, Role
+from core.kubernetes.etcd.raft import HardState, Memory, Message, Raft, Role
 
 IDS = (1, 2, 3)
 

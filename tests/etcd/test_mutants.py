@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from core.etcd import raft as real
-from core.etcd.raft import Log, Message, Raft, Ready, Role, Type
+from core.kubernetes.etcd import raft as real
+from core.kubernetes.etcd.raft import Log, Message, Raft, Ready, Role, Type
 from tests.etcd.mutants import STUCK, UNSAFE, Mutant
 from tests.etcd.simulation import STEPS, Broken, Disk, Simulation
 from tests.etcd.slow_simulation import SlowSimulation

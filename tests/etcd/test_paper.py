@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.etcd.raft import ELECTION_TICKS, Configuration, Log, Message, Raft, Ready, Role, Run, Type
+from core.kubernetes.etcd.raft import ELECTION_TICKS, Configuration, Log, Message, Raft, Ready, Role, Run, Type
 
 
 def member(*, runs: list[Run] | None = None, term: int = 1, commit: int = 0, size: int = 3) -> Raft:

@@ -7,10 +7,10 @@ import pytest
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
-from core.etcd import Change, Failure, Group
-from core.etcd.roster import read_rows
 from core.journal.events import Committed, RaftMessage
 from core.journal.packing import unpack
+from core.kubernetes.etcd import Change, Failure, Group
+from core.kubernetes.etcd.roster import read_rows
 from core.models import PARTITION, Cluster, Fault, JournalEntry
 from tests.etcd.conftest import Store, put
 

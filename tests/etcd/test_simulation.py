@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from core.etcd.raft import Role
-from core.etcd.raft import step as steps
+from core.kubernetes.etcd.raft import Role
+from core.kubernetes.etcd.raft import step as steps
 from tests.etcd.simulation import STEPS, Simulation
 from tests.etcd.slow_simulation import SlowSimulation
 

@@ -5,14 +5,14 @@ from io import BytesIO
 
 import pytest
 
-from core.engine.history.clusterfile import BadFile
-from core.engine.history.forks import fork, pack, unpack
-from core.engine.lifecycle.checkpoint import put_back, take
-from core.etcd import Transaction, space
-from core.etcd.membership import Refused
-from core.etcd.metadata import Metadata
-from core.kube.errors import StoreFull
+from core.kubernetes.etcd import Transaction, space
+from core.kubernetes.etcd.membership import Refused
+from core.kubernetes.etcd.metadata import Metadata
+from core.lib.kube.errors import StoreFull
 from core.models import Cluster
+from core.simulator.engine.history.clusterfile import BadFile
+from core.simulator.engine.history.forks import fork, pack, unpack
+from core.simulator.engine.lifecycle.checkpoint import put_back, take
 from tests.world import World
 
 pytestmark = pytest.mark.django_db

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.etcd.majority import sizes
-from core.etcd.raft import Log, Progress, Run, Sending, needed, quorum
-from core.etcd.raft.quorum import Vote, Voter, can_elect
+from core.kubernetes.etcd.majority import sizes
+from core.kubernetes.etcd.raft import Log, Progress, Run, Sending, needed, quorum
+from core.kubernetes.etcd.raft.quorum import Vote, Voter, can_elect
 
 
 @pytest.mark.parametrize(("members", "majority"), [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4)])

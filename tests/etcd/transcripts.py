@@ -18,7 +18,7 @@ from collections import deque
 from collections.abc import Callable
 from pathlib import Path
 
-from core.etcd.raft import Configuration, HardState, Log, Message, Raft, Role, Type
+from core.kubernetes.etcd.raft import Configuration, HardState, Log, Message, Raft, Role, Type
 
 FOLDER = Path(__file__).parent.parent / "scenarios" / "raft"
 LINE = "----"

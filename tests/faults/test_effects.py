@@ -4,17 +4,17 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.feed.timeline import timeline
-from core.engine.lifecycle.status import cluster_status
-from core.faults import act
-from core.faults.verbs import TABLE
 from core.journal.actors import TEACHER
 from core.journal.effects import Decoder, key_of, undo_of
 from core.journal.events import Intervened
 from core.journal.fault_verbs import FAULT_VERBS
 from core.journal.reading import of_kinds
-from core.labs.teacher_faults import TeacherFaults
 from core.models import JournalEntry
+from core.simulator.engine.lifecycle.status import cluster_status
+from core.simulator.faults import act
+from core.simulator.faults.verbs import TABLE
+from core.teaching.labs.teacher_faults import TeacherFaults
+from core.web.dashboard.feed.timeline import timeline
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.etcd import group_status
-from core.faults import VERBS, NothingToDo, UnknownTarget, act, targets
 from core.journal import on_announcement
 from core.journal.fault_verbs import FAULT_VERBS
+from core.kubernetes.etcd import group_status
 from core.models import Cluster, Component, Fault, JournalEntry
+from core.simulator.faults import VERBS, NothingToDo, UnknownTarget, act, targets
 from tests.builders import make_pod, make_service
 from tests.world import World
 

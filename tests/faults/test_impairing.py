@@ -4,18 +4,18 @@ import io
 
 import pytest
 
-from core.engine.history.forks import pack, unpack
-from core.engine.injection import chaos
-from core.engine.lifecycle.status import cluster_status
-from core.faults import NothingToDo, UnknownTarget, act
-from core.faults.experiments.parsing import InvalidExperiment, parse
-from core.impairments import IMPAIRMENTS, Link, Links
-from core.impairments.links import Active
-from core.incidents.impact.queries import cost_of
-from core.incidents.impact.serialization import report_of
+from core.analysis.incidents.impact.queries import cost_of
+from core.analysis.incidents.impact.serialization import report_of
 from core.journal.events import Intervened
 from core.journal.reading import newest
+from core.lib.impairments import IMPAIRMENTS, Link, Links
+from core.lib.impairments.links import Active
 from core.models import Fault
+from core.simulator.engine.history.forks import pack, unpack
+from core.simulator.engine.injection import chaos
+from core.simulator.engine.lifecycle.status import cluster_status
+from core.simulator.faults import NothingToDo, UnknownTarget, act
+from core.simulator.faults.experiments.parsing import InvalidExperiment, parse
 from tests.builders import make_pod, make_service
 from tests.world import World, played_once
 

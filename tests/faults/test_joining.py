@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.engine.lifecycle.status import cluster_status
-from core.etcd import group_status
-from core.etcd.membership import NOT_IN_SYNC
-from core.faults import NothingToDo, UnknownTarget, act
-from core.kube.errors import ApiError
-from core.kube.objects import Obj, is_true
+from core.kubernetes.etcd import group_status
+from core.kubernetes.etcd.membership import NOT_IN_SYNC
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj, is_true
 from core.models import Component, Container, EtcdMember, Fault, Image, KernelTable, Sandbox
+from core.simulator.engine.lifecycle.status import cluster_status
+from core.simulator.faults import NothingToDo, UnknownTarget, act
 from tests.builders import make_pod
 from tests.etcd.conftest import put
 from tests.world import World

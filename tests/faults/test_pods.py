@@ -4,12 +4,12 @@ import gzip
 
 import pytest
 
-from core.engine.history import forks
-from core.engine.history.clusterfile import BadFile
-from core.faults import pods
-from core.incidents.grouping import incidents
-from core.kube.quantities import whole
-from core.runtime.processor import cpu_stat
+from core.analysis.incidents.grouping import incidents
+from core.kubernetes.runtime.processor import cpu_stat
+from core.lib.kube.quantities import whole
+from core.simulator.engine.history import forks
+from core.simulator.engine.history.clusterfile import BadFile
+from core.simulator.faults import pods
 from tests.builders import make_service
 from tests.dashboard.demo import moment_of
 from tests.kernel.test_continuity import exported, forked, killed

@@ -9,11 +9,11 @@ from typing import Any
 import orjson
 import yaml
 
-from core.kube.errors import AlreadyExists, ApiError
-from core.kube.objects import Obj
-from core.kube.requests import PatchType
-from core.kube.streams import Attach, Exec
-from core.runtime.logs import logs
+from core.kubernetes.runtime.logs import logs
+from core.lib.kube.errors import AlreadyExists, ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import PatchType
+from core.lib.kube.streams import Attach, Exec
 from tests.fields.table import ROWS, object_of, variant
 from tests.world import World
 

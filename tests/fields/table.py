@@ -20,9 +20,9 @@ from typing import Any
 
 import yaml
 
-from core.kube.objects import Obj
-from core.kube.pods import TEMPLATES
-from core.kube.resources import REGISTRY
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import TEMPLATES
+from core.lib.kube.resources import REGISTRY
 
 FieldPath = tuple[str | int, ...]
 ROWS = {row.kind: row for row in REGISTRY.values()}

@@ -5,7 +5,7 @@ from itertools import count
 
 import pytest
 
-from core.kube.errors import Forbidden, Invalid
+from core.lib.kube.errors import Forbidden, Invalid
 from tests.fields.steps import observe
 from tests.fields.table import CASES, choices_in, object_of, variant
 from tests.world import World

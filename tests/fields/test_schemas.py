@@ -8,8 +8,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from core.apiserver.verbs.effectless import said, shown
-from core.kube.definitions import REFERENCE, definition_name, definitions
+from core.kubernetes.apiserver.verbs.effectless import said, shown
+from core.lib.kube.definitions import REFERENCE, definition_name, definitions
 from tests.fields.table import CASES, KINDS, ROWS, FieldPath, choices_in, object_of
 
 CONTAINER = "io.k8s.api.core.v1.Container"

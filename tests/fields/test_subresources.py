@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.requests import PatchType
-from core.kube.streams import Attach, PortForward
+from core.lib.kube.requests import PatchType
+from core.lib.kube.streams import Attach, PortForward
 from tests.fields.table import KINDS, ROWS, object_of, variant
 from tests.streams.conftest import PODS, api, live, threads
 from tests.streams.inline import with_pods

@@ -3,13 +3,13 @@
 import pytest
 
 from core.journal.events import RequestCount
-from core.labs.game_days import targets
-from core.labs.game_days.budget import Objective, Result
-from core.labs.game_days.design import Difference, differences
-from core.labs.game_days.proofs import read_claims
-from core.labs.loading.loader import read_steps
-from core.labs.loading.registry import GAME_DAYS
-from core.labs.parsing.fields import BadLab, text_of
+from core.teaching.labs.game_days import targets
+from core.teaching.labs.game_days.budget import Objective, Result
+from core.teaching.labs.game_days.design import Difference, differences
+from core.teaching.labs.game_days.proofs import read_claims
+from core.teaching.labs.loading.loader import read_steps
+from core.teaching.labs.loading.registry import GAME_DAYS
+from core.teaching.labs.parsing.fields import BadLab, text_of
 
 NODES = ["a", "b", "c", "d"]
 ZONES = {"east": ["a", "b"], "west": ["c", "d"]}

@@ -4,19 +4,19 @@ from dataclasses import replace
 
 import pytest
 
-from core.incidents.impact.serialization import report_of
-from core.incidents.predictions.forecast import PlannedFault, last_estimate
-from core.kube.objects import Key
-from core.labs.drills.setup import set_up
-from core.labs.game_days.budget import Objective
-from core.labs.game_days.measuring import measure
-from core.labs.loading.registry import lab_named
-from core.labs.runner.script import read_script
-from core.labs.runner.virtual_cluster import START
-from core.resilience.baseline import Baseline
-from core.resilience.measuring.copies import restored
-from core.resilience.results import Options
-from core.resilience.table import rows
+from core.analysis.incidents.impact.serialization import report_of
+from core.analysis.incidents.predictions.forecast import PlannedFault, last_estimate
+from core.analysis.resilience.baseline import Baseline
+from core.analysis.resilience.measuring.copies import restored
+from core.analysis.resilience.results import Options
+from core.analysis.resilience.table import rows
+from core.lib.kube.objects import Key
+from core.teaching.labs.drills.setup import set_up
+from core.teaching.labs.game_days.budget import Objective
+from core.teaching.labs.game_days.measuring import measure
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runner.script import read_script
+from core.teaching.labs.runner.virtual_cluster import START
 
 RATE, SECONDS = 30, 70
 

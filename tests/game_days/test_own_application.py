@@ -10,23 +10,23 @@ from types import SimpleNamespace
 import pytest
 from django.test import Client
 
-from core.classroom import assignments, courses
-from core.engine.history import forks
-from core.labs.drills import jobs
-from core.labs.game_days import proofs, starting
-from core.labs.game_days.own_application.jobs import measure_application
-from core.labs.game_days.own_application.session import ApplicationSession
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import GAME_DAYS
-from core.labs.parsing.fields import BadLab
-from core.labs.runner import checks
-from core.labs.runner.script import read_script
-from core.labs.runner.virtual_cluster import START
-from core.labs.runs.lab_run import LabSession
 from core.models import ExperimentRun, LabRun, SavedCheckpoint
-from core.processes.cpu_shares import CpuShares
-from core.processes.fork_client import NoResult
-from core.resilience.web import client as report_client
+from core.simulator.engine.history import forks
+from core.simulator.processes.cpu_shares import CpuShares
+from core.simulator.processes.fork_client import NoResult
+from core.teaching.classroom import assignments, courses
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.game_days import proofs, starting
+from core.teaching.labs.game_days.own_application.jobs import measure_application
+from core.teaching.labs.game_days.own_application.session import ApplicationSession
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import GAME_DAYS
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runner.script import read_script
+from core.teaching.labs.runner.virtual_cluster import START
+from core.teaching.labs.runs.lab_run import LabSession
+from core.web.reports import client as report_client
 from tests.game_days.test_runs import Learner
 from tests.soak import cases
 

@@ -1,8 +1,8 @@
 """The figures and lines of the chart pane."""
 
-from core.labs.game_days.budget import Objective, Result
-from core.labs.game_days.plots import plots_of
-from core.labs.game_days.replicas import average_cpu
+from core.teaching.labs.game_days.budget import Objective, Result
+from core.teaching.labs.game_days.plots import plots_of
+from core.teaching.labs.game_days.replicas import average_cpu
 
 OBJECTIVE = Objective(percent=50, millis=300, seconds=20, rate=4)
 

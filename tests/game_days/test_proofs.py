@@ -4,11 +4,11 @@ from itertools import combinations
 
 import pytest
 
-from core.kube.pods import requests_of
-from core.labs.game_days import proofs
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import GAME_DAYS, game_day_catalog, lab_catalog
-from core.labs.runner.script import read_script
+from core.lib.kube.pods import requests_of
+from core.teaching.labs.game_days import proofs
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import GAME_DAYS, game_day_catalog, lab_catalog
+from core.teaching.labs.runner.script import read_script
 from tests.soak import cases
 
 FOLDERS = sorted(path for path in GAME_DAYS.iterdir() if path.is_dir() and "own-application" not in path.name)

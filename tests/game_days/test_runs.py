@@ -7,26 +7,26 @@ from math import ceil
 
 import pytest
 
-from core.classroom import assignments, courses, roster
-from core.classroom.submissions.contents import objects_of
-from core.engine.clock import ManualClock
-from core.engine.injection import chaos
-from core.engine.injection.dispatch import do
-from core.engine.loop.clock_changes import skip_to
-from core.kube.requests import PatchType
-from core.labs.course.topics import topics
-from core.labs.drills import jobs
-from core.labs.drills.proofs import START
-from core.labs.drills.script import read_script
-from core.labs.game_days import starting
-from core.labs.game_days.budget import Result
-from core.labs.game_days.history import run_history
-from core.labs.game_days.measuring import measure
-from core.labs.game_days.session import GameDaySession
-from core.labs.loading.registry import GAME_DAYS, lab_named
-from core.labs.pages import study
-from core.labs.runner import checks
+from core.lib.kube.requests import PatchType
 from core.models import Cluster, Component, ExperimentRun, LabRun, Programme
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.injection import chaos
+from core.simulator.engine.injection.dispatch import do
+from core.simulator.engine.loop.clock_changes import skip_to
+from core.teaching.classroom import assignments, courses, roster
+from core.teaching.classroom.submissions.contents import objects_of
+from core.teaching.labs.course.topics import topics
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.proofs import START
+from core.teaching.labs.drills.script import read_script
+from core.teaching.labs.game_days import starting
+from core.teaching.labs.game_days.budget import Result
+from core.teaching.labs.game_days.history import run_history
+from core.teaching.labs.game_days.measuring import measure
+from core.teaching.labs.game_days.session import GameDaySession
+from core.teaching.labs.loading.registry import GAME_DAYS, lab_named
+from core.teaching.labs.pages import study
+from core.teaching.labs.runner import checks
 from tests.classroom.test_policy import Assigned
 from tests.drills.test_instructor import send
 from tests.world import World

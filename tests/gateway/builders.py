@@ -1,6 +1,6 @@
 """Gateway API objects for tests."""
 
-from core.kube.gateways import GROUP
+from core.lib.kube.gateways import GROUP
 
 ADDRESS = "198.51.100.10"
 

@@ -4,10 +4,10 @@ from contextlib import closing
 
 import pytest
 
-from core.kube.errors import Invalid
-from core.kube.gateways import GATEWAY_CLASSES, GATEWAY_NAME, GATEWAYS, HTTP_ROUTES
-from core.kube.resources import CRDS
-from core.workstation.virtual_shell import VirtualShell
+from core.lib.kube.errors import Invalid
+from core.lib.kube.gateways import GATEWAY_CLASSES, GATEWAY_NAME, GATEWAYS, HTTP_ROUTES
+from core.lib.kube.resources import CRDS
+from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.gateway.builders import ADDRESS, gateway, listener, route, rule
 from tests.load.shop import totals
 from tests.world import World

@@ -3,13 +3,13 @@ from collections import Counter
 
 import pytest
 
-from core.cloud.gateway.status import IGNORED_FIELDS, choose_address, gateway_status, route_status
-from core.kube.gateways import HTTP_ROUTES, REFERENCE_GRANTS, specs
-from core.kube.gateways.listeners import attach, listeners_of
-from core.kube.gateways.references import Problem
-from core.network.gateway import MATCHES_MAX, Choice, GatewayProxy
-from core.network.objects import ListedObjects
-from core.programs.http import Request
+from core.kubernetes.cloud.gateway.status import IGNORED_FIELDS, choose_address, gateway_status, route_status
+from core.lib.kube.gateways import HTTP_ROUTES, REFERENCE_GRANTS, specs
+from core.lib.kube.gateways.listeners import attach, listeners_of
+from core.lib.kube.gateways.references import Problem
+from core.linux.network.gateway import MATCHES_MAX, Choice, GatewayProxy
+from core.linux.network.objects import ListedObjects
+from core.linux.programs.http import Request
 from tests.gateway.builders import ADDRESS, gateway, grant, listener, path, route, rule
 
 NOW = "2026-01-01T00:00:00Z"

@@ -10,7 +10,7 @@ from argparse import ArgumentParser, ArgumentTypeError
 from collections import Counter
 
 from bench.inline import temporary_database
-from core.engine.memory import GC_THRESHOLDS
+from core.simulator.engine.memory import GC_THRESHOLDS
 from tests.tools.ledger import Ledger
 
 PROGRESS_EVERY = 10  # histories

@@ -4,10 +4,10 @@ from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from core.engine.creation import clusters
-from core.engine.history import checkpoints
-from core.engine.lifecycle import checkpoint
 from core.models import Cluster, SavedCheckpoint
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.lifecycle import checkpoint
 from tests.world import World
 
 

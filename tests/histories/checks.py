@@ -3,9 +3,9 @@
 import re
 from collections.abc import Iterator
 
-from core.kube.objects import Obj, is_deleting, is_true
-from core.kube.pods import runtime_uid
-from core.runtime.records import Portals, Rules, State
+from core.kubernetes.runtime.records import Portals, Rules, State
+from core.lib.kube.objects import Obj, is_deleting, is_true
+from core.lib.kube.pods import runtime_uid
 from tests.histories.snapshot import Snapshot
 
 SLICES, ATTACHMENTS = "endpointslices.discovery.k8s.io", "volumeattachments.storage.k8s.io"

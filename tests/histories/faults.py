@@ -2,12 +2,12 @@
 
 from random import Random
 
-from core.engine.clock import WallClock
-from core.engine.injection import dispatch
-from core.faults import ELECTING, NothingToDo, UnknownTarget, act
-from core.faults.target_kinds import ELECTED, OWN_VERBS
-from core.faults.verbs import TABLE
 from core.models import Cluster
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.injection import dispatch
+from core.simulator.faults import ELECTING, NothingToDo, UnknownTarget, act
+from core.simulator.faults.target_kinds import ELECTED, OWN_VERBS
+from core.simulator.faults.verbs import TABLE
 
 Command = tuple[str, str, str]
 """A verb, its target and its argument."""

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from core.engine.clock import WallClock
-from core.etcd import Group
-from core.etcd.meeting import belonging
-from core.faults.active import active_faults
 from core.journal.effects import undo_of
-from core.kube.controlplane import member_on
-from core.kube.errors import ApiError
+from core.kubernetes.etcd import Group
+from core.kubernetes.etcd.meeting import belonging
+from core.lib.kube.controlplane import member_on
+from core.lib.kube.errors import ApiError
 from core.models import Cluster
+from core.simulator.engine.clock import WallClock
+from core.simulator.faults.active import active_faults
 from tests.histories.faults import Command, targets_of
 from tests.histories.writes import Client
 

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from logging.handlers import BufferingHandler
 from random import Random
 
-from core.engine import pacing
+from core.simulator.engine import pacing
 from tests.histories import checks, faults, healing
 from tests.histories.baselines import SHAPES, Baseline, baseline_of
 from tests.histories.instance import INSTANT, Instance, running

@@ -15,17 +15,17 @@ from unittest.mock import patch
 from django.db import connection, transaction
 from django.test import override_settings
 
-from cluster_viz.broker import SWEEP_EVERY
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.engine.loop.drive import Driver
-from core.engine.loop.fence import Fenced
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
 from core.journal import Announcement, on_announcement
+from core.lib.instance.broker import SWEEP_EVERY
 from core.models import Cluster
 from core.models.store import store
-from core.processes.wakeups import needs_worker
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.fence import Fenced
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.processes.wakeups import needs_worker
 from tests.wall_clock import wall_time_from
 from tests.world import START
 
@@ -137,7 +137,7 @@ def running(random: Random) -> Iterator[Instance]:
         stack.enter_context(wall_time_from(lambda: instance.wall))
         stack.enter_context(patch("core.models.unit_of_work.monotonic", lambda: next(ticks) * TRANSACTION_SECONDS))
         # A cluster's ID depends on the histories that ran before.
-        stack.enter_context(patch("core.engine.history.checkpoints.stagger", lambda cluster_id: 0.0))
+        stack.enter_context(patch("core.simulator.engine.history.checkpoints.stagger", lambda cluster_id: 0.0))
         stack.callback(on_announcement(instance.wake))
         stack.callback(_delete_clusters)
         yield instance

@@ -4,10 +4,10 @@ import io
 from collections.abc import Callable
 from math import inf
 
-from core.engine.creation import clusters
-from core.engine.history import forks, past
-from core.engine.lifecycle import servers, suspension
 from core.models import Cluster
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks, past
+from core.simulator.engine.lifecycle import servers, suspension
 from tests.histories import faults
 from tests.histories.instance import Instance, Kill
 from tests.histories.writes import Client

@@ -5,13 +5,13 @@ from typing import Any
 
 import orjson
 
-from core.engine.nodes.disks import load_disk
 from core.journal.traffic import Totals, by_service, counts_between, totals_of
-from core.kube.objects import Obj
-from core.kube.pods import is_finished
-from core.kubelet.serving import container_id
-from core.runtime import Disk
-from core.runtime.logs import logs
+from core.kubernetes.kubelet.serving import container_id
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.logs import logs
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import is_finished
+from core.simulator.engine.nodes.disks import load_disk
 from tests.histories.instance import Instance
 
 LOAD_WINDOW = 6.0  # virtual seconds

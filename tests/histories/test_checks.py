@@ -5,8 +5,8 @@ from unittest.mock import patch
 
 import pytest
 
-from core.kubelet import PodWorkers
-from core.runtime.records import Rules
+from core.kubernetes.kubelet import PodWorkers
+from core.kubernetes.runtime.records import Rules
 from tests.histories import checks
 from tests.histories.history import Violation, history_of
 
@@ -101,7 +101,7 @@ def test_the_model_rejects_a_lost_deletion_and_a_write_that_survives_a_rewind():
     [
         patch.object(PodWorkers, "reconcile", autospec=True, side_effect=KeyError),
         patch.object(PodWorkers, "start", side_effect=KeyError),
-        patch("core.kernel.calls.pacing.PacingCalls.monotonic", side_effect=KeyError),
+        patch("core.linux.kernel.calls.pacing.PacingCalls.monotonic", side_effect=KeyError),
     ],
     ids=["reconciliation", "loop", "program"],
 )

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.engine.injection.dispatch import VERBS
+from core.simulator.engine.injection.dispatch import VERBS
 from tests.histories import faults
 from tests.histories.history import history_of
 from tests.histories.instance import Kill

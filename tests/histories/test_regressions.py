@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.storage import mounted_on
+from core.lib.kube.storage import mounted_on
 from tests.histories import healing, operations
 from tests.histories.history import history_of
 

@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any
 
-from core.apiserver.section.in_flight import Awaited, is_awaited
-from core.engine.lifecycle.servers import server_of
-from core.kube.errors import ApiError, Unavailable
-from core.kube.objects import Obj
-from core.kube.requests import ADMIN, PatchType, Request
+from core.kubernetes.apiserver.section.in_flight import Awaited, is_awaited
+from core.lib.kube.errors import ApiError, Unavailable
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import ADMIN, PatchType, Request
+from core.simulator.engine.lifecycle.servers import server_of
 from tests.histories.instance import Instance
 
 PREFIX = "write-"

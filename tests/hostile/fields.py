@@ -7,10 +7,10 @@ does not have, the parts are made of what the schema requires, and of a few hint
 from collections.abc import Iterator
 from typing import Any
 
-from core.apimachinery.compiled import INT_OR_STRING, QUANTITY, TIMES
-from core.kube.definitions import REFERENCE, Definition, definition_name, definitions, resolve
-from core.kube.objects import Obj, clone
-from core.kube.resources import Resource
+from core.lib.apimachinery.compiled import INT_OR_STRING, QUANTITY, TIMES
+from core.lib.kube.definitions import REFERENCE, Definition, definition_name, definitions, resolve
+from core.lib.kube.objects import Obj, clone
+from core.lib.kube.resources import Resource
 
 Path = tuple[str, ...]
 RAW = "io.k8s.apimachinery.pkg.runtime.RawExtension"

@@ -5,8 +5,8 @@ from copy import deepcopy
 from random import Random
 from typing import Any
 
-from core.kube.objects import Obj
-from core.kube.resources import Resource
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import Resource
 from tests.hostile.fields import Path, fields, placed
 from tests.hostile.lives import EXTREMES
 from tests.hostile.samples import STORED, sample

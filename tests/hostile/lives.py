@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from core.kube.errors import ApiError, ServerTimeout
-from core.kube.objects import Obj
-from core.kube.resources import Resource
+from core.lib.kube.errors import ApiError, ServerTimeout
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import Resource
 from tests.hostile.samples import NAMES, NAMESPACE, STORED
 from tests.world import World, played_once
 

@@ -5,12 +5,12 @@ from urllib.parse import quote
 import orjson
 from django.test import Client
 
-from core.apiserver import tables
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reading import read_batch
-from core.dashboard.feed.snapshot import snapshot
-from core.engine.lifecycle.servers import server_of
-from core.kube.objects import Obj, key_of
+from core.kubernetes.apiserver import tables
+from core.lib.kube.objects import Obj, key_of
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reading import read_batch
+from core.web.dashboard.feed.snapshot import snapshot
 from tests.hostile.lives import Failed
 from tests.hostile.samples import STORED
 from tests.world import World

@@ -1,7 +1,7 @@
 """One valid object of every kind that is stored, with as many of its parts as go together: what hostile tests start from."""
 
-from core.kube.objects import Obj
-from core.kube.resources import API_SERVICES, CRDS, REGISTRY, Resource
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import API_SERVICES, CRDS, REGISTRY, Resource
 from tests.customresources.widgets import WIDGETS, definition
 
 NAMESPACE = "hostile"

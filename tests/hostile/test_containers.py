@@ -4,9 +4,9 @@ import sys
 
 import pytest
 
-from core.kernel.calls.replay import Replay
-from core.kernel.limits import BURST_UNITS, RUN_UNITS_MAX, UNITS_PER_SECOND
-from core.kernel.usage import declared_millis
+from core.linux.kernel.calls.replay import Replay
+from core.linux.kernel.limits import BURST_UNITS, RUN_UNITS_MAX, UNITS_PER_SECOND
+from core.linux.kernel.usage import declared_millis
 from tests.kernel.node import Node
 
 pytestmark = pytest.mark.long

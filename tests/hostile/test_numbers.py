@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from core.kube.objects import Obj
-from core.kube.requests import PatchType
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import PatchType
 from tests.hostile.fields import fields, placed
 from tests.hostile.lives import EXTREMES, Failed, ask, batches, create_all, delete_all, listening, start
 from tests.hostile.samples import CONTAINER, NAMESPACE, POD, STORED, sample

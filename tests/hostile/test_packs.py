@@ -10,10 +10,10 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from core.labs.authoring import uploads
-from core.labs.authoring.uploads import BadPack, install, remove, unpack
-from core.labs.loading.registry import lab_catalog, uploads_folder
 from core.models import Cluster
+from core.teaching.labs.authoring import uploads
+from core.teaching.labs.authoring.uploads import BadPack, install, remove, unpack
+from core.teaching.labs.loading.registry import lab_catalog, uploads_folder
 
 CARD = """title: Mine
 about: Of nothing.

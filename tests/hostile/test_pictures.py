@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.feed import broadcast
-from core.engine.lifecycle import servers
-from core.kube.errors import ApiError
-from core.kube.objects import Obj
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.simulator.engine.lifecycle import servers
+from core.web.dashboard.feed import broadcast
 from tests.hostile.generators import stored_objects
 from tests.hostile.lives import ask, batches, create_all, delete_all, listening, place_of, start
 from tests.hostile.pictures import panels, picture, position

@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.apimachinery.decode import check
-from core.apimachinery.defaults import apply_defaults
-from core.apimachinery.schema import conform
-from core.apimachinery.structs import completed
-from core.apimachinery.validation import PARTS, validate_create, validate_update
-from core.kube.errors import ApiError
+from core.lib.apimachinery.decode import check
+from core.lib.apimachinery.defaults import apply_defaults
+from core.lib.apimachinery.schema import conform
+from core.lib.apimachinery.structs import completed
+from core.lib.apimachinery.validation import PARTS, validate_create, validate_update
+from core.lib.kube.errors import ApiError
 from tests.hostile.generators import stored_objects
 from tests.hostile.samples import STORED, sample
 

@@ -20,14 +20,14 @@ from channels.testing import WebsocketCommunicator
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.dashboard.routing import websocket_application
-from core.kubectl.cli import main, sandbox
-from core.kubectl.cli.allowlist import PATH_FLAGS, VERBS
-from core.kubectl.cli.grammar import flags_of, parse_command
-from core.kubectl.cli.line import Refused
-from core.kubectl.cli.main import kubectl
-from core.kubectl.cli.running import TIMED_OUT, TOO_LONG
 from core.models import ApiToken, Cluster
+from core.terminal.kubectl.cli import main, sandbox
+from core.terminal.kubectl.cli.allowlist import PATH_FLAGS, VERBS
+from core.terminal.kubectl.cli.grammar import flags_of, parse_command
+from core.terminal.kubectl.cli.line import Refused
+from core.terminal.kubectl.cli.main import kubectl
+from core.terminal.kubectl.cli.running import TIMED_OUT, TOO_LONG
+from core.web.dashboard.routing import websocket_application
 from tests.kubectl.conftest import cluster, recorder  # noqa: F401
 from tests.kubectl.process import HOME, FakeProcess
 from tests.kubectl.programs import CHART, Recorder, archive, run

@@ -7,8 +7,8 @@ from contextlib import closing
 import pytest
 from django.db import connection
 
-from cluster_viz import public
-from cluster_viz.environment import DATABASE
+from core.lib.instance import public
+from core.lib.instance.environment import DATABASE
 from tests.upgrade.conftest import default_database
 
 DERIVED = (

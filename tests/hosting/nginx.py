@@ -5,7 +5,7 @@ import socket
 import subprocess
 from contextlib import contextmanager, suppress
 
-from core.apiserver.http.certificates import server_certificate
+from core.kubernetes.apiserver.http.certificates import server_certificate
 from tests.machine import ROOT, eventually
 from tests.tools.table import TOOLS
 

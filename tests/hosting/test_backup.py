@@ -14,17 +14,17 @@ from django.contrib.auth.models import User
 from django.core.management import CommandError, call_command
 from django.db import connection
 
-from cluster_viz import restarts
-from cluster_viz.environment import DATABASE
-from core.classroom import scores
-from core.engine.creation import clusters
-from core.engine.lifecycle import servers
 from core.hosting.backup import archive, operations
 from core.hosting.backup.database import as_default
 from core.hosting.backup.progress import Progress
+from core.lib.instance import restarts
+from core.lib.instance.environment import DATABASE
 from core.management.commands import up
 from core.models import Cluster, FrozenSubmission
 from core.models.schema import newer_migrations
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle import servers
+from core.teaching.classroom import scores
 from tests.classroom.people import student_in
 from tests.upgrade.clusters import FIXTURES
 

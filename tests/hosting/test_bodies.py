@@ -15,12 +15,12 @@ from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 from django.urls import get_resolver
 
 from cluster_viz import asgi
-from core.classroom import roster
-from core.engine.history import forks
 from core.hosting import limits
 from core.hosting.limits import MIB
-from core.labs.loading.registry import lab_named
 from core.models import Cluster
+from core.simulator.engine.history import forks
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
 from tests.hosting.asgi import request
 from tests.world import World
 

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from cluster_viz import environment
-from docs.cli import parsers
+from core.lib.instance import environment
+from tools.docs.cli import parsers
 
 ROOT = Path(__file__).resolve().parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())
@@ -18,7 +18,7 @@ COMPOSE = (ROOT / "compose.yaml").read_text()
 SERVICES = yaml.safe_load(COMPOSE)["services"]
 SERVICE = SERVICES["cluster-viz"]
 VARIABLES = dict(pair.split("=") for pair in IMAGE["ENV"].split()) | SERVICE["environment"]
-SOURCE = "".join(path.read_text() for path in (ROOT / "cluster_viz").glob("*.py"))
+SOURCE = "".join(path.read_text() for top in ("cluster_viz", "core/lib/instance") for path in (ROOT / top).glob("*.py"))
 
 
 def test_the_command_and_the_variables_exist():

@@ -18,8 +18,8 @@ import yaml
 from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
-from cluster_viz.environment import DATABASE
-from core.dashboard.routing import TERMINAL_MESSAGE_MAX
+from core.lib.instance.environment import DATABASE
+from core.web.dashboard.routing import TERMINAL_MESSAGE_MAX
 from tests.hosting.nginx import ADDRESS, nginx
 from tests.machine import Machine, eventually
 from tests.ports import free_port

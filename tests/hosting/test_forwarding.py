@@ -5,8 +5,8 @@ import json
 import pytest
 
 from cluster_viz import asgi
-from core.dashboard.origins import OTHER_ORIGIN, same_origin_only
 from core.hosting.forwarding import NOT_SHARED, behind_proxy
+from core.web.common.origins import OTHER_ORIGIN, same_origin_only
 from tests.hosting.asgi import request, scope_of
 
 URL = "https://k8s.example:8443"

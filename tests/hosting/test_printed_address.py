@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.engine.lifecycle.addresses import web_url
+from core.simulator.engine.lifecycle.addresses import web_url
 
 
 @pytest.mark.parametrize(("host", "shown"), [("0.0.0.0", "127.0.0.1"), ("::", "[::1]"), ("192.0.2.10", "192.0.2.10")])

@@ -6,12 +6,12 @@ from cryptography import x509
 from django.contrib.auth.models import User
 from django.core.management import call_command
 
-from cluster_viz import public
-from core.apiserver.http.certificates import server_certificate
-from core.classroom import roster
-from core.engine.creation import clusters
-from core.engine.lifecycle.addresses import web_url
-from core.labs.loading.registry import lab_named
+from core.kubernetes.apiserver.http.certificates import server_certificate
+from core.lib.instance import public
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle.addresses import web_url
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
 
 URL = "https://k8s.example:8443"
 

@@ -8,11 +8,11 @@ from itertools import pairwise
 import pytest
 from django.db import connection, connections
 
-from core.classroom import courses, roster
-from core.engine.creation import clusters
-from core.engine.lifecycle import servers
-from core.labs.loading.registry import lab_named
 from core.models import JournalEntry, space
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle import servers
+from core.teaching.classroom import courses, roster
+from core.teaching.labs.loading.registry import lab_named
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 

@@ -9,7 +9,7 @@ from urllib.parse import quote, urlsplit
 
 import orjson
 
-from core.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.application import KubernetesApplication
 
 
 @dataclass(frozen=True, slots=True)

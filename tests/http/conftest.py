@@ -6,11 +6,11 @@ from concurrent.futures import Executor, ThreadPoolExecutor
 import pytest
 from django.db import connection
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.server import ApiServer
-from core.engine.clock import ManualClock
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.server import ApiServer
 from core.models import Cluster
+from core.simulator.engine.clock import ManualClock
 from tests.http.client import Client
 from tests.world import START, newborn_cluster
 

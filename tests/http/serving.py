@@ -20,17 +20,17 @@ django.setup()
 
 from django.conf import settings
 
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.http.certificates import server_certificate
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.engine.lifecycle.servers import server_by_name
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.certificates import server_certificate
 from core.models import Cluster
 from core.models.schema import update_schema
-from core.processes.web import run
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle.servers import server_by_name
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
+from core.simulator.processes.web import run
 
 
 def drive(cluster: Cluster) -> None:

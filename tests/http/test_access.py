@@ -8,11 +8,11 @@ import yaml
 from cryptography import x509
 from django.core.management import CommandError, call_command
 
-from core.apiserver.access.kubeconfig import LIFETIME, issue_token, kubeconfig, new_token
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.http.certificates import authority_pem, server_certificate
-from core.engine.creation import clusters
+from core.kubernetes.apiserver.access.kubeconfig import LIFETIME, issue_token, kubeconfig, new_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.certificates import authority_pem, server_certificate
 from core.models import ApiToken, Cluster
+from core.simulator.engine.creation import clusters
 from tests.http.client import Client
 from tests.http.conftest import WALL
 from tests.told import answers, watch

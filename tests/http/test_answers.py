@@ -338,7 +338,7 @@ def test_a_long_list_of_pods_arrives_in_chunks_with_the_same_bytes(api: Client, 
     for name in "ecabd":
         api.post(PODS, POD | {"metadata": {"name": name}})
     whole = api.get(PODS)
-    monkeypatch.setattr("core.apiserver.http.responses.CHUNK_ITEMS", 2)
+    monkeypatch.setattr("core.kubernetes.apiserver.http.responses.CHUNK_ITEMS", 2)
     chunked = api.get(PODS)
     assert [pod["metadata"]["name"] for pod in chunked.json["items"]] == list("abcde")
     assert chunked.body == whole.body

@@ -1,6 +1,6 @@
 """APIServices over HTTP: protobuf bodies, validation, and discovery while one is unavailable."""
 
-from core.apiserver.http import protobuf
+from core.kubernetes.apiserver.http import protobuf
 
 PATH = "/apis/apiregistration.k8s.io/v1/apiservices"
 AGGREGATED = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}

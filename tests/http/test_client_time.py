@@ -8,18 +8,18 @@ import jwt
 import orjson
 import pytest
 
-from core.apimachinery.timefields import time_fields, timestamps_in
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.clientclock import ClockReading
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.http.incoming import Incoming
-from core.apiserver.server import ApiServer
-from core.engine.history import forks
-from core.engine.nodes.kubelets import Kubelets
-from core.kube.requests import PatchType
-from core.kube.resources import REGISTRY
-from core.kube.times import is_timestamp, micro_timestamp, parse_timestamp, timestamp
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.clientclock import ClockReading
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.apimachinery.timefields import time_fields, timestamps_in
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import REGISTRY
+from core.lib.kube.times import is_timestamp, micro_timestamp, parse_timestamp, timestamp
 from core.models import Cluster
+from core.simulator.engine.history import forks
+from core.simulator.engine.nodes.kubelets import Kubelets
 from tests.http.client import Client
 from tests.http.conftest import WALL
 from tests.world import World, played_once

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.section.trace import Stage
 from core.models import Cluster
 from tests.http.client import Client
 from tests.told import answers, watch

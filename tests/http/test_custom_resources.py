@@ -4,7 +4,7 @@ import struct
 
 import pytest
 
-from core.apiserver.http.protobuf import MEDIA_TYPE, decode
+from core.kubernetes.apiserver.http.protobuf import MEDIA_TYPE, decode
 from tests.customresources.widgets import SCALE, WIDGETS, definition, version, widget
 from tests.http.client import Client
 from tests.http.test_protobuf import field, message

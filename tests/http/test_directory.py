@@ -3,10 +3,10 @@
 import pytest
 from django.db.models import F
 
-from core.apiserver.http import directory
-from core.apiserver.http.directory import Directory
-from core.apiserver.server import ApiServer
-from core.kube.errors import NotFound
+from core.kubernetes.apiserver.http import directory
+from core.kubernetes.apiserver.http.directory import Directory
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.errors import NotFound
 from core.models import Cluster, EtcdMember, State
 
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.apiserver.http import health
-from core.apiserver.http.directory import Directory
-from core.apiserver.server import ApiServer
-from core.kube.resources import SERVED
+from core.kubernetes.apiserver.http import health
+from core.kubernetes.apiserver.http.directory import Directory
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.resources import SERVED
 from tests.http.client import Client
 
 pytestmark = pytest.mark.long
@@ -141,7 +141,7 @@ def test_openapi_document_has_what_kubectl_looks_for(api: Client) -> None:
 
 
 def test_openapi_references_lead_somewhere(api: Client) -> None:
-    from core.apiserver.http.openapi import V3, documents, references
+    from core.kubernetes.apiserver.http.openapi import V3, documents, references
 
     for path in documents():
         document = api.get(f"/openapi/v3/{path}").json

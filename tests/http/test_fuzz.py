@@ -13,8 +13,8 @@ from urllib.parse import quote
 import orjson
 import pytest
 
-from core.kube.definitions import Definition, definition_of, resolve
-from core.kube.resources import TABLE, Resource
+from core.lib.kube.definitions import Definition, definition_of, resolve
+from core.lib.kube.resources import TABLE, Resource
 from tests.http.client import Client
 from tests.work import costing_less_than
 

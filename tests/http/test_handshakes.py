@@ -6,7 +6,7 @@ from typing import Any
 import orjson
 import pytest
 
-from core.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.application import KubernetesApplication
 from tests.http.client import Client
 
 pytestmark = pytest.mark.django_db(transaction=True)

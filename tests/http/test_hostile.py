@@ -8,15 +8,15 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from core.apiserver.http import application
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.http.incoming import Incoming
-from core.apiserver.http.negotiation import negotiate
-from core.apiserver.http.paths import NoSuchPath, resource_path, segments
-from core.apiserver.http.protobuf import MAGIC, decode
-from core.apiserver.http.query import options
-from core.apiserver.http.responses import Response
-from core.kube.errors import BadRequest, NotAcceptable
+from core.kubernetes.apiserver.http import application
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.kubernetes.apiserver.http.negotiation import negotiate
+from core.kubernetes.apiserver.http.paths import NoSuchPath, resource_path, segments
+from core.kubernetes.apiserver.http.protobuf import MAGIC, decode
+from core.kubernetes.apiserver.http.query import options
+from core.kubernetes.apiserver.http.responses import Response
+from core.lib.kube.errors import BadRequest, NotAcceptable
 from tests.http.client import Client
 from tests.work import costing_less_than
 

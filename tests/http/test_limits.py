@@ -9,14 +9,14 @@ from types import SimpleNamespace
 import pytest
 from django.db import connections
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http import rates
-from core.apiserver.http.application import INFLIGHT_MAX, KubernetesApplication
-from core.apiserver.http.rates import Rates
-from core.engine.clock import ManualClock
-from core.faults import act
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http import rates
+from core.kubernetes.apiserver.http.application import INFLIGHT_MAX, KubernetesApplication
+from core.kubernetes.apiserver.http.rates import Rates
 from core.models import Cluster, limits
 from core.models.limits import GUEST
+from core.simulator.engine.clock import ManualClock
+from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.http.client import Client, Reply
 from tests.http.conftest import WALL
@@ -60,7 +60,9 @@ def test_neighbour_is_served_while_the_refusals_of_a_flood_wait(application, stu
         delay_has_passed.set()
         return await asyncio.gather(*flood), calm
 
-    monkeypatch.setattr("core.apiserver.http.application.asyncio", SimpleNamespace(**vars(asyncio) | {"sleep": sleep}))
+    monkeypatch.setattr(
+        "core.kubernetes.apiserver.http.application.asyncio", SimpleNamespace(**vars(asyncio) | {"sleep": sleep})
+    )
     flood, calm = asyncio.run(both())
     codes = Counter(reply.code for reply in flood)
     assert codes[200] <= GUEST.burst

@@ -4,7 +4,7 @@ import base64
 
 import pytest
 
-from core.kube.nesting import DEPTH_MAX
+from core.lib.kube.nesting import DEPTH_MAX
 from tests.http.client import Client
 
 pytestmark = pytest.mark.long

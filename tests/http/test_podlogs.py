@@ -5,12 +5,12 @@ import base64
 
 import pytest
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.server import ApiServer
-from core.engine.nodes.kubelets import Kubelets
-from core.faults import act
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.server import ApiServer
 from core.models import Component, State
+from core.simulator.engine.nodes.kubelets import Kubelets
+from core.simulator.faults import act
 from tests.http.client import Client
 from tests.http.conftest import WALL
 from tests.world import World

@@ -2,10 +2,19 @@
 
 import pytest
 
-from core.apimachinery.gotypes import EMBEDDED, facts
-from core.apiserver.http.protobuf import MAGIC, MEDIA_TYPE, SCALARS, SPECIAL, UNIONS, decode, definition_of, table_of
-from core.kube.errors import BadRequest
-from core.kube.resources import TABLE
+from core.kubernetes.apiserver.http.protobuf import (
+    MAGIC,
+    MEDIA_TYPE,
+    SCALARS,
+    SPECIAL,
+    UNIONS,
+    decode,
+    definition_of,
+    table_of,
+)
+from core.lib.apimachinery.gotypes import EMBEDDED, facts
+from core.lib.kube.errors import BadRequest
+from core.lib.kube.resources import TABLE
 from tests.http.client import Client
 
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apiserver.http.openapi import parameters
-from core.apiserver.http.openapi.enums import API, ENUMS, EXPLAINED
-from core.kube.definitions import definitions
+from core.kubernetes.apiserver.http.openapi import parameters
+from core.kubernetes.apiserver.http.openapi.enums import API, ENUMS, EXPLAINED
+from core.lib.kube.definitions import definitions
 from tests.http.client import Client
 
 pytestmark = pytest.mark.django_db(transaction=True)

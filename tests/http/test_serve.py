@@ -11,7 +11,7 @@ import pytest
 from uvicorn import Config
 from uvicorn.server import ServerState
 
-from core.apiserver.http.serve import (
+from core.kubernetes.apiserver.http.serve import (
     DISCARD_SECONDS,
     HEAD_MAX,
     HEAD_SECONDS,

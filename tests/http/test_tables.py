@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.tables import TABLES, columns_of, table
-from core.apiserver.tables.durations import human, since
-from core.kube.objects import Obj
-from core.kube.resources import REGISTRY
+from core.kubernetes.apiserver.tables import TABLES, columns_of, table
+from core.kubernetes.apiserver.tables.durations import human, since
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY
 from tests.http.client import Client
 from tests.kube.test_podsummary import pod, up
 

@@ -5,7 +5,7 @@ import logging
 import pytest
 from django.db import connection
 
-from core.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.application import KubernetesApplication
 from core.models.refusals import FULL, READ_ONLY
 from tests.http.client import Client
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.pods import TEMPLATES
-from core.kube.resources import REGISTRY
+from core.lib.kube.pods import TEMPLATES
+from core.lib.kube.resources import REGISTRY
 from tests.http.client import Client
 
 

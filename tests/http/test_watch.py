@@ -5,14 +5,14 @@ from dataclasses import replace
 
 import pytest
 
-from core.apiserver.store.watch import Watch
-from core.engine.clock import ManualClock
-from core.engine.creation import clusters
 from core.journal import Announcement, heard, reading
 from core.journal.events import WatchDelivered
-from core.kube.requests import ADMIN
+from core.kubernetes.apiserver.store.watch import Watch
+from core.lib.kube.requests import ADMIN
 from core.models import Cluster
 from core.models.limits import ALONE
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.creation import clusters
 from tests import told
 from tests.http.client import Client
 
@@ -31,7 +31,7 @@ def config_map(name: str, labels: dict[str, str] | None = None) -> dict:
 @pytest.fixture
 def change(api: Client, cluster: Cluster) -> Callable[..., None]:
     """Requests that go past the application, as another client's would."""
-    from core.kube.requests import PatchType, Request
+    from core.lib.kube.requests import PatchType, Request
 
     entry = api.application.door.directory
 
@@ -205,7 +205,7 @@ def test_too_many_watches_are_told_to_come_back(api: Client, monkeypatch: pytest
 
     def second() -> None:
         incoming = api.application.door
-        from core.apiserver.http.incoming import Incoming
+        from core.kubernetes.apiserver.http.incoming import Incoming
 
         header = (b"authorization", f"Bearer {api.token}".encode())
         answers.append(incoming.answer(Incoming("GET", f"/clusters/test{MAPS}".encode(), b"watch=1", [header])))

@@ -6,12 +6,12 @@ from concurrent.futures import ThreadPoolExecutor
 import orjson
 import pytest
 
-from core.apiserver.http.door import Continuation
-from core.apiserver.http.incoming import Incoming
-from core.apiserver.http.responses import of_text
-from core.apiserver.http.write_queues import WriteQueues
-from core.faults import act
 from core.journal import on_commit
+from core.kubernetes.apiserver.http.door import Continuation
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.kubernetes.apiserver.http.responses import of_text
+from core.kubernetes.apiserver.http.write_queues import WriteQueues
+from core.simulator.faults import act
 
 MAPS = "/api/v1/namespaces/default/configmaps"
 

@@ -9,19 +9,19 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from core.dashboard import gallery
-from core.engine.nodes.volume_contents import stored_node_files
-from core.faults import NothingToDo, act
-from core.incidents.grouping import Incident, incidents
-from core.kube.controlplane import STATIC_PODS
-from core.kube.errors import ApiError
-from core.kube.objects import Obj, clone, key_of
-from core.kube.pods import is_ready
-from core.kube.requests import ADMIN, PatchType, User
-from core.kubeadm import paths
-from core.network.objects import POLICIES
-from core.runtime.nodefs import CONTAINERD_CONFIG
-from core.workstation.virtual_shell import VirtualShell
+from core.analysis.incidents.grouping import Incident, incidents
+from core.kubernetes.runtime.nodefs import CONTAINERD_CONFIG
+from core.lib.kube.controlplane import STATIC_PODS
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj, clone, key_of
+from core.lib.kube.pods import is_ready
+from core.lib.kube.requests import ADMIN, PatchType, User
+from core.lib.kubeadm import paths
+from core.linux.network.objects import POLICIES
+from core.simulator.engine.nodes.volume_contents import stored_node_files
+from core.simulator.faults import NothingToDo, act
+from core.terminal.workstation.virtual_shell import VirtualShell
+from core.web.dashboard import gallery
 from tests.load.shop import totals
 from tests.traffic.clusters import view_of
 from tests.world import World, played_once

@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management import call_command
 from django.utils.html import escape
 
-from core.dashboard.search import search
+from core.web.dashboard.search import search
 from tests.dashboard.recorded_site import in_virtual_time
 from tests.traffic.clusters import view_of
 from tests.why.test_outlook import get

@@ -4,12 +4,12 @@ from contextlib import closing
 
 import pytest
 
-from core.dashboard.lanes import Period
-from core.dashboard.recording.page import content_of
-from core.incidents.grouping import incidents
-from core.network.objects import POLICIES
-from core.readmodel.cluster_view import ClusterView
-from core.workstation.virtual_shell import VirtualShell
+from core.analysis.incidents.grouping import incidents
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.linux.network.objects import POLICIES
+from core.terminal.workstation.virtual_shell import VirtualShell
+from core.web.dashboard.lanes import Period
+from core.web.dashboard.recording.page import content_of
 from tests.builders import make_pod
 from tests.incidents.generator import running
 from tests.incidents.readers import agreed_incidents, causes, why

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.parts.rendering import detail_of, part_names
 from core.journal.traffic import counted_between
+from core.web.dashboard.parts.rendering import detail_of, part_names
 from tests.incidents.readers import agreed_incidents
 from tests.load.shop import change, shop
 from tests.traffic import failures

@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from core.dashboard import gallery
-from core.kubeadm.paths import KUBELET_CONFIG, manifest
-from core.network.objects import POLICIES
-from core.workstation.virtual_shell import VirtualShell
+from core.lib.kubeadm.paths import KUBELET_CONFIG, manifest
+from core.linux.network.objects import POLICIES
+from core.terminal.workstation.virtual_shell import VirtualShell
+from core.web.dashboard import gallery
 from tests.incidents.readers import causes, why
 from tests.traffic.clusters import kubectl
 from tests.why.test_outlook import get

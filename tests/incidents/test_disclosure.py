@@ -4,11 +4,11 @@ from base64 import b64encode
 
 import pytest
 
-from core.dashboard.outlook import report_of
-from core.etcd import Group
+from core.analysis.readmodel.secrecy import CAUSES
 from core.journal.events import Continued
+from core.kubernetes.etcd import Group
 from core.models import Programme
-from core.readmodel.secrecy import CAUSES
+from core.web.dashboard.outlook import report_of
 from tests.incidents.generator import running
 from tests.incidents.readers import agreed_incidents, causes, why
 from tests.load.shop import change

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.labs.drills import setup
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.loading.registry import lab_named
+from core.teaching.labs.drills import setup
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.loading.registry import lab_named
 from tests.incidents.readers import agreed_incidents
 from tests.world import START, World
 

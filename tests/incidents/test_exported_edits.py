@@ -5,9 +5,9 @@ from io import BytesIO
 
 import pytest
 
-from core.engine.history import forks
-from core.engine.history.clusterfile import BadFile
 from core.models import Cluster, KernelTable
+from core.simulator.engine.history import forks
+from core.simulator.engine.history.clusterfile import BadFile
 from tests.dashboard.recorded_site import in_virtual_time
 from tests.incidents.generator import ssh
 from tests.traffic.clusters import kubectl

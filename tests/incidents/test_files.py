@@ -2,17 +2,17 @@
 
 import pytest
 
-from core.dashboard.outlook import report_of
-from core.engine.lifecycle import checkpoint
-from core.etcd import Group
-from core.incidents.file_diffs import is_public
-from core.incidents.grouping import incidents
-from core.incidents.undo import Outcome, can_undo, try_undo
+from core.analysis.incidents.file_diffs import is_public
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.undo import Outcome, can_undo, try_undo
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Continued
-from core.kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG, KUBERNETES, PKI, manifest
+from core.kubernetes.etcd import Group
+from core.kubernetes.runtime.records import FileEdit
+from core.lib.kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG, KUBERNETES, PKI, manifest
 from core.models import JournalEntry, KernelTable
-from core.readmodel.cluster_view import ClusterView
-from core.runtime.records import FileEdit
+from core.simulator.engine.lifecycle import checkpoint
+from core.web.dashboard.outlook import report_of
 from tests.builders import make_pod
 from tests.incidents.generator import running, ssh, stop
 from tests.incidents.readers import agreed_incidents, causes, why

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.incidents.changes import Action, Change
-from core.incidents.grouping import incidents
+from core.analysis.incidents.changes import Action, Change
+from core.analysis.incidents.grouping import incidents
 from tests.builders import make_pod
 from tests.incidents.readers import agreed_incidents, causes
 from tests.load.shop import change, shop

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from core.dashboard import gallery
-from core.workstation.virtual_shell import VirtualShell
+from core.terminal.workstation.virtual_shell import VirtualShell
+from core.web.dashboard import gallery
 from tests.incidents.readers import causes
 from tests.world import World, played_once
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.incidents import onsets
-from core.incidents.grouping import incidents
+from core.analysis.incidents import onsets
+from core.analysis.incidents.grouping import incidents
 from tests.traffic.clusters import kubectl, view_of
 from tests.why.test_outlook import inject
 from tests.world import World

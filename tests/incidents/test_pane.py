@@ -10,14 +10,14 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.utils.html import strip_tags
 
-from core.dashboard.history.document import history_of
-from core.dashboard.lanes import Period
-from core.dashboard.recording.page import content_of
-from core.etcd import Group
-from core.incidents.active_faults import active_faults
+from core.analysis.incidents.active_faults import active_faults
+from core.analysis.readmodel.secrecy import CAUSES
 from core.journal.events import Continued
+from core.kubernetes.etcd import Group
 from core.models import Cluster, Programme
-from core.readmodel.secrecy import CAUSES
+from core.web.dashboard.history.document import history_of
+from core.web.dashboard.lanes import Period
+from core.web.dashboard.recording.page import content_of
 from tests.dashboard.recorded_site import in_virtual_time
 from tests.incidents.readers import agreed_incidents
 from tests.load.shop import change, scale, set_env, shop, totals

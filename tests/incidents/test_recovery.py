@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.incidents.grouping import incidents
+from core.analysis.incidents.grouping import incidents
 from tests.load.shop import shop
 from tests.traffic.clusters import kubectl, view_of
 

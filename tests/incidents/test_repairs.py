@@ -4,14 +4,14 @@ import json
 
 import pytest
 
-from cluster_viz.paths import STATIC
-from core.chaos_mesh.kinds import RESOURCES
-from core.engine.lifecycle import checkpoint
-from core.incidents.changes import ChangeLog
-from core.incidents.grouping import incidents
-from core.incidents.undo import Outcome, Result, try_undo
-from core.kube.objects import owner_reference
+from core.analysis.incidents.changes import ChangeLog
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.undo import Outcome, Result, try_undo
+from core.lib.chaos_mesh.kinds import RESOURCES
+from core.lib.instance.paths import STATIC
+from core.lib.kube.objects import owner_reference
 from core.models import JournalEntry
+from core.simulator.engine.lifecycle import checkpoint
 from tests.chaos_mesh.objects import delay
 from tests.incidents.test_pane import undo
 from tests.load.shop import shop

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.engine.lifecycle import checkpoint
-from core.incidents.grouping import incidents
-from core.incidents.undo import Outcome, reverted, try_undo
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.undo import Outcome, reverted, try_undo
 from core.models import Fault, JournalEntry
+from core.simulator.engine.lifecycle import checkpoint
 from tests.load.shop import change, fault, set_env, shop
 from tests.traffic import failures
 from tests.traffic.clusters import view_of

@@ -5,12 +5,12 @@ from dataclasses import replace
 import orjson
 import pytest
 
-from core.engine.history.clusterfile import writing
-from core.engine.lifecycle import checkpoint
-from core.etcd.journal_writer import JournalWriter
 from core.journal.events import Committed, RaftMessage, RoleChanged
 from core.journal.reading import Entry, after, newest, of_kinds, since
+from core.kubernetes.etcd.journal_writer import JournalWriter
 from core.models import Cluster, JournalEntry
+from core.simulator.engine.history.clusterfile import writing
+from core.simulator.engine.lifecycle import checkpoint
 
 pytestmark = pytest.mark.django_db
 

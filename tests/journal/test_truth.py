@@ -4,18 +4,18 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.section import asides
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reading import read_batch
-from core.dashboard.feed.snapshot import snapshot
-from core.faults import act
-from core.faults.wordings import KILLS
 from core.journal.events import Dropped, Effect, Intervened, RequestAnswered, RoleChanged, WatchDelivered
 from core.journal.happening import Happening
 from core.journal.reading import newest
-from core.kube.errors import ApiError
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.section import asides
+from core.lib.kube.errors import ApiError
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster
+from core.simulator.faults import act
+from core.simulator.faults.wordings import KILLS
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reading import read_batch
+from core.web.dashboard.feed.snapshot import snapshot
 from tests.apiserver.objects import config_map, pod
 from tests.builders import make_service
 from tests.world import World

@@ -1,7 +1,7 @@
 """A node with a container runtime and no cluster around it, for testing the kernel and its programs.
 
 It tests more than production does: a process is interrupted before each call that could block, and its state passes through
-JSON after each step. A program that breaks a rule of `core/kernel/calls/replay.py` then gives wrong output.
+JSON after each step. A program that breaks a rule of `core/linux/kernel/calls/replay.py` then gives wrong output.
 """
 
 from dataclasses import dataclass, replace
@@ -9,20 +9,20 @@ from typing import NamedTuple
 
 import orjson
 
-from core.kernel import outside
-from core.kernel.calls import System
-from core.kernel.calls.replay import Blocked
-from core.kernel.encoding import from_text
-from core.kernel.errors import Errno
-from core.kernel.interfaces import NoNetwork, Route
-from core.kernel.scheduler import Kernel
-from core.kernel.state import Process
-from core.programs.registry import find_program
-from core.runtime.cri import Runtime
-from core.runtime.disk import Disk
-from core.runtime.logs import logs
-from core.runtime.records import Config, Container, Sandbox
-from core.runtime.tasks import Tasks
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.logs import logs
+from core.kubernetes.runtime.records import Config, Container, Sandbox
+from core.kubernetes.runtime.tasks import Tasks
+from core.linux.kernel import outside
+from core.linux.kernel.calls import System
+from core.linux.kernel.calls.replay import Blocked
+from core.linux.kernel.encoding import from_text
+from core.linux.kernel.errors import Errno
+from core.linux.kernel.interfaces import NoNetwork, Route
+from core.linux.kernel.scheduler import Kernel
+from core.linux.kernel.state import Process
+from core.linux.programs.registry import find_program
 
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z
 MAY_BLOCK = frozenset({"read", "read line", "read lines", "write", "poll", "wait", "sleep", "connect", "drain"})

@@ -5,17 +5,17 @@ import random
 
 import pytest
 
-from core.engine.history.clusterfile.consistency import examine
-from core.engine.history.clusterfile.layout import Header
-from core.engine.history.clusterfile.reading import read
-from core.engine.history.clusterfile.writing import write
-from core.engine.lifecycle import checkpoint
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.roles import ROLES
-from core.kernel.encoding import to_text
-from core.kube.podlogs import LogOptions
-from core.runtime.logs import logs
+from core.kubernetes.runtime.logs import logs
+from core.lib.kube.podlogs import LogOptions
+from core.linux.kernel.encoding import to_text
+from core.simulator.engine.history.clusterfile.consistency import examine
+from core.simulator.engine.history.clusterfile.layout import Header
+from core.simulator.engine.history.clusterfile.reading import read
+from core.simulator.engine.history.clusterfile.writing import write
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.roles import ROLES
 from tests.soak import cases
 from tests.world import World
 

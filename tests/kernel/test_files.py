@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from core.kernel.errors import Errno, SystemCallError
-from core.kernel.filesystem import READ, WRITE, FileSystem
-from core.kernel.inodes import BLOCK, DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Layer, with_parents
-from core.kernel.limits import CONTENT_MAX, DEPTH_MAX, INODES_MAX, STEPS_PER_UNIT
-from core.kernel.overlay import TOO_DEEP, TOO_MANY_FILES, TOO_MUCH_CONTENT, WRITABLE_LAYER, Overlay
-from core.kernel.spec import Mount, Spec
-from core.runtime.capabilities import DEFAULT_CAPABILITIES
+from core.kubernetes.runtime.capabilities import DEFAULT_CAPABILITIES
+from core.linux.kernel.errors import Errno, SystemCallError
+from core.linux.kernel.filesystem import READ, WRITE, FileSystem
+from core.linux.kernel.inodes import BLOCK, DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Layer, with_parents
+from core.linux.kernel.limits import CONTENT_MAX, DEPTH_MAX, INODES_MAX, STEPS_PER_UNIT
+from core.linux.kernel.overlay import TOO_DEEP, TOO_MANY_FILES, TOO_MUCH_CONTENT, WRITABLE_LAYER, Overlay
+from core.linux.kernel.spec import Mount, Spec
 from tests.kernel.node import Node
 
 BASE = {"/etc/a": Inode(FILE, "base"), "/etc/conf/x": Inode(FILE, "x"), "/tmp": Inode(DIRECTORY, mode=0o1777)}

@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.kernel import outside
-from core.kernel.errors import Errno, Signal, SystemCallError
-from core.kernel.inodes import EXECUTABLE
-from core.kernel.limits import LOG_LINES, PIDS_MAX, UNITS_PER_SECOND
-from core.kernel.state import CATCH
-from core.kernel.usage import declared_millis
+from core.linux.kernel import outside
+from core.linux.kernel.errors import Errno, Signal, SystemCallError
+from core.linux.kernel.inodes import EXECUTABLE
+from core.linux.kernel.limits import LOG_LINES, PIDS_MAX, UNITS_PER_SECOND
+from core.linux.kernel.state import CATCH
+from core.linux.kernel.usage import declared_millis
 from tests.kernel.node import START, Node, Result, run
 
 
@@ -124,7 +124,7 @@ def counter(system):
 
 
 def test_a_lazy_loop_has_no_timer_and_the_same_log_however_often_it_is_entered(monkeypatch):
-    monkeypatch.setattr("core.runtime.tasks.find_program", lambda name: counter)
+    monkeypatch.setattr("core.kubernetes.runtime.tasks.find_program", lambda name: counter)
     results = []
     for steps in (1, 7, 500):
         node = Node({"sleep": counter}, strict=False)
@@ -197,7 +197,7 @@ def test_a_port_is_bound_once_in_a_pod(pods):
 
 
 def test_a_client_outside_the_cluster_connects_to_a_pod(pods):
-    from core.kernel.interfaces import Route
+    from core.linux.kernel.interfaces import Route
 
     node, route = pods[0].node, Route(pod=pods[0].record.sandbox_id, address="127.0.0.1", port=80, source="127.0.0.1")
     stream = outside.connect(node.kernel, route)

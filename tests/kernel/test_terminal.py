@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kernel.encoding import from_text
-from core.kernel.errors import Signal
-from core.kernel.terminal import LINE_MAX, Terminal
+from core.linux.kernel.encoding import from_text
+from core.linux.kernel.errors import Signal
+from core.linux.kernel.terminal import LINE_MAX, Terminal
 from tests.kernel.node import Node
 
 UP, DOWN, RIGHT, LEFT = (f"\x1b[{key}" for key in "ABCD")

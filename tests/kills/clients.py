@@ -16,7 +16,7 @@ from websockets.typing import Subprotocol
 
 from bench.manifests import config_map
 from bench.streams import PODS, V5
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.kills.observations import Observations
 from tests.machine import ClusterClient, eventually
 from tests.scaleout import is_listening

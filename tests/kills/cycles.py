@@ -11,8 +11,8 @@ from random import Random
 
 import psycopg
 
-from cluster_viz.environment import DATABASE
-from cluster_viz.sqlite.turns import turn_at
+from core.db.sqlite.turns import turn_at
+from core.lib.instance.environment import DATABASE
 from tests.kills.clients import PATIENCE, Client, Exec, Writer
 from tests.kills.victims import BEAT, REDIS, WEB, WORKER, kill, kill_supervisor
 from tests.kills.workload import Workload

@@ -6,7 +6,7 @@ import threading
 from collections.abc import Callable
 from typing import NamedTuple
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 
 TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z")  # the API shifts them by the time that the cluster's clock has lost
 

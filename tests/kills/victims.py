@@ -4,7 +4,7 @@ import os
 import signal
 from collections.abc import Callable
 
-from core.processes import listing
+from core.simulator.processes import listing
 from tests.machine import PROCESSES, Machine, eventually
 
 WEB, WORKER, REDIS, BEAT = "web", "worker", "redis", "beat"

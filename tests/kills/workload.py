@@ -4,7 +4,7 @@ from functools import partial
 
 from bench.manifests import deployment
 from bench.streams import PODS
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.kills import clients
 from tests.kills.clients import CONFIG_MAPS, DEPLOYMENTS, FILE, PATIENCE, REPLICA_SETS, REVIEWED
 from tests.kills.observations import Observations

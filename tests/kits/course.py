@@ -4,9 +4,9 @@ import io
 import stat
 import zipfile
 
-from core.kits.attachment import attach_to_cluster
-from core.kits.kit import kit_from_zip
-from core.kits.storage import store
+from core.terminal.kits.attachment import attach_to_cluster
+from core.terminal.kits.kit import kit_from_zip
+from core.terminal.kits.storage import store
 from tests.kubectl.programs import archive
 
 REMOTE = "https://github.com/acme/course"

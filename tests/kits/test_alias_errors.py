@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.kits.entries import BadFiles
-from core.kits.images import resolve_in_kit
-from core.kube.aliases import NO_ALIASES, decode_aliases
-from core.runtime.descriptions.parser import parse
+from core.kubernetes.runtime.descriptions.parser import parse
+from core.lib.kube.aliases import NO_ALIASES, decode_aliases
+from core.terminal.kits.entries import BadFiles
+from core.terminal.kits.images import resolve_in_kit
 from tests.kits.course import kit_of
 
 

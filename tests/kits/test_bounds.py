@@ -1,9 +1,9 @@
 """Work on a kit stops at a limit, and says so."""
 
-from core.classroom.kit_check import report
-from core.kernel.inodes import FILE, Inode
-from core.kits import charts
-from core.workstation.git.worktree import Worktree
+from core.linux.kernel.inodes import FILE, Inode
+from core.teaching.kit_check import report
+from core.terminal.kits import charts
+from core.terminal.workstation.git.worktree import Worktree
 from tests.kits.course import chart, kit_of
 
 

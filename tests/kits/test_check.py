@@ -5,7 +5,7 @@ import io
 import pytest
 from django.core.management import call_command
 
-from core.classroom.kit_check.report import check_kit
+from core.teaching.kit_check.report import check_kit
 from tests.kits.course import CHARTS, COURSE, RAW, REMOTE, chart, kit_of
 
 # A line that ends with `# KIND` has a finding of that kind, and no other line has one.

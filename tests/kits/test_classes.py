@@ -5,9 +5,9 @@ import io
 import pytest
 from django.core.management import call_command
 
-from core.classroom import assignments, runs
-from core.kits.attachment import current_kit
 from core.models import ClusterObject, Course, Enrollment, StoredKit
+from core.teaching.classroom import assignments, runs
+from core.terminal.kits.attachment import current_kit
 from tests.kits.course import COURSE, zipped
 
 pytestmark = pytest.mark.django_db

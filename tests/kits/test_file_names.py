@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.classroom.kit_check.report import check_kit
-from core.engine.creation.server_images import read_descriptions
+from core.simulator.engine.creation.server_images import read_descriptions
+from core.teaching.kit_check.report import check_kit
 from tests.kits.course import kit_of
 
 CONFIG, DESCRIPTION = '[urls]\n"https://example.com/a.yaml" = "a.yaml"\n', "ports = [80]\n"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.network.objects import POLICIES
+from core.linux.network.objects import POLICIES
 from tests.kits.course import COURSE, REMOTE, with_kit
 from tests.network.test_connections import pod, sh
 from tests.world import World

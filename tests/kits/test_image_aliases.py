@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from core.classroom.kit_check.report import check_kit
+from core.teaching.kit_check.report import check_kit
 from tests.kits.course import kit_of, with_kit
 from tests.kits.test_commands import assert_transcript
 from tests.workstation.learner import learner_at

@@ -3,8 +3,8 @@
 import pytest
 from django.core.management import call_command
 
-from core.engine.clock import ManualClock
 from core.models import Cluster
+from core.simulator.engine.clock import ManualClock
 from tests.kits.course import with_kit
 from tests.kits.test_commands import assert_transcript
 from tests.kits.test_image_aliases import READY

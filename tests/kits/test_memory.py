@@ -5,10 +5,10 @@ from contextlib import contextmanager
 
 import pytest
 
-from core.kits import folders
-from core.kits.charts import read_metadata
-from core.kits.entries import BadFiles
-from core.kubectl.helm.repositories import table
+from core.terminal.kits import folders
+from core.terminal.kits.charts import read_metadata
+from core.terminal.kits.entries import BadFiles
+from core.terminal.kubectl.helm.repositories import table
 from tests.kits.course import COURSE, kit_of
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.network.objects import POLICIES
+from core.linux.network.objects import POLICIES
 from tests.kits.course import COURSE, RAW, with_kit
 from tests.kits.test_commands import assert_transcript
 from tests.network.test_connections import pod, sh

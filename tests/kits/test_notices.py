@@ -5,10 +5,10 @@ import io
 import pytest
 from django.core.management import call_command
 
-from core.classroom.kit_check.report import check_kit
-from core.engine.history import forks
-from core.kits import charts
 from core.models import StoredKit
+from core.simulator.engine.history import forks
+from core.teaching.kit_check.report import check_kit
+from core.terminal.kits import charts
 from tests.kits.course import CHARTS, COURSE, kit_of, with_kit
 from tests.workstation.learner import learner_at
 from tests.world import World

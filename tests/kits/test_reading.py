@@ -5,10 +5,10 @@ import os
 
 import pytest
 
-from core.kits import folders
-from core.kits.entries import BadFiles
-from core.kits.kit import kit_from_zip, read_kit
-from core.kits.versions import satisfies
+from core.terminal.kits import folders
+from core.terminal.kits.entries import BadFiles
+from core.terminal.kits.kit import kit_from_zip, read_kit
+from core.terminal.kits.versions import satisfies
 from tests.kits.course import COURSE, RAW, REMOTE, kit_of, zipped
 
 

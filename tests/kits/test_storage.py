@@ -5,11 +5,11 @@ import io
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.engine.history import forks
-from core.kits import storage
-from core.kits.attachment import attach_to_cluster, current_kit, delete_unused_kits
 from core.models import Cluster, HomeFile, StoredKit
-from core.workstation.limits import HOME_FILES
+from core.simulator.engine.history import forks
+from core.terminal.kits import storage
+from core.terminal.kits.attachment import attach_to_cluster, current_kit, delete_unused_kits
+from core.terminal.workstation.limits import HOME_FILES
 from tests.classroom.test_images import run_images
 from tests.kits.course import COURSE, kit_of, with_kit, zipped
 from tests.workstation.learner import learner_at

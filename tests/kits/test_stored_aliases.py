@@ -4,18 +4,18 @@ import io
 
 import pytest
 
-from core import faults
-from core.classroom import assignments, runs
-from core.engine.clock import WallClock
-from core.engine.creation import clusters
-from core.engine.history import forks
-from core.engine.lifecycle.checkpoint import take
-from core.engine.lifecycle.shape import worker_names
-from core.kits.attachment import current_kit, kit_configmaps
-from core.kits.storage import store
-from core.kube.aliases import Aliases, aliases_of
-from core.labs.drills.saving.capture import capture
+from core.lib.kube.aliases import Aliases, aliases_of
 from core.models import Course, Enrollment
+from core.simulator import faults
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle.checkpoint import take
+from core.simulator.engine.lifecycle.shape import worker_names
+from core.teaching.classroom import assignments, runs
+from core.teaching.labs.drills.saving.capture import capture
+from core.terminal.kits.attachment import current_kit, kit_configmaps
+from core.terminal.kits.storage import store
 from tests.kits.course import kit_of, with_kit
 from tests.kits.test_commands import assert_transcript
 from tests.kits.test_image_aliases import READY

@@ -8,11 +8,11 @@ from base64 import b64decode, b64encode
 import pytest
 
 from cluster_viz.fetching import EXAMPLES, RAW_FILES, parse_allowlist
-from core.dashboard.access.visitor import Visitor
-from core.dashboard.terminal import transfers
-from core.kits.allowlist import allowed_target
 from core.models import Exam, HomeFile, LabRun
-from core.workstation.limits import HOME_FILES
+from core.terminal.kits.allowlist import allowed_target
+from core.terminal.workstation.limits import HOME_FILES
+from core.web.common.access.visitor import Visitor
+from core.web.dashboard.terminal import transfers
 from tests.kits.course import configmap, zipped
 from tests.workstation.learner import learner_at
 from tests.world import World

@@ -7,8 +7,8 @@ from contextlib import nullcontext
 import pytest
 from django.core.management import call_command
 
-from core.classroom.kit_check.report import check_kit
-from core.classroom.kit_check.summary import summary_lines
+from core.teaching.kit_check.report import check_kit
+from core.teaching.kit_check.summary import summary_lines
 from tests.kits.course import COURSE, RAW, REMOTE, kit_of
 
 CLEAR, ENTRIES, MISTAKE, BLOCKED = "no-obstacle", "needs-entries", "fails-on-kubernetes", "cannot-work"

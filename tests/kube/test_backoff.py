@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.backoff import backoff
+from core.lib.kube.backoff import backoff
 
 
 @pytest.mark.parametrize(("failures", "seconds"), [(0, 10), (1, 10), (2, 20), (5, 160), (6, 300), (5000, 300)])

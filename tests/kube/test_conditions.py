@@ -1,6 +1,6 @@
 """Conditions: since when something is so."""
 
-from core.kube.conditions import new_condition, with_condition, without_condition
+from core.lib.kube.conditions import new_condition, with_condition, without_condition
 
 
 def test_condition_keeps_its_time_until_the_status_changes() -> None:

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.kube.cron import parse_schedule, time_zone
-from core.kube.times import parse_timestamp, timestamp
+from core.lib.kube.cron import parse_schedule, time_zone
+from core.lib.kube.times import parse_timestamp, timestamp
 
 NOW = "2026-01-01T00:00:00Z"  # a Thursday
 

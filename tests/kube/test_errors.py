@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube import errors
+from core.lib.kube import errors
 
 WEB = {"name": "web", "group": "apps", "kind": "deployments"}
 

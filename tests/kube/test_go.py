@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.kube.go.duration import format_duration, parse_duration, parse_nanoseconds
-from core.kube.go.flags import FlagError, FlagSet, Syntax, declare
-from core.kubelet.startup.options import OptionError, read_options
-from core.programs.control_plane import flags as control_plane
-from core.programs.servers.golang import seconds_of
+from core.kubernetes.kubelet.startup.options import OptionError, read_options
+from core.lib.kube.go.duration import format_duration, parse_duration, parse_nanoseconds
+from core.lib.kube.go.flags import FlagError, FlagSet, Syntax, declare
+from core.linux.programs.control_plane import flags as control_plane
+from core.linux.programs.servers.golang import seconds_of
 
 FLAGS = declare("all/a quiet/q num/n=INT out/o=TEXT wait=DURATION hosts=STRINGS")
 FLAG, PFLAG, CLI = Syntax.FLAG, Syntax.PFLAG, Syntax.CLI

@@ -3,8 +3,8 @@
 from random import Random
 from uuid import UUID
 
-from core.apimachinery import formats
-from core.kube.names import ALPHABET, fnv32a, generated, safe_encode, template_hash, uid
+from core.lib.apimachinery import formats
+from core.lib.kube.names import ALPHABET, fnv32a, generated, safe_encode, template_hash, uid
 
 
 def test_hash_is_fnv_1a() -> None:

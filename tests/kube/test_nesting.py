@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apimachinery.patches import json as json_patch
-from core.kube import nesting
-from core.kube.errors import BadRequest
+from core.lib.apimachinery.patches import json as json_patch
+from core.lib.kube import nesting
+from core.lib.kube.errors import BadRequest
 
 
 def nested(levels):

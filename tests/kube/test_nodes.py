@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.nodes import pressures, status_of
+from core.lib.kube.nodes import pressures, status_of
 
 
 def node(*conditions: tuple[str, str], **spec: object) -> dict:

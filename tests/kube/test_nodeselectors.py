@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.nodeselectors import is_wanted_node, node_terms, preferred_node_terms
+from core.lib.kube.nodeselectors import is_wanted_node, node_terms, preferred_node_terms
 
 NODE = {"metadata": {"name": "node-1", "labels": {"zone": "a", "cores": "8"}}}
 IN_A = {"matchExpressions": [{"key": "zone", "operator": "In", "values": ["a"]}]}

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.kube.numbers import INT64_MAX, INT64_MIN, clamped, count, following, int64, measure, saturated
+from core.lib.kube.numbers import INT64_MAX, INT64_MIN, clamped, count, following, int64, measure, saturated
 
 NINES = "9" * 4301  # Python refuses to convert so many digits
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import (
+from core.lib.kube.objects import (
     Key,
     clone,
     condition,

@@ -4,7 +4,7 @@ import tracemalloc
 
 import pytest
 
-from core.kube.packing import packed
+from core.lib.kube.packing import packed
 
 
 @pytest.mark.parametrize("length", [10, 1_000, 20_000])

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from core.kube import pods
+from core.lib.kube import pods
 
 
 def container(

@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.tables import table
-from core.dashboard.feed.compact import compact
-from core.kube.objects import Obj
-from core.kube.podsummary import summary
+from core.kubernetes.apiserver.tables import table
+from core.lib.kube.objects import Obj
+from core.lib.kube.podsummary import summary
+from core.web.dashboard.feed.compact import compact
 
 DELETED = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
 GATED = {"type": "PodScheduled", "status": "False", "reason": "SchedulingGated"}

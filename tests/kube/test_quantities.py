@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.kube import quantities
-from core.kube.quantities import BadQuantity, canonical, compare, milli, parse, whole, write_like
+from core.lib.kube import quantities
+from core.lib.kube.quantities import BadQuantity, canonical, compare, milli, parse, whole, write_like
 
 
 @pytest.mark.parametrize(

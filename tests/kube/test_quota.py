@@ -4,8 +4,8 @@ from decimal import Decimal
 
 import pytest
 
-from core.kube.quota import counted_by, in_scope, total, usage
-from core.kube.resources import REGISTRY
+from core.lib.kube.quota import counted_by, in_scope, total, usage
+from core.lib.kube.resources import REGISTRY
 
 PODS = REGISTRY["pods"]
 

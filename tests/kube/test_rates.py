@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.rates import parse_rate, rate_at
-from core.kube.users import USERS, users_of, users_warnings
+from core.lib.kube.rates import parse_rate, rate_at
+from core.lib.kube.users import USERS, users_of, users_warnings
 
 
 @pytest.mark.parametrize(

@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.apimachinery import formats
-from core.apimachinery.validation.pods import resources
-from core.apiserver.http.negotiation import negotiate
-from core.kube import cron, names, nodeselectors, quantities, times
-from core.kube.remembering import remembered
-from core.runtime.images import PullError, resolve
-from core.runtime.references import BadReference, parse_reference
-from core.scheduler import affinity, podinfo
+from core.kubernetes.apiserver.http.negotiation import negotiate
+from core.kubernetes.runtime.images import PullError, resolve
+from core.kubernetes.runtime.references import BadReference, parse_reference
+from core.kubernetes.scheduler import affinity, podinfo
+from core.lib.apimachinery import formats
+from core.lib.apimachinery.validation.pods import resources
+from core.lib.kube import cron, names, nodeselectors, quantities, times
+from core.lib.kube.remembering import remembered
 
 LONG = "a" * 100_000
 HUGE = f'{{"matchLabels":{{"app":"{LONG}"}}}}'.encode()

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.requests import ADMIN, PatchType, Request, component, node_user, service_account
+from core.lib.kube.requests import ADMIN, PatchType, Request, component, node_user, service_account
 
 
 @pytest.mark.parametrize(

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube import resources
-from core.kube.resources import REGISTRY, TABLE, find_by_kind, find_by_path, resource_of_key, subresource
+from core.lib.kube import resources
+from core.lib.kube.resources import REGISTRY, TABLE, find_by_kind, find_by_path, resource_of_key, subresource
 
 # name, short names, apiVersion, namespaced, kind: the lines of the kinds this cluster has.
 REAL = """

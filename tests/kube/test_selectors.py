@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.selectors import COMPARING, matches, requirement, set_selector
+from core.lib.kube.selectors import COMPARING, matches, requirement, set_selector
 
 LABELS = {"app": "web", "tier": "front"}
 

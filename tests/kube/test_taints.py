@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.taints import first_untolerated, tolerates
+from core.lib.kube.taints import first_untolerated, tolerates
 
 TAINT = {"key": "gpu", "value": "yes", "effect": "NoSchedule"}
 

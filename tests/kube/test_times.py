@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.kube.go.duration import parse_duration
-from core.kube.times import FIRST, LAST, is_timestamp, micro_timestamp, parse_timestamp, timestamp
+from core.lib.kube.go.duration import parse_duration
+from core.lib.kube.times import FIRST, LAST, is_timestamp, micro_timestamp, parse_timestamp, timestamp
 
 EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 BEYOND = [

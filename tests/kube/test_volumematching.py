@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.volumematching import best_match, mismatch
+from core.lib.kube.volumematching import best_match, mismatch
 from tests.volumes import make_claim, make_volume
 
 

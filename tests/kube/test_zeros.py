@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 import yaml
 
-from core.apimachinery.defaults import apply_defaults
-from core.apimachinery.gotypes import left_out_when_zero
-from core.apimachinery.schema import conform
-from core.kube.definitions import REFERENCE, definition_name, definitions, type_of
-from core.kube.objects import Obj, clone
-from core.kube.resources import REGISTRY, Resource, find_by_kind
+from core.lib.apimachinery.defaults import apply_defaults
+from core.lib.apimachinery.gotypes import left_out_when_zero
+from core.lib.apimachinery.schema import conform
+from core.lib.kube.definitions import REFERENCE, definition_name, definitions, type_of
+from core.lib.kube.objects import Obj, clone
+from core.lib.kube.resources import REGISTRY, Resource, find_by_kind
 
 ZERO: dict[str, Any] = {"string": "", "integer": 0, "boolean": False, "array": [], "object": {}}
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from core.faults import act
-from core.kube.controlplane import API_ENDPOINT, address_of
+from core.lib.kube.controlplane import API_ENDPOINT, address_of
 from core.models import AuditBatch
+from core.simulator.faults import act
 from tests.kubeadm.test_procedures import FIRST, install, refused, run
 from tests.world import World
 
@@ -73,7 +73,7 @@ def test_an_exec_is_logged_as_a_switch_of_protocols(world):
 
 
 def test_a_full_audit_log_keeps_whole_new_lines(world, monkeypatch):
-    monkeypatch.setattr("core.engine.nodes.audit_log.LOG_MAX", 20_000)
+    monkeypatch.setattr("core.simulator.engine.nodes.audit_log.LOG_MAX", 20_000)
     configure(world, {"audit-policy-file": POLICY + "  - level: RequestResponse\n"}, {"audit-log-path": LOG})
     run(world, "", "sleep 60; kubectl get secrets")
     assert int(run(world, FIRST, f"wc -c < {LOG}")) <= 20_000

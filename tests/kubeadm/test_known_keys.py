@@ -2,7 +2,7 @@
 
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 
-from core.kubeadm.known_keys import is_known
+from core.lib.kubeadm.known_keys import is_known
 
 
 def test_random_keys_are_not_known():

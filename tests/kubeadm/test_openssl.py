@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kubeadm import certificates, files, paths
-from core.kubeadm.config import ClusterConfig, Machine
-from core.runtime.node_files import NodeFiles
+from core.kubernetes.runtime.node_files import NodeFiles
+from core.lib.kubeadm import certificates, files, paths
+from core.lib.kubeadm.config import ClusterConfig, Machine
 from tests.nodes.shell import on_node
 from tests.world import START, World
 

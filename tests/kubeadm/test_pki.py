@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apiserver.access.clientcertificates import cluster_of
-from core.kubeadm import certificates, files, kubeconfig, paths, pki, skew, versions
-from core.kubeadm.config import ClusterConfig, Machine
+from core.kubernetes.apiserver.access.clientcertificates import cluster_of
+from core.lib.kubeadm import certificates, files, kubeconfig, paths, pki, skew, versions
+from core.lib.kubeadm.config import ClusterConfig, Machine
 
 NOW = 1_767_225_600.0  # 2026-01-01
 MACHINE = Machine("control-plane-1", "172.19.0.11")

@@ -6,9 +6,9 @@ import os
 import posixpath
 from collections.abc import Mapping, Sequence
 
-from core.kubectl.downloads import Downloads
-from core.kubectl.process import Connect
 from core.models import Cluster
+from core.terminal.kubectl.downloads import Downloads
+from core.terminal.kubectl.process import Connect
 
 HOME = "/home/learner"
 FIRST_FREE_PORT = 40000

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from core.kubectl.cli.main import builtin_kubectl, kubectl
-from core.kubectl.helm import helm
 from core.models import Cluster
+from core.terminal.kubectl.cli.main import builtin_kubectl, kubectl
+from core.terminal.kubectl.helm import helm
 from tests.kubectl.process import FakeProcess
 
 PROGRAMS = {"kubectl": kubectl, "builtin": builtin_kubectl, "helm": helm}

@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from core.kubectl.manifest.checking import check
-from core.kubectl.manifest.documents import NOT_AN_OBJECT, NOTHING, TEXT_MAX, InvalidManifest, read
-from core.kubectl.manifest.positions import positions_of
-from core.kubectl.manifest.serialization import as_yaml
+from core.terminal.kubectl.manifest.checking import check
+from core.terminal.kubectl.manifest.documents import NOT_AN_OBJECT, NOTHING, TEXT_MAX, InvalidManifest, read
+from core.terminal.kubectl.manifest.positions import positions_of
+from core.terminal.kubectl.manifest.serialization import as_yaml
 
 POD = """\
 apiVersion: v1

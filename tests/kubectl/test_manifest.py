@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.kube.errors import NotFound
-from core.kube.requests import PatchType
-from core.kubectl.examples import examples
-from core.kubectl.manifest import editing
-from core.kubectl.manifest.applying import LATER, apply
-from core.kubectl.object_actions import place, scale
-from core.kubectl.target import Target
+from core.lib.kube.errors import NotFound
+from core.lib.kube.requests import PatchType
+from core.terminal.kubectl.examples import examples
+from core.terminal.kubectl.manifest import editing
+from core.terminal.kubectl.manifest.applying import LATER, apply
+from core.terminal.kubectl.object_actions import place, scale
+from core.terminal.kubectl.target import Target
 from tests.dashboard.demo import working_world
 from tests.dashboard.hand import client_of
 from tests.world import World

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubectl.manifest.merging import MergeConflict, merge
+from core.terminal.kubectl.manifest.merging import MergeConflict, merge
 
 BASE = {"replicas": 3, "image": "a", "labels": {"app": "web"}, "args": ["x", "y"]}
 MERGED = {

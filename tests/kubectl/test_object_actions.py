@@ -4,14 +4,14 @@ import pytest
 from django.contrib.auth import get_user_model
 from django.test import Client
 
-from core.dashboard.inspect.deletion import facts, words
-from core.dashboard.inspect.hands import hands
-from core.kube.errors import BadRequest, NotFound
-from core.kubectl.cli.completion import complete
-from core.kubectl.object_actions import cordon, delete, restart, scale, undo
-from core.kubectl.target import Target
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.errors import BadRequest, NotFound
 from core.models import Revision
-from core.readmodel.cluster_view import ClusterView
+from core.terminal.kubectl.cli.completion import complete
+from core.terminal.kubectl.object_actions import cordon, delete, restart, scale, undo
+from core.terminal.kubectl.target import Target
+from core.web.dashboard.inspect.deletion import facts, words
+from core.web.dashboard.inspect.hands import hands
 from tests.dashboard.demo import working_world
 from tests.dashboard.hand import client_of
 from tests.world import World

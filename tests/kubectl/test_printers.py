@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.apimachinery.templates import budget
-from core.apimachinery.templates.budget import TemplateError
-from core.kube.go.tabwriter import align
-from core.kubectl.printers.formats import CustomColumns, template_printer
-from core.kubectl.printers.sorting import sort_order
+from core.lib.apimachinery.templates import budget
+from core.lib.apimachinery.templates.budget import TemplateError
+from core.lib.kube.go.tabwriter import align
+from core.terminal.kubectl.printers.formats import CustomColumns, template_printer
+from core.terminal.kubectl.printers.sorting import sort_order
 
 OBJECT = {"kind": "Pod", "list": [{"n": number, "tags": ["a", "b"]} for number in range(5)], "text": "x" * 100}
 NESTED = "{{range $.list}}" * 8 + "{{end}}" * 8

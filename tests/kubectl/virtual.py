@@ -4,10 +4,10 @@ import time
 from contextlib import closing
 from typing import NamedTuple
 
-from core.apiserver.http.directory import Entry
-from core.apiserver.section.batcher import Batcher
-from core.kubectl.client import Client, user_of
-from core.workstation.virtual_shell import VirtualShell
+from core.kubernetes.apiserver.http.directory import Entry
+from core.kubernetes.apiserver.section.batcher import Batcher
+from core.terminal.kubectl.client import Client, user_of
+from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.kubectl.process import FakeProcess
 from tests.world import World
 

@@ -2,13 +2,13 @@
 
 from types import SimpleNamespace
 
-from core.kubelet.addresses import Addresses
-from core.kubelet.pod.actions import Wait
-from core.kubelet.pod.look import look_at
-from core.kubelet.pod.perform import Performer
-from core.kubelet.pod.plan import has_work, plan
-from core.kubelet.pod.rules.end import end_of
-from core.kubelet.pod.status import pod_status
+from core.kubernetes.kubelet.addresses import Addresses
+from core.kubernetes.kubelet.pod.actions import Wait
+from core.kubernetes.kubelet.pod.look import look_at
+from core.kubernetes.kubelet.pod.perform import Performer
+from core.kubernetes.kubelet.pod.plan import has_work, plan
+from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.kubelet.pod.status import pod_status
 from tests.kernel.node import START, Node, Running
 from tests.kubelet.pod.looks import pod
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.world import World
 
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kube.objects import Obj
-from core.kube.pods import requests_of
-from core.kubelet.admission import Occupancy, Rejection, admit, demand_of
+from core.kubernetes.kubelet.admission import Occupancy, Rejection, admit, demand_of
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import requests_of
 
 ROOM = {"cpu": "4", "memory": "8Gi", "pods": "3"}
 

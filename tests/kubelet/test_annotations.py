@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.runtime.annotations import settings_of
-from core.runtime.stats import MIB, usage
+from core.kubernetes.runtime.annotations import settings_of
+from core.kubernetes.runtime.stats import MIB, usage
 from tests.kubelet.containers import Worker
 from tests.kubelet.test_prober import IDLE, ok, serving
 

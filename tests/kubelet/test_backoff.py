@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubelet.backoff import next_backoff, pull_delay, restart_delay, spoken, times
+from core.kubernetes.kubelet.backoff import next_backoff, pull_delay, restart_delay, spoken, times
 
 
 def test_back_off_doubles_to_five_minutes() -> None:

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.podlogs import LogOptions
-from core.kubelet.serving import container_id, read_log
+from core.kubernetes.kubelet.serving import container_id, read_log
+from core.lib.kube.podlogs import LogOptions
 from tests.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.world import World
 

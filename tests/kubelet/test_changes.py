@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.faults import act
-from core.kube.objects import Obj
-from core.kube.requests import PatchType
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import PatchType
+from core.simulator.faults import act
 from tests.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.world import World
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.errors import ApiError
-from core.kubelet.pod.given import files_in
+from core.kubernetes.kubelet.pod.given import files_in
+from core.lib.kube.errors import ApiError
 from core.models import Cluster, VolumeContent
 from tests.kubelet.pods import container, events, make_pod, messages, ready, sh
 from tests.kubelet.test_files import printed

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kubelet.environment import ConfigError, expand, given_variables, own_variables
-from core.network.pod_files import hostname_of
-from core.runtime.service_links import links_of, service_variables
+from core.kubernetes.kubelet.environment import ConfigError, expand, given_variables, own_variables
+from core.kubernetes.runtime.service_links import links_of, service_variables
+from core.linux.network.pod_files import hostname_of
 from tests.kubelet.test_admission import pod
 
 

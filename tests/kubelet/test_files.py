@@ -4,12 +4,12 @@ import io
 
 import pytest
 
-from core.engine.history import forks
-from core.engine.nodes.kubelets import Kubelets
-from core.faults import act
-from core.kubelet.serving import container_id
+from core.kubernetes.kubelet.serving import container_id
+from core.kubernetes.runtime.logs import logs
 from core.models import Cluster, VolumeContent
-from core.runtime.logs import logs
+from core.simulator.engine.history import forks
+from core.simulator.engine.nodes.kubelets import Kubelets
+from core.simulator.faults import act
 from tests.kubelet.pods import make_pod, sh
 from tests.upgrade.clusters import resume
 from tests.volumes import CLAIMS, make_claim

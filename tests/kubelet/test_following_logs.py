@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from core.kube.podlogs import LogOptions
-from core.kubelet.serving import read_log
-from core.runtime.disk import Disk
-from core.runtime.records import RemovedLogs
-from core.runtime.removed_logs import keep_end_of_log
+from core.kubernetes.kubelet.serving import read_log
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.records import RemovedLogs
+from core.kubernetes.runtime.removed_logs import keep_end_of_log
+from core.lib.kube.podlogs import LogOptions
 from tests.kernel.node import Node
 from tests.nodes.shell import on_workstation
 from tests.world import World

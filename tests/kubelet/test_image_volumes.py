@@ -2,7 +2,7 @@
 
 import io
 
-from core.engine.history import forks
+from core.simulator.engine.history import forks
 from tests.kubelet.pods import container, make_pod
 from tests.network.test_connections import sh
 from tests.world import World

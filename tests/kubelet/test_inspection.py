@@ -1,7 +1,7 @@
 """Whoever opens a container sees all that its node has of it, and changes nothing."""
 
-from core.kube.objects import Obj
-from core.kubelet.inspection import Inspection, inspect
+from core.kubernetes.kubelet.inspection import Inspection, inspect
+from core.lib.kube.objects import Obj
 from tests.kubelet.pods import make_pod
 from tests.runtime.boxes import Box
 

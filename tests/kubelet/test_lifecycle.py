@@ -3,8 +3,8 @@
 import orjson
 import pytest
 
-from core.client import LoopId
-from core.kube.errors import NotFound
+from core.kubernetes.client import LoopId
+from core.lib.kube.errors import NotFound
 from tests.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.world import World
 

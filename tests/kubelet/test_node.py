@@ -3,8 +3,8 @@
 import orjson
 import pytest
 
-from core.kube.requests import PatchType
-from core.kubelet.node import internal_ip
+from core.kubernetes.kubelet.node import internal_ip
+from core.lib.kube.requests import PatchType
 from core.models import Cluster, Component, Revision, State
 from tests.kubelet.pods import container, make_pod, ready, sh, status
 from tests.world import START, World

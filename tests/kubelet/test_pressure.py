@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.faults import NothingToDo, act
-from core.kube.objects import condition, is_true
-from core.kubelet.summary import summary
+from core.kubernetes.kubelet.summary import summary
+from core.lib.kube.objects import condition, is_true
+from core.simulator.faults import NothingToDo, act
 from tests.kubelet.pods import events, make_pod, messages, ready, sh, status
 from tests.world import World, played_once
 

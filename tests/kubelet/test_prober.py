@@ -3,12 +3,12 @@
 import orjson
 import pytest
 
-from core.kernel.sockets import CONNECTION_FD
-from core.kubelet import prober
-from core.kubelet.pod.rules.probes import checks_of
-from core.programs.http import Response, read_request
-from core.programs.kubelet.checks import FAILURE, SUCCESS, Checked
-from core.programs.kubelet.prober import HISTORY_MAX, with_result
+from core.kubernetes.kubelet import prober
+from core.kubernetes.kubelet.pod.rules.probes import checks_of
+from core.linux.kernel.sockets import CONNECTION_FD
+from core.linux.programs.http import Response, read_request
+from core.linux.programs.kubelet.checks import FAILURE, SUCCESS, Checked
+from core.linux.programs.kubelet.prober import HISTORY_MAX, with_result
 from tests.kernel.node import START
 from tests.kubelet.containers import Worker
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.client import LoopId
+from core.kubernetes.client import LoopId
+from core.kubernetes.runtime.logs import logs
 from core.models import Container
-from core.runtime.logs import logs
 from tests.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.world import World
 

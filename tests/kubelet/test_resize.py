@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.apiserver.admission.switching import switch
-from core.engine.lifecycle import checkpoint
-from core.faults import act
-from core.kube.errors import Forbidden
-from core.kube.objects import condition
-from core.kube.requests import PatchType
-from core.kube.streams import Exec
-from core.runtime.records import Sandbox
+from core.kubernetes.apiserver.admission.switching import switch
+from core.kubernetes.runtime.records import Sandbox
+from core.lib.kube.errors import Forbidden
+from core.lib.kube.objects import condition
+from core.lib.kube.requests import PatchType
+from core.lib.kube.streams import Exec
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.faults import act
 from tests.kubelet.pods import container, events, make_pod, messages, status
 from tests.world import World
 

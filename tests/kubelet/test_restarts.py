@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.client import LoopId
-from core.client.transport import WatchEvent
-from core.faults import act
-from core.runtime.cri import kill_pod
+from core.kubernetes.client import LoopId
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.runtime.cri import kill_pod
+from core.simulator.faults import act
 from tests.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.world import World
 

@@ -5,10 +5,10 @@ import json
 
 import pytest
 
-from core.engine.history import forks
-from core.kubeadm import containerd, files, paths
+from core.kubernetes.runtime.nodefs import CONTAINERD_CONFIG
+from core.lib.kubeadm import containerd, files, paths
 from core.models import Container
-from core.runtime.nodefs import CONTAINERD_CONFIG
+from core.simulator.engine.history import forks
 from tests.configuration.test_kubelet import start as start_kubelet
 from tests.dashboard.demo import moment_of
 from tests.kubelet.pods import container, make_pod, messages, ready, status

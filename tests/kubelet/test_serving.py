@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.errors import BadRequest
-from core.kubelet.serving import container_id
+from core.kubernetes.kubelet.serving import container_id
+from core.lib.kube.errors import BadRequest
 
 HERE, BEFORE = "containerd://here", "containerd://before"
 

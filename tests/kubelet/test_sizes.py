@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.pods import as_written, requests_of, resources_of
-from core.kubelet.pod.sizes import size_of
+from core.kubernetes.kubelet.pod.sizes import size_of
+from core.lib.kube.pods import as_written, requests_of, resources_of
 
 
 def container(cpu, memory="1Gi", **more):

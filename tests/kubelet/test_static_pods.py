@@ -5,12 +5,12 @@ import json
 import pytest
 import yaml
 
-from core.faults import act
-from core.kernel.inodes import FILE, Inode
-from core.kube.pods import is_ready
-from core.kubelet.static.manifest import BadManifest, read_manifest
-from core.runtime.node_files import NodeFiles
-from core.runtime.systemd.journal import UnitJournal
+from core.kubernetes.kubelet.static.manifest import BadManifest, read_manifest
+from core.kubernetes.runtime.node_files import NodeFiles
+from core.kubernetes.runtime.systemd.journal import UnitJournal
+from core.lib.kube.pods import is_ready
+from core.linux.kernel.inodes import FILE, Inode
+from core.simulator.faults import act
 from tests.kubelet.pods import make_pod, sh
 from tests.nodes.shell import on_workstation
 from tests.world import World

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kernel.errors import Signal
-from core.kernel.state import CATCH
+from core.linux.kernel.errors import Signal
+from core.linux.kernel.state import CATCH
 from tests.kubelet.containers import Worker
 from tests.kubelet.test_prober import IDLE, ok, serving
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from core.engine.loop.drive import Driver
-from core.labs.steps import Predict
+from core.simulator.engine.loop.drive import Driver
+from core.teaching.labs.steps import Predict
 from tests.labs import words
 
 

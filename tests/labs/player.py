@@ -10,12 +10,12 @@ from pathlib import Path
 import requests
 from playwright.sync_api import Locator, Position, expect
 
-from core.faults import VERBS
-from core.impairments import BY_VERB
-from core.labs.loading.loader import read_lab
-from core.labs.model.lab import Lab
-from core.labs.solutions.placeholders import Seen, named
-from core.why.silence import panel_of
+from core.analysis.why.silence import panel_of
+from core.lib.impairments import BY_VERB
+from core.simulator.faults import VERBS
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.solutions.placeholders import Seen, named
 from tests.dashboard.menus import revealed
 from tests.labs.hands import Mouse
 from tests.machine import ClusterClient, Machine, eventually

@@ -1,12 +1,12 @@
 """Plays a demo script in virtual time."""
 
-from core.faults import act
-from core.kubectl.client import Client
-from core.labs.demos.playback import Playback
-from core.labs.demos.script import Script
-from core.labs.runner.cluster_driver import ClusterDriver
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import Showing
-from core.readmodel.cluster_view import ClusterView
+from core.simulator.faults import act
+from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.script import Script
+from core.teaching.labs.runner.cluster_driver import ClusterDriver
+from core.terminal.kubectl.client import Client
 from tests.dashboard.demo import moment_of
 from tests.dashboard.hand import client_of
 from tests.labs.words import world_of

@@ -7,11 +7,11 @@ General shell tools are left out: you can always use an editor or copy a value i
 import re
 from collections.abc import Iterable, Iterator
 
-from core.kube.definitions import definitions
-from core.kube.resources import TABLE
-from core.kubectl.cli.allowlist import VERBS
-from core.labs.model.lab import Lab
-from core.labs.runner.script import Script
+from core.lib.kube.definitions import definitions
+from core.lib.kube.resources import TABLE
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.runner.script import Script
+from core.terminal.kubectl.cli.allowlist import VERBS
 
 KINDS = {name: row.kind for row in TABLE for name in (row.singular, row.plural, *row.short_names)}
 TYPES = (

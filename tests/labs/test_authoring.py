@@ -8,15 +8,15 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.labs.authoring.uploads import BadPack, install, remove
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import lab_named
-from core.labs.parsing.pictures import PICTURE_MAX, BadPicture, Picture, media_type
-from core.labs.runs.grading import grade
-from core.labs.runs.points import maximum_of, points_of
-from core.labs.runs.report import overview, spreadsheet
-from core.labs.runs.written_answers import BadAward, award, written_answers
 from core.models import Cluster, LabRun
+from core.teaching.labs.authoring.uploads import BadPack, install, remove
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.parsing.pictures import PICTURE_MAX, BadPicture, Picture, media_type
+from core.teaching.labs.runs.grading import grade
+from core.teaching.labs.runs.points import maximum_of, points_of
+from core.teaching.labs.runs.report import overview, spreadsheet
+from core.teaching.labs.runs.written_answers import BadAward, award, written_answers
 from tests.hostile.test_packs import packed
 from tests.labs.test_submissions import changed
 

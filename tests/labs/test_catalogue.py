@@ -8,18 +8,18 @@ from pathlib import Path
 
 import pytest
 
-import core.labs
-from core.labs.loading.registry import builtin_folders
-from core.labs.model.requirements import REQUIREMENTS, needs_server
-from core.labs.runner.script import read_script
-from core.labs.runs.grading import grade
+from core.teaching.catalog import CATALOG
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.model.requirements import REQUIREMENTS, needs_server
+from core.teaching.labs.runner.script import read_script
+from core.teaching.labs.runs.grading import grade
 from tests.labs import words
 from tests.labs.onlooker import Onlooker
 from tests.scenarios import transcript
 
 pytestmark = pytest.mark.long
 
-CATALOGUE = Path(core.labs.__file__).parent / "catalogue"
+CATALOGUE = CATALOG / "labs"
 ALL_SCRIPTS = sorted(CATALOGUE.glob("*/*.txt"))
 SERVER_SCRIPTS = [
     path

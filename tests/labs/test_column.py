@@ -5,15 +5,15 @@ from contextlib import closing
 import pytest
 from django.template.loader import render_to_string
 
-from core.dashboard.inspect.waterfall import example_links
-from core.dashboard.outlook import outlook_of
-from core.labs.loading.loader import read_lab, read_steps
-from core.labs.loading.registry import CATALOGUE
-from core.labs.pages.views import column_context
-from core.labs.parsing.problems import BadLab
-from core.labs.recent_traffic import recent_traffic
-from core.labs.runner.scenario import Exchange
-from core.labs.solutions.player import Player, create_cluster
+from core.teaching.labs.loading.loader import read_lab, read_steps
+from core.teaching.labs.loading.registry import CATALOGUE
+from core.teaching.labs.pages.views import column_context
+from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.labs.recent_traffic import recent_traffic
+from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.solutions.player import Player, create_cluster
+from core.web.dashboard.inspect.waterfall import example_links
+from core.web.dashboard.outlook import outlook_of
 from tests.labs.test_solutions import write_lab
 from tests.labs.words import PlayedWorld
 from tests.traffic import clusters

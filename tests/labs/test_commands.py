@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from core.kubectl.cli.grammar import parse_command
-from core.kubectl.cli.line import read
-from core.kubectl.cli.main import LOCAL
-from core.kubectl.cli.verbs.table import perform
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import builtin_folders
-from core.labs.model.step import Step
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.model.step import Step
+from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.line import read
+from core.terminal.kubectl.cli.main import LOCAL
+from core.terminal.kubectl.cli.verbs.table import perform
 from tests.dashboard.hand import client_of, kubectl
 from tests.labs import words
 from tests.labs.test_catalogue import CATALOGUE

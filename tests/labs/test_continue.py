@@ -8,17 +8,17 @@ from django.contrib.auth.models import User
 from django.db import connection
 from django.test import Client
 
-from core.dashboard.access.visitor import Visitor
-from core.engine.creation import clusters
-from core.labs.course.topics import topics
-from core.labs.demos.script_registry import script_named
-from core.labs.drills import jobs
-from core.labs.drills.verdict import Verdict
-from core.labs.loading.registry import lab_named
-from core.labs.runner import checks
-from core.labs.runs.attempts import Attempt
-from core.labs.runs.progress import Progress, progress_of
 from core.models import ArchivedRun, Cluster, LabRun, Showing
+from core.simulator.engine.creation import clusters
+from core.teaching.labs.course.topics import topics
+from core.teaching.labs.demos.script_registry import script_named
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.attempts import Attempt
+from core.teaching.labs.runs.progress import Progress, progress_of
+from core.web.common.access.visitor import Visitor
 from tests.classroom.test_policy import Assigned
 from tests.classroom.test_topic_assignments import assign
 from tests.drills.test_exams import fail

@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 from django.utils import translation
 
-from core.labs.loading.curriculum import INTERNALS, ORDER, PARTS, lab_parts
-from core.labs.loading.registry import lab_catalog, lab_named
-from core.labs.pages.lab_references import lesson_text
-from core.labs.parsing.text import html
+from core.teaching.labs.loading.curriculum import INTERNALS, ORDER, PARTS, lab_parts
+from core.teaching.labs.loading.registry import lab_catalog, lab_named
+from core.teaching.labs.pages.lab_references import lesson_text
+from core.teaching.labs.parsing.text import html
 from tests.labs.test_authoring import LESSON, write_lab
 
 REFERENCE = re.compile(r"\blabs? (\d+(?:(?:,| and| or| to) \d+)*)", re.IGNORECASE)

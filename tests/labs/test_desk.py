@@ -6,12 +6,12 @@ from functools import partial
 import pytest
 from django.test import Client
 
-from core.engine.clock import WallClock
-from core.faults import act
-from core.labs.loading.curriculum import ORDER
-from core.labs.loading.registry import lab_catalog, lab_named
-from core.labs.runs.lab_run import LabSession
 from core.models import Cluster, Component, LabRun
+from core.simulator.engine.clock import WallClock
+from core.simulator.faults import act
+from core.teaching.labs.loading.curriculum import ORDER
+from core.teaching.labs.loading.registry import lab_catalog, lab_named
+from core.teaching.labs.runs.lab_run import LabSession
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

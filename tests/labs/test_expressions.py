@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from core.apimachinery import cel
-from core.labs import expressions
-from core.labs.cel_context import CelContext, mark
-from core.labs.expressions import BadExpression, Expression, NotYet
+from core.lib.apimachinery import cel
+from core.teaching.labs import expressions
+from core.teaching.labs.cel_context import CelContext, mark
+from core.teaching.labs.expressions import BadExpression, Expression, NotYet
 from tests.dashboard.demo import moment_of
 from tests.world import World
 

@@ -11,12 +11,12 @@ import requests
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
-from core.kube.objects import is_true
-from core.labs.drills.steps import DRILL_STEPS
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import builtin_folders
-from core.labs.model.lab import Lab
-from core.labs.steps import KINDS
+from core.lib.kube.objects import is_true
+from core.teaching.labs.drills.steps import DRILL_STEPS
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.steps import KINDS
 from tests.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.machine import ClusterClient, Machine, eventually
 from tests.soak import IS_SOAK

@@ -6,11 +6,11 @@ import re
 import pytest
 from django.test import Client
 
-from core.labs.loading.registry import lab_named
-from core.labs.model.hidden_parts import covered, parts_of
-from core.labs.runs.lab_run import LabSession
+from core.analysis.readmodel.secrecy import CAUSES
 from core.models import Cluster, Component, LabRun, State
-from core.readmodel.secrecy import CAUSES
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.model.hidden_parts import covered, parts_of
+from core.teaching.labs.runs.lab_run import LabSession
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

@@ -7,14 +7,14 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.urls import reverse
 
-from core.engine.clock import WallClock
-from core.kube.resources import TABLE
-from core.labs.course.search import Query, exercise_terms
-from core.labs.course.topics import topics
-from core.labs.loading import registry
-from core.labs.loading.loader import lab_name
-from core.labs.loading.registry import CATALOGUE, DRILLS, uploads_folder
+from core.lib.kube.resources import TABLE
 from core.models import Exam, ExamTask, Upload
+from core.simulator.engine.clock import WallClock
+from core.teaching.labs.course.search import Query, exercise_terms
+from core.teaching.labs.course.topics import topics
+from core.teaching.labs.loading import registry
+from core.teaching.labs.loading.loader import lab_name
+from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, uploads_folder
 from tests.markup import compact
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -7,12 +7,12 @@ import pytest
 from django.core.management import call_command
 from django.core.management.base import CommandError
 
-from core.labs.answer_types import BadAnswer, Choice, Click, Number, Order
-from core.labs.expressions import BadExpression, Expression, NotYet
-from core.labs.loading.loader import read_lab
-from core.labs.parsing.fields import BadLab
-from core.labs.parsing.text import html
-from core.labs.steps import KINDS
+from core.teaching.labs.answer_types import BadAnswer, Choice, Click, Number, Order
+from core.teaching.labs.expressions import BadExpression, Expression, NotYet
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.parsing.text import html
+from core.teaching.labs.steps import KINDS
 
 CARD = """title: A lab
 about: Of nothing.

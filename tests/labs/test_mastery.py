@@ -6,17 +6,17 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
-from core.classroom import roster
-from core.dashboard.access.visitor import Visitor
-from core.engine.creation import clusters
-from core.labs.course.topics import topics
-from core.labs.drills import jobs
-from core.labs.drills.verdict import Verdict
-from core.labs.loading.registry import lab_named, lab_names
-from core.labs.model.lab import find_step
-from core.labs.runner import checks
-from core.labs.runs.progress import progress_of
 from core.models import ArchivedRun, Cluster, Enrollment, LabRun
+from core.simulator.engine.creation import clusters
+from core.teaching.classroom import roster
+from core.teaching.labs.course.topics import topics
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.verdict import Verdict
+from core.teaching.labs.loading.registry import lab_named, lab_names
+from core.teaching.labs.model.lab import find_step
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.progress import progress_of
+from core.web.common.access.visitor import Visitor
 from tests.classroom.test_policy import QUESTION, Assigned, in_hours
 from tests.drills.test_exams import Candidate, four_tasks
 from tests.drills.test_runs import NAME, learner

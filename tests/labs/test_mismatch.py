@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.labs.cel_context import CelContext, mark
-from core.labs.clauses import Must
-from core.labs.expression_mismatch import explain
-from core.labs.expressions import Expression
-from core.labs.mismatch import output_mismatch
-from core.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.teaching.labs.cel_context import CelContext, mark
+from core.teaching.labs.clauses import Must
+from core.teaching.labs.expression_mismatch import explain
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.mismatch import output_mismatch
 from tests.world import World
 
 CONTAINER = {"name": "web", "image": "ngnix", "ports": [{"containerPort": 53}, {"containerPort": 80, "hostPort": 81}]}

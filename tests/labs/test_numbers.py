@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.labs.answer_types import BadAnswer, Number
-from core.language import speaking
+from core.lib.language import speaking
+from core.teaching.labs.answer_types import BadAnswer, Number
 
 SECONDS, PODS = Number("s"), Number("pods", one="pod")
 

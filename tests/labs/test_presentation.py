@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from core.dashboard.inspect.registry import PANELS
-from core.labs.parsing.fields import BadLab, read_fields
-from core.labs.parsing.presentation import SUBJECT_KINDS, Presentation
+from core.teaching.labs.parsing.fields import BadLab, read_fields
+from core.teaching.labs.parsing.presentation import SUBJECT_KINDS, Presentation
+from core.web.dashboard.inspect.registry import PANELS
 
 
 def read(text: str) -> Presentation:

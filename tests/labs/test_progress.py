@@ -6,14 +6,14 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.labs.course.topics import topics
-from core.labs.loading import registry
-from core.labs.loading.registry import lab_catalog
-from core.labs.model.lab import Lab
-from core.labs.pages.lab_list import lab_list
-from core.labs.runs.attempts import Attempt
-from core.labs.runs.progress import Progress
 from core.models import LabRun
+from core.teaching.labs.course.topics import topics
+from core.teaching.labs.loading import registry
+from core.teaching.labs.loading.registry import lab_catalog
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.pages.lab_list import lab_list
+from core.teaching.labs.runs.attempts import Attempt
+from core.teaching.labs.runs.progress import Progress
 from tests.markup import compact
 
 

@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.faults import act
 from core.journal.events import Relisted
-from core.labs.cel_context import CelContext, mark
-from core.labs.expressions import Expression, NotYet
-from core.labs.query_filters import filters_of, passes
+from core.simulator.faults import act
+from core.teaching.labs.cel_context import CelContext, mark
+from core.teaching.labs.expressions import Expression, NotYet
+from core.teaching.labs.query_filters import filters_of, passes
 from tests.dashboard.demo import moment_of
 from tests.world import World
 

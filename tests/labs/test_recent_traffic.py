@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.labs.cel_context import CelContext, mark
-from core.labs.expressions import Expression
+from core.teaching.labs.cel_context import CelContext, mark
+from core.teaching.labs.expressions import Expression
 from tests.load.shop import fault, shop
 from tests.traffic.clusters import view_of
 

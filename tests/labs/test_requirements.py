@@ -3,10 +3,10 @@
 import pytest
 from django.core.management import call_command
 
-from core.engine.creation.clusters import BadCluster
-from core.labs.loading.registry import CATALOGUE
-from core.labs.runs.activities import LabActivity
 from core.models import Classroom, Cluster, Student
+from core.simulator.engine.creation.clusters import BadCluster
+from core.teaching.labs.loading.registry import CATALOGUE
+from core.teaching.labs.runs.activities import LabActivity
 
 pytestmark = pytest.mark.django_db
 

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from core.labs.authoring import uploads
-from core.labs.authoring.uploads import BadPack, install, remove, unpack
-from core.labs.demos.script import read_script
-from core.labs.demos.script_registry import SHIPPED
-from core.labs.loading.loader import read_lab, read_steps
-from core.labs.loading.registry import lab_catalog, lab_named, uploads_folder
-from core.labs.parsing.fields import BadLab
+from core.teaching.labs.authoring import uploads
+from core.teaching.labs.authoring.uploads import BadPack, install, remove, unpack
+from core.teaching.labs.demos.script import read_script
+from core.teaching.labs.demos.script_registry import SHIPPED
+from core.teaching.labs.loading.loader import read_lab, read_steps
+from core.teaching.labs.loading.registry import lab_catalog, lab_named, uploads_folder
+from core.teaching.labs.parsing.fields import BadLab
 from tests.engine.test_files import SAVED, full_disk
 from tests.hostile.test_packs import CARD, LESSON, SOUND, packed
 

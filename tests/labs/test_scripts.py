@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.parts.names import DETAIL
-from core.dashboard.parts.rendering import detail_of, html_of
-from core.kube.pods import is_ready
-from core.labs.demos.playback import Playback
-from core.labs.demos.script import PAUSE, read_script
-from core.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
-from core.labs.parsing.fields import BadLab
-from core.labs.parsing.presentation import Presentation
+from core.lib.kube.pods import is_ready
 from core.models import Showing
+from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.script import PAUSE, read_script
+from core.teaching.labs.demos.script_registry import ORDER, SHIPPED, demo_scripts
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.parsing.presentation import Presentation
+from core.web.dashboard.parts.names import DETAIL
+from core.web.dashboard.parts.rendering import detail_of, html_of
 from tests.dashboard.recorded_site import in_virtual_time
 from tests.labs.playing import VirtualHand, settle, shown
 from tests.scenarios import transcript

@@ -4,11 +4,11 @@ import io
 
 import pytest
 
-from core.engine.history import forks
-from core.labs.runner import jobs
-from core.labs.runs import setup_runner
-from core.labs.runs.grading import grade
 from core.models import ClusterObject, Fault, JournalEntry
+from core.simulator.engine.history import forks
+from core.teaching.labs.runner import jobs
+from core.teaching.labs.runs import setup_runner
+from core.teaching.labs.runs.grading import grade
 from tests.labs.test_authoring import CARD, Learner, home, write_lab
 
 __all__ = ["home"]

@@ -8,10 +8,10 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.labs.authoring.uploads import install, remove
-from core.labs.loading.registry import lab_named, uploads_folder
-from core.labs.parsing.pictures import BadPicture, Picture
 from core.models import Classroom, Cluster
+from core.teaching.labs.authoring.uploads import install, remove
+from core.teaching.labs.loading.registry import lab_named, uploads_folder
+from core.teaching.labs.parsing.pictures import BadPicture, Picture
 from tests.hostile.test_packs import SOUND, packed
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -6,8 +6,8 @@ import shutil
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.labs.loading.registry import CATALOGUE
-from core.labs.solutions.proofs import prove, read_solution
+from core.teaching.labs.loading.registry import CATALOGUE
+from core.teaching.labs.solutions.proofs import prove, read_solution
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

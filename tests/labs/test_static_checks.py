@@ -2,15 +2,14 @@
 
 import json
 import shutil
-from pathlib import Path
 
 import pytest
 
-import core.labs
-from core.labs.authoring.checking import check_lab
-from core.labs.loading.loader import read_lab
+from core.teaching.catalog import CATALOG
+from core.teaching.labs.authoring.checking import check_lab
+from core.teaching.labs.loading.loader import read_lab
 
-SHIPPED = sorted(path.parent for path in Path(core.labs.__file__).parent.rglob("lab.yaml"))
+SHIPPED = sorted(path.parent for path in CATALOG.rglob("lab.yaml"))
 CHOICES = "choices: {stays: Stays, stops: Stops}"
 
 

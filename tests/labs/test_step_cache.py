@@ -9,15 +9,15 @@ from django.db.models import F
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from core.engine.clock import WallClock
-from core.engine.history import forks
-from core.engine.lifecycle import checkpoint
-from core.faults import act
-from core.labs.expressions import Expression
-from core.labs.inputs import Inputs
-from core.labs.loading import registry
-from core.labs.pages import step_state
 from core.models import Cluster, LabRun
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.faults import act
+from core.teaching.labs.expressions import Expression
+from core.teaching.labs.inputs import Inputs
+from core.teaching.labs.loading import registry
+from core.teaching.labs.pages import step_state
 from tests.classroom.people import student_in
 from tests.labs.test_authoring import write_lab
 from tests.world import World

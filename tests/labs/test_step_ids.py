@@ -4,15 +4,15 @@ import io
 
 import pytest
 
-from core.classroom import actions, answers, grade_changes, progress, roster
-from core.labs.loading.loader import read_lab, read_steps
-from core.labs.loading.registry import lab_named
-from core.labs.pages.views import session_of
-from core.labs.parsing.fields import BadLab
-from core.labs.runs.grading import OTHER_EDITION, grade
-from core.labs.runs.report import side_by_side, spreadsheet
-from core.labs.runs.submissions import Origin, create_submission
 from core.models import Cluster
+from core.teaching.classroom import actions, answers, grade_changes, progress, roster
+from core.teaching.labs.loading.loader import read_lab, read_steps
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.pages.views import session_of
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.runs.grading import OTHER_EDITION, grade
+from core.teaching.labs.runs.report import side_by_side, spreadsheet
+from core.teaching.labs.runs.submissions import Origin, create_submission
 
 CARD = """title: A lab
 about: Of nothing.

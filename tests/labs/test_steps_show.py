@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import builtin_folders
-from core.labs.model.step import Step
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders
+from core.teaching.labs.model.step import Step
 
 NEEDS = {
     # words in a step → what shows them; any one is enough

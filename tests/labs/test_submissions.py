@@ -12,12 +12,12 @@ from django.core.management import call_command
 from django.core.management.base import CommandError
 from django.test import Client
 
-from core.engine.history.clusterfile import BadFile
-from core.engine.history.forks import unpack
-from core.labs.runs.grading import Grade, grade
-from core.labs.runs.report import harmless
-from core.labs.runs.submissions import Origin
 from core.models import Cluster
+from core.simulator.engine.history.clusterfile import BadFile
+from core.simulator.engine.history.forks import unpack
+from core.teaching.labs.runs.grading import Grade, grade
+from core.teaching.labs.runs.report import harmless
+from core.teaching.labs.runs.submissions import Origin
 from tests.labs import words
 from tests.labs.test_catalogue import CATALOGUE
 

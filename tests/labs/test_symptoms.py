@@ -4,12 +4,12 @@ import re
 
 import pytest
 
-from core.apiserver.http.directory import Directory
-from core.kube.errors import Unavailable
-from core.kube.objects import condition
-from core.kube.resources import LEASES
-from core.kubectl.cli.invocation import told
-from core.labs.loading.registry import CATALOGUE
+from core.kubernetes.apiserver.http.directory import Directory
+from core.lib.kube.errors import Unavailable
+from core.lib.kube.objects import condition
+from core.lib.kube.resources import LEASES
+from core.teaching.labs.loading.registry import CATALOGUE
+from core.terminal.kubectl.cli.invocation import told
 from tests.labs import words
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

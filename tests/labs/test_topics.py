@@ -7,11 +7,21 @@ from dataclasses import replace
 
 import pytest
 
-from core.labs.course.topics import DEMO, DRILL, GAME_DAY, LAB, TASK, Topic, competencies_of, subjects_of, topics
-from core.labs.demos.script_registry import demo_scripts
-from core.labs.drills.curricula import COMPETENCIES
-from core.labs.loading.curriculum import ORDER
-from core.labs.loading.registry import drill_catalog, game_day_catalog, lab_catalog, lab_named
+from core.teaching.labs.course.topics import (
+    DEMO,
+    DRILL,
+    GAME_DAY,
+    LAB,
+    TASK,
+    Topic,
+    competencies_of,
+    subjects_of,
+    topics,
+)
+from core.teaching.labs.demos.script_registry import demo_scripts
+from core.teaching.labs.drills.curricula import COMPETENCIES
+from core.teaching.labs.loading.curriculum import ORDER
+from core.teaching.labs.loading.registry import drill_catalog, game_day_catalog, lab_catalog, lab_named
 from tests.labs.prerequisites import shown_by, used_by
 from tests.labs.test_curriculum import REFERENCE
 

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from core.glossary import find_term
+from core.lib.glossary import find_term
 from tests.labs.worlds.test_playing import GOOD, POD
 from tests.machine import Machine
 

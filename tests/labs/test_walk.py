@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from core.faults import VERBS
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import builtin_folders
+from core.simulator.faults import VERBS
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders
 from tests.dashboard.staging import scripts_held
 from tests.labs.hands import Finger, Keys, Mouse
 from tests.labs.player import Player

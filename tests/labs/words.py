@@ -1,13 +1,13 @@
 """Joins the solution player to a `World`, so that a test can mix the commands of a solution with those of scenarios."""
 
-from core.dashboard.gallery import row_of
-from core.labs.loading.loader import read_lab
-from core.labs.model.lab import Beginning
-from core.labs.runner.scenario import Exchange
-from core.labs.runs.submissions import create_submission
-from core.labs.solutions.placeholders import named
-from core.labs.solutions.player import WORDS, Player, create_cluster
 from core.models import Cluster
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.model.lab import Beginning
+from core.teaching.labs.runner.scenario import Exchange
+from core.teaching.labs.runs.submissions import create_submission
+from core.teaching.labs.solutions.placeholders import named
+from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
+from core.web.dashboard.gallery import row_of
 from tests.dashboard.hand import kubectl
 from tests.scenarios import commands
 from tests.world import World

@@ -8,9 +8,9 @@ from string import Formatter
 
 import pytest
 
-from core.language import retold, speaking
-from core.language.notes import NOTED, Mould
-from docs.messages import CALLS, OTHERS, ROOT, files, gathered, updated
+from core.lib.language import retold, speaking
+from core.lib.language.notes import NOTED, Mould
+from tools.docs.messages import CALLS, OTHERS, ROOT, files, gathered, updated
 
 pytestmark = pytest.mark.long
 
@@ -104,7 +104,7 @@ def test_every_call_can_be_translated_and_filled():
     assert [
         f"{path}:{call.lineno} {fault}"
         for path, source in sources.items()
-        if "core.language" in source
+        if "core.lib.language" in source
         for call, is_in_function in calls(ast.parse(source))
         for fault in faults(call, is_in_function)
     ] == []

@@ -6,8 +6,8 @@ from django.http import HttpResponse
 from django.template import Context, Template
 from django.test import RequestFactory
 
-from core.dashboard.languages import interpreter
-from core.language import language
+from core.lib.language import language
+from core.web.common.languages import interpreter
 
 COOKIE = settings.LANGUAGE_COOKIE_NAME
 BOTH = '{{ "stopped"|term }} {% translate "stopped" %}'  # by our code, and by Django's

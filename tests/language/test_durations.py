@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.language.durations import duration
+from core.lib.language.durations import duration
 
 
 @pytest.mark.parametrize(

@@ -5,20 +5,20 @@ from collections.abc import Iterable
 import pytest
 from django.test import Client
 
-from core.dashboard.inspect.controller.words import difference
-from core.dashboard.inspect.etcd.words import bears
-from core.dashboard.inspect.follow.words import components, writer
-from core.dashboard.inspect.panel import Act
-from core.dashboard.inspect.registry import ONLY_NOW, PANELS
-from core.engine.injection import chaos
-from core.engine.lifecycle.etcd_status import SIZES
-from core.faults import act
-from core.faults.experiments import text_of
-from core.kube.requests import APISERVER
-from core.kubectl.examples import examples
-from core.kubectl.manifest import applying
-from core.language import speaking
+from core.lib.kube.requests import APISERVER
+from core.lib.language import speaking
 from core.models import Cluster
+from core.simulator.engine.injection import chaos
+from core.simulator.engine.lifecycle.etcd_status import SIZES
+from core.simulator.faults import act
+from core.simulator.faults.experiments import text_of
+from core.terminal.kubectl.examples import examples
+from core.terminal.kubectl.manifest import applying
+from core.web.dashboard.inspect.controller.words import difference
+from core.web.dashboard.inspect.etcd.words import bears
+from core.web.dashboard.inspect.follow.words import components, writer
+from core.web.dashboard.inspect.panel import Act
+from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS
 from tests.builders import make_pod
 from tests.dashboard.hand import client_of
 from tests.language.english import english_in

@@ -8,23 +8,23 @@ from django.core.management.base import CommandError
 from django.test import Client
 from django.urls import reverse
 
-from core.classroom import roster
-from core.labs.authoring.uploads import BadPack, unpack
-from core.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts, script_named
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import builtin_folders, lab_named
-from core.labs.loading.translatable import texts_of
-from core.labs.parsing.text import html
-from core.labs.parsing.translations import FILES, read_translations, updated
-from core.labs.steps.build import Build, judged
-from core.language import speaking
+from core.lib.language import speaking
 from core.models import LabRun
-from docs.messages import OTHERS
+from core.teaching.classroom import roster
+from core.teaching.labs.authoring.uploads import BadPack, unpack
+from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts, script_named
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import builtin_folders, lab_named
+from core.teaching.labs.loading.translatable import texts_of
+from core.teaching.labs.parsing.text import html
+from core.teaching.labs.parsing.translations import FILES, read_translations, updated
+from core.teaching.labs.steps.build import Build, judged
 from tests.hostile.test_packs import CARD, LESSON, packed
 from tests.labs.test_desk import column
 from tests.language.english import english_in, is_english
 from tests.language.english import texts_of as read
 from tests.markup import compact
+from tools.docs.messages import OTHERS
 
 TEXT = "Ask [[etcd/|it]] by `kubectl get pods`."
 MINE = LESSON.replace("Text.", f"{TEXT}\n\n```\nkubectl get\n\nnodes\n```\nThe end.")

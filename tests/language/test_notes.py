@@ -5,23 +5,23 @@ import time
 import pytest
 from asgiref.sync import sync_to_async
 
-from core.apiserver.admission import switching
-from core.apiserver.admission.registry import PLUGINS
-from core.apiserver.section.trace import standing
-from core.dashboard.feed.broadcast import broadcasts
-from core.dashboard.feed.replay import replay
-from core.dashboard.feed.snapshot import snapshot, snapshot_then
-from core.dashboard.inspect.controller.facts import LOOPS, purpose
-from core.engine.injection import chaos, dispatch
-from core.engine.lifecycle.servers import server_of
-from core.engine.loop import control
-from core.faults import NothingToDo
-from core.faults.experiments import shipped, text_of
 from core.journal.events import Before, Intervened, QuorumChanged
 from core.journal.fault_verbs import FAULT_VERBS
 from core.journal.sentences import sentence
-from core.language import retold, speaking
+from core.kubernetes.apiserver.admission import switching
+from core.kubernetes.apiserver.admission.registry import PLUGINS
+from core.kubernetes.apiserver.section.trace import standing
+from core.lib.language import retold, speaking
 from core.models import Cluster, JournalEntry, Revision
+from core.simulator.engine.injection import chaos, dispatch
+from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.engine.loop import control
+from core.simulator.faults import NothingToDo
+from core.simulator.faults.experiments import shipped, text_of
+from core.web.dashboard.feed.broadcast import broadcasts
+from core.web.dashboard.feed.replay import replay
+from core.web.dashboard.feed.snapshot import snapshot, snapshot_then
+from core.web.dashboard.inspect.controller.facts import LOOPS, purpose
 from tests.dashboard.conftest import fresh_process  # noqa: F401
 from tests.dashboard.test_feed import HEADERS, socket, told
 from tests.journal.test_sentences import SAID

@@ -5,19 +5,19 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from core.dashboard.feed.scribe import mark_watched
-from core.dashboard.inspect.node.facts import Node
-from core.dashboard.inspect.node.words import draining
-from core.dashboard.inspect.scheduler.facts import Scheduler
-from core.dashboard.inspect.scheduler.words import at_work
-from core.dashboard.inspect.service.facts import Endpoint, Service
-from core.dashboard.inspect.service.words import tally
-from core.dashboard.inspect.workers import words as workers
-from core.engine.injection.node_drain import Drain
-from core.faults import act, wordings
-from core.kube.objects import Key, key_of
-from core.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, VOLUMES
-from core.language import retold, speaking
+from core.lib.kube.objects import Key, key_of
+from core.lib.kube.storage import ATTACHMENTS, CLAIMS, CLASSES, VOLUMES
+from core.lib.language import retold, speaking
+from core.simulator.engine.injection.node_drain import Drain
+from core.simulator.faults import act, wordings
+from core.web.dashboard.feed.scribe import mark_watched
+from core.web.dashboard.inspect.node.facts import Node
+from core.web.dashboard.inspect.node.words import draining
+from core.web.dashboard.inspect.scheduler.facts import Scheduler
+from core.web.dashboard.inspect.scheduler.words import at_work
+from core.web.dashboard.inspect.service.facts import Endpoint, Service
+from core.web.dashboard.inspect.service.words import tally
+from core.web.dashboard.inspect.workers import words as workers
 from tests.builders import make_node, make_pod, make_service
 from tests.dashboard.conftest import fresh_process  # noqa: F401
 from tests.dashboard.demo import working_world

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.language import notes, retold, speaking
-from docs.messages import ROOT, in_retired
+from core.lib.language import notes, retold, speaking
+from tools.docs.messages import ROOT, in_retired
 
-RETIRED = {message.one for message in in_retired((ROOT / "core/language/retired.yaml").read_text())}
+RETIRED = {message.one for message in in_retired((ROOT / "core/lib/language/retired.yaml").read_text())}
 
 STORED = {
     "where it began": "wo alles begann",

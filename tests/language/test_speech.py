@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 from core.journal.terms import term
-from core.language import decimal, language, noted, noted_n, retold, speaking, tr, trc, trn
-from core.language.notes import LENGTH_MAX
+from core.lib.language import decimal, language, noted, noted_n, retold, speaking, tr, trc, trn
+from core.lib.language.notes import LENGTH_MAX
 from tests.work import costing_less_than
 
 

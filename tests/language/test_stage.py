@@ -9,12 +9,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import translation
 
-from core.dashboard.feed.lineage import Lineage
-from core.dashboard.feed.telling import told
-from core.dashboard.gallery import BLANK, STARTS
 from core.journal.events import Reconciled
 from core.journal.reading import Entry
-from core.language import speaking
+from core.lib.language import speaking
+from core.web.dashboard.feed.lineage import Lineage
+from core.web.dashboard.feed.telling import told
+from core.web.dashboard.gallery import BLANK, STARTS
 from tests.dashboard.conftest import fresh_process  # noqa: F401
 from tests.dashboard.demo import working_world
 from tests.language.english import english_in, is_english

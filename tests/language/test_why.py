@@ -5,12 +5,12 @@ Each case of tests/why is asked in German, too (`tests/why/asked.py`); here stan
 
 import pytest
 
-from core.incidents.impact.first_detection import actor_name
-from core.incidents.impact.summary import ASPECTS, noticed
-from core.kubectl.examples import examples
-from core.kubectl.manifest.checking import check
-from core.language import speaking
-from core.why.asking import ask
+from core.analysis.incidents.impact.first_detection import actor_name
+from core.analysis.incidents.impact.summary import ASPECTS, noticed
+from core.analysis.why.asking import ask
+from core.lib.language import speaking
+from core.terminal.kubectl.examples import examples
+from core.terminal.kubectl.manifest.checking import check
 from tests.builders import make_node, make_pod
 from tests.dashboard.conftest import fresh_process  # noqa: F401
 from tests.dashboard.scene import scene

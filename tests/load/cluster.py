@@ -1,6 +1,6 @@
 """Described servers behind Services, in a cluster in virtual time."""
 
-from core.kube.users import USERS
+from core.lib.kube.users import USERS
 from tests.load.shop import tasks_of
 
 SERVER = "ports = [80]\n[[responses]]\n"

@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 
-from core.kernel.traces import is_failure
+from core.linux.kernel.traces import is_failure
 from tests.kernel.node import Node
 
 

@@ -1,8 +1,8 @@
 """The shop in virtual time, and what its users get."""
 
-from core.dashboard import gallery
-from core.faults import act
 from core.journal.traffic import by_service, counts_between, totals_of
+from core.simulator.faults import act
+from core.web.dashboard import gallery
 from tests.world import World, played_once
 
 

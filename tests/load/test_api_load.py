@@ -5,8 +5,8 @@ import re
 
 import pytest
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
 from core.models import Cluster
 from tests.http.client import Client
 from tests.http.conftest import threads

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kernel.limits import TOO_MANY_CALLS
-from core.kernel.load.graph import TOO_MANY_PATHS
-from core.runtime.descriptions.parser import parse
+from core.kubernetes.runtime.descriptions.parser import parse
+from core.linux.kernel.limits import TOO_MANY_CALLS
+from core.linux.kernel.load.graph import TOO_MANY_PATHS
 from tests.kernel.node import Node
 from tests.load.servers import call, measure, new_node, send, serve, tools
 

@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from core.runtime.processor import cpu_stat
-from core.runtime.stats import usage
+from core.kubernetes.runtime.processor import cpu_stat
+from core.kubernetes.runtime.stats import usage
 from tests.load.servers import call, figure, measure, new_node, send, serve, tools
 from tests.soak import cases
 

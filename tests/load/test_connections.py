@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from core.engine.lifecycle import checkpoint
-from core.kube.ingresses import INGRESSES
-from core.network.objects import POLICIES
+from core.lib.kube.ingresses import INGRESSES
+from core.linux.network.objects import POLICIES
+from core.simulator.engine.lifecycle import checkpoint
 from tests.load.cluster import SERVER, arrivals, create, expose, run_pods
 from tests.load.servers import figure
 from tests.load.shop import failing, fault, shop, tasks_of

@@ -5,10 +5,10 @@ from functools import cache
 import orjson
 import pytest
 
-from core.engine.history.clusterfile.tasks import is_valid_task
-from core.engine.history.clusterfile.type_checks import fits
-from core.kernel.load.runner import FAILED
-from core.kernel.state import TaskState
+from core.linux.kernel.load.runner import FAILED
+from core.linux.kernel.state import TaskState
+from core.simulator.engine.history.clusterfile.tasks import is_valid_task
+from core.simulator.engine.history.clusterfile.type_checks import fits
 from tests.load.servers import call, measure, new_node, send, serve, tools
 
 

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from core.kubeadm.addons import COREFILE
+from core.lib.kubeadm.addons import COREFILE
 from tests.incidents.readers import causes, why
 from tests.load.cluster import arrivals, expose, run_pods
 from tests.nodes.shell import on_workstation

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.dashboard.feed.traffic import series
 from core.journal.events import Outcome
 from core.journal.traffic import counts_between, sum_of_edges
+from core.web.dashboard.feed.traffic import series
 from tests.kubectl.virtual import run_kubectl
 from tests.load.shop import fault, set_env, shop, totals
 from tests.traffic.clusters import view_of

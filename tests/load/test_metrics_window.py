@@ -5,9 +5,9 @@ import random
 import orjson
 import pytest
 
-from core.kubelet.summary import summary, use_of
-from core.runtime.processor import cpu_stat
-from core.runtime.records import Container
+from core.kubernetes.kubelet.summary import summary, use_of
+from core.kubernetes.runtime.processor import cpu_stat
+from core.kubernetes.runtime.records import Container
 from tests.load.servers import new_node, send, serve, tools
 
 

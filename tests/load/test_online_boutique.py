@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.runtime import images
+from core.kubernetes.runtime import images
 from tests.load.shop import failing, totals
 from tests.world import World
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kube.ingresses import INGRESSES
-from core.kube.users import USERS
-from core.network.objects import POLICIES
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.users import USERS
+from core.linux.network.objects import POLICIES
 from tests.load.cluster import SERVER, arrivals, create, expose, run_pods
 from tests.load.shop import failing, fault, tasks_of, totals
 from tests.world import World

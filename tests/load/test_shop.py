@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.engine.history import checkpoints
-from core.engine.history.rewind import rewound
-from core.engine.lifecycle import checkpoint, suspension
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.lifecycle import checkpoint, suspension
 from tests.kernel.test_continuity import exported, forked, killed
 from tests.load.shop import change, failing, fault, scale, set_env, shop, tasks_of, totals
 from tests.world import World

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from core.runtime import images
-from core.runtime.processor import cpu_stat
+from core.kubernetes.runtime import images
+from core.kubernetes.runtime.processor import cpu_stat
 from tests.kernel.node import Node
 from tests.load.servers import serve
 

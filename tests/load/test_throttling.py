@@ -6,7 +6,7 @@ from statistics import mean, median
 
 import pytest
 
-from core.runtime.processor import cpu_stat
+from core.kubernetes.runtime.processor import cpu_stat
 from tests.load.servers import figure, measure, new_node, send, serve, tools
 
 

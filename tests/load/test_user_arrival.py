@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.users import USERS
+from core.lib.kube.users import USERS
 from tests.load.shop import totals
 from tests.world import World
 

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 from playwright.sync_api import Browser, Page
 
-from core.labs.parsing.text import html
+from core.teaching.labs.parsing.text import html
 from tests.dashboard.recorded_site import Feed, recorded_site
 from tests.dashboard.recorder import EVERY
 from tests.manual_pictures.stories import NAME, Recording

@@ -5,13 +5,13 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from core.dashboard.outlook import report_of
-from core.engine.creation import demo
-from core.kube.objects import is_deleting
-from core.kube.pods import is_ready, node_of
-from core.labs.demos.script_registry import script_named
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.objects import is_deleting
+from core.lib.kube.pods import is_ready, node_of
 from core.models import Cluster, Showing
-from core.readmodel.cluster_view import ClusterView
+from core.simulator.engine.creation import demo
+from core.teaching.labs.demos.script_registry import script_named
+from core.web.dashboard.outlook import report_of
 from tests.builders import make_pod
 from tests.dashboard.recorded_site import Responses, in_virtual_time, responses_of
 from tests.dashboard.recorder import EVERY, Recorder

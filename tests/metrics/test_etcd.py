@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from core.apiserver.http.request_metrics import request_families
-from core.faults import act
-from core.metrics.exposition import render
+from core.analysis.readmodel.secrecy import INTERNALS, UNTIL_DEBRIEF
+from core.kubernetes.apiserver.http.request_metrics import request_families
+from core.lib.metrics.exposition import render
 from core.models import LabRun
-from core.readmodel.secrecy import INTERNALS, UNTIL_DEBRIEF
+from core.simulator.faults import act
 from tests.metrics.pages import Page, scrape
 from tests.nodes.etcd import etcd_world, succeed
 from tests.world import World

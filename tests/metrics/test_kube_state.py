@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 
-from core.kube.definitions import definition_of, resolve
-from core.kube.resources import REGISTRY
-from core.kube.times import parse_timestamp
-from core.metrics import kube_state
-from core.metrics.exposition import render
+from core.lib.kube.definitions import definition_of, resolve
+from core.lib.kube.resources import REGISTRY
+from core.lib.kube.times import parse_timestamp
+from core.lib.metrics import kube_state
+from core.lib.metrics.exposition import render
 from tests.kubelet.pods import make_pod
 from tests.metrics.pages import Page, scrape
 from tests.world import World, played_once

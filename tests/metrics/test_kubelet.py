@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.faults import act
-from core.kube.quantities import parse
-from core.kube.times import parse_timestamp
+from core.lib.kube.quantities import parse
+from core.lib.kube.times import parse_timestamp
+from core.simulator.faults import act
 from tests.kubelet.pods import make_pod, sh
 from tests.metrics.pages import scrape
 from tests.nodes.shell import on_workstation

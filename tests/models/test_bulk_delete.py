@@ -4,7 +4,7 @@ import pytest
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
-from core.engine.lifecycle.checkpoint import PARTS, empty
+from core.simulator.engine.lifecycle.checkpoint import PARTS, empty
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -9,9 +9,9 @@ from django.db import connection, models
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.kube.errors import Invalid
-from core.kube.requests import User
-from core.kube.storage import DISK_DRIVER
+from core.lib.kube.errors import Invalid
+from core.lib.kube.requests import User
+from core.lib.kube.storage import DISK_DRIVER
 from core.models import Cluster, Container, Fault, JournalEntry, VolumeContent
 from core.models.fields import JSONField, dump_json, load_json
 from tests.builders import make_pod

@@ -11,8 +11,8 @@ import pytest
 from django.db import DatabaseError, connection, connections, transaction
 from django.db.utils import ConnectionHandler
 
-from cluster_viz.environment import database_url
-from cluster_viz.postgresql.base import DatabaseWrapper, writer_slots
+from core.db.postgresql.base import DatabaseWrapper, writer_slots
+from core.lib.instance.environment import database_url
 from tests.machine import eventually
 from tests.scaleout import postgres
 

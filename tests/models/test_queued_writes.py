@@ -5,11 +5,11 @@ from contextlib import contextmanager
 import pytest
 from django.db import connection
 
-from core.classroom import roster
-from core.engine.loop.fence import Fence
-from core.engine.roles import ROLES
-from core.labs.loading.registry import lab_named
 from core.models import Cluster
+from core.simulator.engine.loop.fence import Fence
+from core.simulator.engine.roles import ROLES
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -36,7 +36,7 @@ class RecordingLine:
 
 def test_a_join_and_the_first_claim_of_its_cluster_write_only_in_their_turn(client, monkeypatch):
     room, line = roster.open_class(lab_named("why-three")), RecordingLine()
-    monkeypatch.setattr("cluster_viz.sqlite.base.DatabaseWrapper.turn", lambda _: line.turn())
+    monkeypatch.setattr("core.db.sqlite.base.DatabaseWrapper.turn", lambda _: line.turn())
     with connection.execute_wrapper(line):
         assert client.post("/join/", {"code": room.code, "name": "Student 1"}).status_code == 302
         assert Fence(Cluster.objects.get().pk, ROLES, "worker", 0.0).epochs

@@ -11,14 +11,14 @@ import pytest
 from django.db import DatabaseError, connection, connections, transaction
 from django.test.utils import CaptureQueriesContext
 
-from core.apiserver.section.evaluation import _Pause
-from core.engine.loop.fence import Fence, Fenced
-from core.engine.roles import ROLES
-from core.etcd import Group
+from core.kubernetes.apiserver.section.evaluation import _Pause
+from core.kubernetes.etcd import Group
 from core.models import Cluster, ClusterObject, RoleState, unit_of_work
 from core.models.store import store
 from core.models.unit_of_work import WriteConflict
 from core.models.write_buffer import Table, Write, coalesce
+from core.simulator.engine.loop.fence import Fence, Fenced
+from core.simulator.engine.roles import ROLES
 from tests.etcd.conftest import Store as Etcd
 from tests.etcd.conftest import put
 

@@ -5,8 +5,8 @@ from threading import Thread
 
 import pytest
 
-from cluster_viz.sqlite import turns
-from cluster_viz.sqlite.turns import Line
+from core.db.sqlite import turns
+from core.db.sqlite.turns import Line
 from tests.machine import eventually
 
 

@@ -1,6 +1,6 @@
 import pytest
 
-from core.network.addresses import Exhausted, allocate, gateway
+from core.linux.network.addresses import Exhausted, allocate, gateway
 
 
 def test_gateway_is_the_first_address():

@@ -1,8 +1,8 @@
 """The rules for an address as a tree, each way as wide as it is likely."""
 
-from core.network.chains import Way, ways
-from core.network.dump import parse
-from core.network.rules import Table
+from core.linux.network.chains import Way, ways
+from core.linux.network.dump import parse
+from core.linux.network.rules import Table
 
 RULES = """*nat
 :KUBE-SERVICES - [0:0]

@@ -5,10 +5,10 @@ from dataclasses import replace
 
 import pytest
 
-from core.engine.nodes.topology import ClusterTopology
-from core.network.packet import send
-from core.network.rules import Packet
-from core.network.topology import WalkResult
+from core.linux.network.packet import send
+from core.linux.network.rules import Packet
+from core.linux.network.topology import WalkResult
+from core.simulator.engine.nodes.topology import ClusterTopology
 from tests.builders import make_service
 from tests.world import World, played_once
 

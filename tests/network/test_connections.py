@@ -5,13 +5,13 @@ import random
 import orjson
 import pytest
 
-from core.faults import act
-from core.kernel import outside
-from core.kernel.errors import Errno
-from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES
-from core.network.objects import POLICIES
-from core.network.topology import WalkResult
-from core.readmodel import packets
+from core.analysis.readmodel import packets
+from core.lib.kube.ingresses import CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES
+from core.linux.kernel import outside
+from core.linux.kernel.errors import Errno
+from core.linux.network.objects import POLICIES
+from core.linux.network.topology import WalkResult
+from core.simulator.faults import act
 from tests.builders import make_pod, make_service
 from tests.dashboard.demo import moment_of
 from tests.network.test_ingress import ingress

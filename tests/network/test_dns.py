@@ -1,10 +1,10 @@
 import pytest
 
-from core.network.dns import NDOTS, answer, search_domains
-from core.network.objects import SLICES, ListedObjects
-from core.network.pod_files import hostname_of, hosts_file, resolv_conf
-from core.programs.dns_messages import NOERROR, NXDOMAIN, SERVFAIL, decode_response
-from core.programs.resolver import Config
+from core.linux.network.dns import NDOTS, answer, search_domains
+from core.linux.network.objects import SLICES, ListedObjects
+from core.linux.network.pod_files import hostname_of, hosts_file, resolv_conf
+from core.linux.programs.dns_messages import NOERROR, NXDOMAIN, SERVFAIL, decode_response
+from core.linux.programs.resolver import Config
 from tests.builders import make_pod, make_service, make_slice
 
 SHOP = "shop.svc.cluster.local"

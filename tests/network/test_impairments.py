@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from core.kube.objects import is_true
-from core.network.topology import WalkResult
-from core.readmodel import packets
-from core.why.asking import ask
+from core.analysis.readmodel import packets
+from core.analysis.why.asking import ask
+from core.lib.kube.objects import is_true
+from core.linux.network.topology import WalkResult
 from tests.dashboard.demo import moment_of
 from tests.network import test_connections
 from tests.network.test_connections import SERVE, do, pod, receivers, sh, task_of

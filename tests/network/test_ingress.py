@@ -1,10 +1,10 @@
 import pytest
 
-from core.apiserver.verbs.effectless import said
-from core.kube.ingresses import ANNOTATION_PREFIX, INGRESS_CLASSES, INGRESSES, REWRITE_TARGET
-from core.network.ingress import Backend, Proxy
-from core.network.objects import ListedObjects
-from core.programs.http import Request
+from core.kubernetes.apiserver.verbs.effectless import said
+from core.lib.kube.ingresses import ANNOTATION_PREFIX, INGRESS_CLASSES, INGRESSES, REWRITE_TARGET
+from core.linux.network.ingress import Backend, Proxy
+from core.linux.network.objects import ListedObjects
+from core.linux.programs.http import Request
 
 
 def backend(service):

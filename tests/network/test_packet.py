@@ -5,12 +5,12 @@ from collections import Counter
 
 import pytest
 
-from core.network.dump import parse
-from core.network.packet import send
-from core.network.rules import Packet
-from core.network.topology import Network, Node, Pod, WalkResult
-from core.proxy.iptables import chain_name, rules_of, table_text
-from core.proxy.services import service_ports
+from core.kubernetes.proxy.iptables import chain_name, rules_of, table_text
+from core.kubernetes.proxy.services import service_ports
+from core.linux.network.dump import parse
+from core.linux.network.packet import send
+from core.linux.network.rules import Packet
+from core.linux.network.topology import Network, Node, Pod, WalkResult
 from tests.builders import make_service, make_slice
 
 VIP, CLIENT, OUTSIDE = "10.96.0.10", "10.244.1.9", "203.0.113.7"

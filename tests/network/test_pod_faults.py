@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from core.faults import NothingToDo, pods
-from core.impairments import Settings
-from core.impairments.correlation import effective_rate
-from core.incidents.active_faults import active_faults
-from core.kube.objects import is_true
+from core.analysis.incidents.active_faults import active_faults
+from core.lib.impairments import Settings
+from core.lib.impairments.correlation import effective_rate
+from core.lib.kube.objects import is_true
+from core.simulator.faults import NothingToDo, pods
 from tests.dashboard.demo import moment_of
 from tests.network import test_connections
 from tests.network.test_connections import SERVE, do, pod, receivers, sh, task_of

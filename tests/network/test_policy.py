@@ -1,7 +1,7 @@
 import pytest
 
-from core.network.objects import POLICIES, ListedObjects
-from core.network.policy import EGRESS, INGRESS, Decision, Peer, decide
+from core.linux.network.objects import POLICIES, ListedObjects
+from core.linux.network.policy import EGRESS, INGRESS, Decision, Peer, decide
 from tests.builders import make_pod
 
 WEB = Peer("10.244.1.2", make_pod("web").label("app", "web").port(8080, name="http").obj())

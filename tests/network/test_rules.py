@@ -2,8 +2,8 @@ import random
 
 import pytest
 
-from core.network.dump import BadRule, parse, parse_rule
-from core.network.rules import Kernel, Packet, evaluate
+from core.linux.network.dump import BadRule, parse, parse_rule
+from core.linux.network.rules import Kernel, Packet, evaluate
 
 KERNEL = Kernel(frozenset({"192.0.2.1"}), random.Random(1))
 PACKET = Packet("10.244.1.9", "10.96.0.10", "tcp", 40000, 80)

@@ -4,12 +4,12 @@ import random
 
 import pytest
 
-from core.network.dump import parse
-from core.network.packet import send
-from core.network.rules import Packet
-from core.network.topology import Network, Node, Pod, Portal, WalkResult
-from core.proxy.services import service_ports
-from core.proxy.userspace import proxy_ports, table_text
+from core.kubernetes.proxy.services import service_ports
+from core.kubernetes.proxy.userspace import proxy_ports, table_text
+from core.linux.network.dump import parse
+from core.linux.network.packet import send
+from core.linux.network.rules import Packet
+from core.linux.network.topology import Network, Node, Pod, Portal, WalkResult
 from tests.builders import make_service, make_slice
 
 VIP, CLIENT = "10.96.0.10", "10.244.1.9"

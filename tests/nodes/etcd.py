@@ -1,6 +1,6 @@
 """Runs etcdctl on the control plane nodes of a `World`."""
 
-from core.workstation.shell_result import ShellResult
+from core.terminal.workstation.shell_result import ShellResult
 from tests.nodes.shell import on_node
 from tests.world import World
 

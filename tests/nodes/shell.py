@@ -3,8 +3,8 @@
 import shlex
 from contextlib import closing
 
-from core.workstation.shell_result import ShellResult
-from core.workstation.virtual_shell import VirtualShell
+from core.terminal.workstation.shell_result import ShellResult
+from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.world import World
 
 

@@ -4,11 +4,11 @@ from io import BytesIO
 
 import pytest
 
-from core.engine.history.forks import fork, pack, unpack
-from core.etcd import group_status
-from core.kernel.encoding import from_bytes
-from core.kube.errors import Expired
-from core.programs.etcdctl.snapshot_file import Snapshot, encode
+from core.kubernetes.etcd import group_status
+from core.lib.kube.errors import Expired
+from core.linux.kernel.encoding import from_bytes
+from core.linux.programs.etcdctl.snapshot_file import Snapshot, encode
+from core.simulator.engine.history.forks import fork, pack, unpack
 from tests.nodes.etcd import MANIFEST, etcd_log, etcd_world, start_from, succeed, with_credentials
 from tests.nodes.shell import on_workstation
 from tests.world import World, played_once

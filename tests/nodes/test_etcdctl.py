@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from core.etcd import group_status, space
-from core.faults import act
+from core.kubernetes.etcd import group_status, space
+from core.simulator.faults import act
 from tests.nodes.etcd import MANIFEST, PKI, etcd_log, etcd_world, succeed, with_credentials
 from tests.nodes.shell import on_node, on_workstation
 

@@ -4,13 +4,13 @@ from functools import partial
 
 import pytest
 
-from core.engine.history.clusterfile.consistency import _can_run
-from core.engine.lifecycle import checkpoint
-from core.engine.nodes.disks import load_disk
-from core.faults import act
-from core.kernel.errors import HostCallError
-from core.kube.streams import Login
-from core.runtime.records import NodeProcesses
+from core.kubernetes.runtime.records import NodeProcesses
+from core.lib.kube.streams import Login
+from core.linux.kernel.errors import HostCallError
+from core.simulator.engine.history.clusterfile.consistency import _can_run
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.nodes.disks import load_disk
+from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.nodes.shell import on_node, on_workstation
 from tests.world import World

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
+from core.linux.programs.node import crictl_output
 from core.models import Component, State
-from core.programs.node import crictl_output
 from tests.nodes.shell import on_node, on_workstation
 from tests.streams.inline import pod
 from tests.world import World, played_once

@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.engine.lifecycle import checkpoint
-from core.kube.objects import condition
-from core.kubeadm import paths
+from core.kubernetes.runtime.node_files import NodeFiles
+from core.kubernetes.runtime.nodefs import CONTAINERD_CONFIG
+from core.lib.kube.objects import condition
+from core.lib.kubeadm import paths
 from core.models import Component, KernelTable, VolumeContent
-from core.runtime.node_files import NodeFiles
-from core.runtime.nodefs import CONTAINERD_CONFIG
+from core.simulator.engine.lifecycle import checkpoint
 from tests.kubelet.pods import make_pod, ready
 from tests.kubelet.test_static_pods import NODE, fault, manifest, write
 from tests.world import World

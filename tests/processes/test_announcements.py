@@ -7,8 +7,8 @@ import pytest
 from channels.layers import channel_layers, get_channel_layer
 
 from core.journal import Announcement, on_announcement
-from core.processes import announcements
-from core.processes.announcements import GROUP, LAYER, from_message, listen_on_this_loop, to_message
+from core.simulator.processes import announcements
+from core.simulator.processes.announcements import GROUP, LAYER, from_message, listen_on_this_loop, to_message
 
 SAID = Announcement(7, 12, 34, frozenset({"pods", "nodes"}), topology=True)
 

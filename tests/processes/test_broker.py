@@ -10,9 +10,9 @@ from celery import Celery
 from celery.beat import ScheduleEntry
 
 from cluster_viz import beat
-from cluster_viz.celery import verify_broker
-from cluster_viz.task_sender import TaskSender
-from core.processes.wakeups import Wakeups
+from core.simulator.processes.celery_app import verify_broker
+from core.simulator.processes.task_sender import TaskSender
+from core.simulator.processes.wakeups import Wakeups
 from tests.machine import eventually
 from tests.processes.test_wakeups import answers
 from tests.scaleout import redis_server

@@ -7,10 +7,10 @@ from contextlib import closing
 
 import pytest
 
-from core.kubectl.cli.invocation import Failed
-from core.kubectl.cli.running import within
 from core.models.refusals import BUSY, refusal
-from core.processes import load_monitor
+from core.simulator.processes import load_monitor
+from core.terminal.kubectl.cli.invocation import Failed
+from core.terminal.kubectl.cli.running import within
 
 
 def test_a_locked_database_is_a_busy_server(tmp_path):

@@ -10,10 +10,10 @@ from twisted.internet.task import Clock
 from twisted.internet.testing import StringTransport
 from twisted.python.failure import Failure
 
-from core.apiserver.http.serve import DISCARD_SECONDS, HEAD_SECONDS, WEBSOCKET_MESSAGE_MAX, is_ours
-from core.dashboard.routing import with_message_limit
-from core.processes.daphne_http import BUFFER_BYTES, BoundedChannel, BoundedFactory
-from core.processes.daphne_server import Dashboard
+from core.kubernetes.apiserver.http.serve import DISCARD_SECONDS, HEAD_SECONDS, WEBSOCKET_MESSAGE_MAX, is_ours
+from core.simulator.processes.daphne_http import BUFFER_BYTES, BoundedChannel, BoundedFactory
+from core.simulator.processes.daphne_server import Dashboard
+from core.web.dashboard.routing import with_message_limit
 
 OK = {"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"2")]}
 HANDSHAKE = (

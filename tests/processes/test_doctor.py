@@ -10,9 +10,9 @@ import tomllib
 import pytest
 from django.core.management import CommandError
 
-from cluster_viz import environment, instances
-from core.labs.demos import script_registry
+from core.lib.instance import environment, instances
 from core.management.commands import doctor
+from core.teaching.labs.demos import script_registry
 from tests.machine import ROOT
 from tests.ports import free_port
 

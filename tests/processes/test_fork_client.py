@@ -5,7 +5,7 @@ from multiprocessing import Pipe
 
 import pytest
 
-from core.processes.fork_client import ForkClient, NoResult
+from core.simulator.processes.fork_client import ForkClient, NoResult
 
 
 def exits_without_reading(connection):

@@ -5,9 +5,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from core.processes import fork_client, fork_server
-from core.processes.fork_client import ForkClient, NoProgress
-from core.processes.fork_server import WORKING
+from core.simulator.processes import fork_client, fork_server
+from core.simulator.processes.fork_client import ForkClient, NoProgress
+from core.simulator.processes.fork_server import WORKING
 
 
 def results(monkeypatch, *messages):

@@ -3,7 +3,7 @@
 import resource
 from concurrent.futures import ThreadPoolExecutor
 
-from cluster_viz.frame_stack import call_with_reserve
+from core.lib.instance.frame_stack import call_with_reserve
 
 DEPTH, ROUNDS = 600, 1000
 SCOPE = getattr(resource, "RUSAGE_THREAD", resource.RUSAGE_SELF)  # only Linux counts by thread

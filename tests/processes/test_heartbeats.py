@@ -10,10 +10,10 @@ import psycopg
 import pytest
 from django.db.utils import ConnectionHandler
 
-from cluster_viz.environment import database_url
-from core.processes import heartbeats
-from core.processes.placement import ALIVE, own_queue
-from core.processes.wakeups import Wakeups
+from core.lib.instance.environment import database_url
+from core.simulator.processes import heartbeats
+from core.simulator.processes.placement import ALIVE, own_queue
+from core.simulator.processes.wakeups import Wakeups
 from tests.machine import eventually
 from tests.processes.test_wakeups import answers
 from tests.scaleout import postgres, redis_server

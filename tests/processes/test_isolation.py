@@ -3,9 +3,9 @@
 from unittest.mock import Mock
 
 from core.journal import announce_end
-from core.processes import tasks
-from core.processes.publisher import Publisher
-from core.processes.wakeups import line
+from core.simulator.processes import tasks
+from core.simulator.processes.publisher import Publisher
+from core.simulator.processes.wakeups import line
 
 
 def test_commits_of_the_test_process_are_not_published(monkeypatch):
@@ -18,6 +18,6 @@ def test_commits_of_the_test_process_are_not_published(monkeypatch):
 
 def test_a_timer_of_the_worker_starts_no_thread(monkeypatch):
     thread = Mock()
-    monkeypatch.setattr("core.processes.timers.threading", Mock(Thread=thread))
+    monkeypatch.setattr("core.simulator.processes.timers.threading", Mock(Thread=thread))
     tasks.timers.set(0, 1)
     thread.assert_not_called()

@@ -11,10 +11,10 @@ from tests.machine import ROOT
 
 AS_A_WORKER = """
 import logging, django
-from cluster_viz.celery import app
+from core.simulator.processes.celery_app import app
 django.setup()
 app.log.setup("WARNING")
-logging.getLogger("core.engine").warning("a loop rests")
+logging.getLogger("core.simulator.engine").warning("a loop rests")
 """
 
 
@@ -24,4 +24,4 @@ def test_warning_is_one_line(tmp_path: Path) -> None:
     said = subprocess.check_output(
         [sys.executable, "-c", AS_A_WORKER], cwd=ROOT, env=environment, stderr=subprocess.STDOUT, text=True
     )
-    assert said == "WARNING core.engine: a loop rests\n"
+    assert said == "WARNING core.simulator.engine: a loop rests\n"

@@ -9,14 +9,14 @@ import pytest
 from django.db import connection
 from django.utils.module_loading import import_string
 
-from cluster_viz import periodic
-from cluster_viz.periodic import JOBS, WEB, WORKER, Job
-from core.engine import memory
-from core.labs.exams import early_checks, ending
 from core.models import Cluster
 from core.models.drills import DOWNTIME_MIN
-from core.processes import load_monitor
-from core.processes.shared_state import CLAIM_SECONDS
+from core.simulator import periodic
+from core.simulator.engine import memory
+from core.simulator.periodic import JOBS, WEB, WORKER, Job
+from core.simulator.processes import load_monitor
+from core.simulator.processes.shared_state import CLAIM_SECONDS
+from core.teaching.labs.exams import early_checks, ending
 from tests.machine import eventually
 
 OFTEN, NEVER = 0.001, 3600

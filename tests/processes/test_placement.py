@@ -7,10 +7,10 @@ import pytest
 import redis
 from django.test import override_settings
 
-from cluster_viz.broker import SWEEP
-from core.processes import placement
-from core.processes.placement import Placement
-from core.processes.wakeups import Wakeups
+from core.lib.instance.broker import SWEEP
+from core.simulator.processes import placement
+from core.simulator.processes.placement import Placement
+from core.simulator.processes.wakeups import Wakeups
 from tests.machine import eventually
 from tests.processes.test_wakeups import answers
 from tests.scaleout import redis_server

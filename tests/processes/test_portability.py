@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from cluster_viz import cli
-from core.processes import limits, listing, redis_server
+from core.simulator.processes import limits, listing, redis_server
 
 
 def server(folder: Path, name: str, script: str) -> None:

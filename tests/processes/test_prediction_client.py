@@ -5,8 +5,8 @@ import signal
 
 import pytest
 
-from core.incidents.predictions import prediction_client
-from core.incidents.predictions.forecast import PlannedFault
+from core.analysis.incidents.predictions import prediction_client
+from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.models import Cluster, JournalEntry, Revision
 from tests.machine import eventually
 from tests.world import World

@@ -3,7 +3,7 @@
 import time
 from types import SimpleNamespace
 
-from core.incidents.predictions import prediction_client, prediction_requests
+from core.analysis.incidents.predictions import prediction_client, prediction_requests
 
 
 def test_an_estimate_is_stored_at_once_and_survives_a_cancelled_extension(monkeypatch):

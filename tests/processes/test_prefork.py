@@ -11,7 +11,7 @@ SCRIPT = """
 import atexit
 from django.conf import settings
 settings.configure()
-from core.processes import prefork
+from core.simulator.processes import prefork
 try:
     prefork.run_in_background(lambda: atexit.register(print, "child's exit handler"))()
 finally:

@@ -9,7 +9,7 @@ from tests.machine import ROOT
 
 SCRIPT = """
 import os, pathlib, sys
-from core.processes import priority
+from core.simulator.processes import priority
 priority.AUTOGROUP = pathlib.Path(sys.argv[1])
 priority.lower_priority(40)
 print(os.nice(0), end="")

@@ -3,7 +3,7 @@
 import threading
 
 from core.journal import Announcement
-from core.processes.publisher import Publisher, merged
+from core.simulator.processes.publisher import Publisher, merged
 
 
 def said(cluster: int, revision: int, *resources: str, topology: bool = False) -> Announcement:

@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 from channels_redis.pubsub import RedisPubSubChannelLayer
 from kombu import Connection
 
-from cluster_viz.broker import broker_url
-from core.processes.announcements import GROUP, LAYER
+from core.lib.instance.broker import broker_url
+from core.simulator.processes.announcements import GROUP, LAYER
 from tests.machine import ROOT, eventually
 from tests.scaleout import is_listening, redis_server
 

@@ -7,17 +7,17 @@ from types import SimpleNamespace
 
 import pytest
 
-from core.apiserver.server import ApiServer
-from core.dashboard.guards import attempts
-from core.dashboard.guards.attempts import Tries
-from core.incidents.predictions import prediction_requests
-from core.kube.requests import Request
-from core.labs.runner import checks
+from core.analysis.incidents.predictions import prediction_requests
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.requests import Request
 from core.models import Cluster
-from core.processes import shared_state
-from core.processes.request_totals import RequestTotals
-from core.processes.shared_state import SharedState
-from core.processes.wakeups import Wakeups
+from core.simulator.processes import shared_state
+from core.simulator.processes.request_totals import RequestTotals
+from core.simulator.processes.shared_state import SharedState
+from core.simulator.processes.wakeups import Wakeups
+from core.teaching.labs.runner import checks
+from core.web.common.guards import attempts
+from core.web.common.guards.attempts import Tries
 from tests.machine import eventually
 from tests.processes.test_wakeups import answers
 from tests.scaleout import redis_server

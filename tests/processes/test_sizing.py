@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from core.processes import sizing, supervisor
-from core.processes.sizing import size_for
+from core.simulator.processes import sizing, supervisor
+from core.simulator.processes.sizing import size_for
 
 GIB = 1 << 30
 

@@ -8,14 +8,14 @@ import pytest
 from django.db import connection, connections
 
 from bench.manifests import deployment
-from core.engine.loop.host import Host
 from core.journal import on_commit
-from core.kube.requests import ADMIN, Request
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, ClusterObject, Failure, unit_of_work
 from core.models.refusals import FULL, NotWritable
 from core.models.store import store
-from core.processes import cpu_shares, driver_cache, tasks
-from core.processes.role_backoff import RoleBackoffs
+from core.simulator.engine.loop.host import Host
+from core.simulator.processes import cpu_shares, driver_cache, tasks
+from core.simulator.processes.role_backoff import RoleBackoffs
 from tests.world import START, World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from cluster_viz import environment, sockets
-from core.processes import redis_server
+from core.lib.instance import environment, sockets
+from core.simulator.processes import redis_server
 
 
 def test_a_long_data_folder_gets_a_short_socket_that_commands_find(tmp_path, monkeypatch):

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError
 
-from cluster_viz import environment, instances, mounts, programs
+from core.lib.instance import environment, instances, mounts, programs
 from core.management import checks
-from core.processes import redis_server, trials
+from core.simulator.processes import redis_server, trials
 
 KUBECTL = """test -f "$KUBECONFIG" || exit 9
 case $1 in version) echo Client Version: v1.34.3;; config) printf cluster-viz-trial;; esac"""

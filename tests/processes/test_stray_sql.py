@@ -10,12 +10,12 @@ import pytest
 from bench.manifests import deployment
 from bench.scripted_class import START
 from bench.scripted_worker import TICK, ScriptedWorker
-from core.engine.creation import clusters
-from core.engine.lifecycle.servers import server_of
-from core.engine.loop.host import Host
-from core.kube.errors import ApiError
-from core.kube.requests import ADMIN, Request
+from core.lib.kube.errors import ApiError
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, Failure, unit_of_work
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.engine.loop.host import Host
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

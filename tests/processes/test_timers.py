@@ -3,7 +3,7 @@
 import threading
 from queue import Queue
 
-from core.processes.timers import Timers
+from core.simulator.processes.timers import Timers
 
 
 class Recorder:
@@ -45,7 +45,7 @@ def test_cancelled_does_not_fire():
 
 def test_timers_that_have_expired_share_one_call(monkeypatch):
     now, calls = 10.0, Queue()
-    monkeypatch.setattr("core.processes.timers.monotonic", lambda: now)
+    monkeypatch.setattr("core.simulator.processes.timers.monotonic", lambda: now)
     timers = Timers(calls.put)
     for cluster, delay in enumerate((0.1, 0.2, 0.4)):
         timers.set(cluster, delay)

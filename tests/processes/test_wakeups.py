@@ -9,13 +9,13 @@ import redis
 from celery import Celery
 from channels.layers import channel_layers, get_channel_layer
 
-from cluster_viz.broker import SHARED_QUEUE
 from core.journal import Announcement
-from core.processes import placement
-from core.processes.announcements import GROUP, LAYER, from_message
-from core.processes.placement import own_queue
-from core.processes.wakeups import Wakeups
-from core.processes.worker_status import ask_redis
+from core.lib.instance.broker import SHARED_QUEUE
+from core.simulator.processes import placement
+from core.simulator.processes.announcements import GROUP, LAYER, from_message
+from core.simulator.processes.placement import own_queue
+from core.simulator.processes.wakeups import Wakeups
+from core.simulator.processes.worker_status import ask_redis
 from tests.machine import eventually
 from tests.scaleout import redis_server
 

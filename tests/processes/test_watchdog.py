@@ -10,7 +10,7 @@ from tests.machine import ROOT
 
 SCRIPT = """
 import re, time
-from core.processes.watchdog import Watchdog
+from core.simulator.processes.watchdog import Watchdog
 
 watchdog = Watchdog()
 watchdog.enable(0.3)

@@ -11,7 +11,7 @@ SCRIPT = """
 import sys, django
 django.setup()
 import core.management.commands.up
-from core.processes import prefork
+from core.simulator.processes import prefork
 prefork.import_for_web()
 print(*sys.modules)
 """
@@ -21,11 +21,11 @@ print(*sys.modules)
 def test_web_process_imports_neither_tasks_nor_panels_nor_terminals():
     done = subprocess.run([sys.executable, "-c", SCRIPT], cwd=ROOT, capture_output=True, text=True, check=True)
     modules = set(done.stdout.split())
-    assert "core.dashboard.inspect.registry" in modules
+    assert "core.web.dashboard.inspect.registry" in modules
     assert not modules & {
-        "core.processes.tasks",
+        "core.simulator.processes.tasks",
         "jsonschema",
-        "core.dashboard.inspect.scheduler.panel",
-        "core.why.questions",
+        "core.web.dashboard.inspect.scheduler.panel",
+        "core.analysis.why.questions",
     }
-    assert not modules & {"core.kubectl.cli.verbs.table", "core.workstation.workstation"}
+    assert not modules & {"core.terminal.kubectl.cli.verbs.table", "core.terminal.workstation.workstation"}

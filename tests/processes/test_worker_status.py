@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 from core.models import Cluster, RoleState
-from core.processes import listing, worker_status
-from core.processes.role_states import owner
-from core.processes.worker_status import Assignment, assignment_of, assignments, is_running, owner_of
+from core.simulator.processes import listing, worker_status
+from core.simulator.processes.role_states import owner
+from core.simulator.processes.worker_status import Assignment, assignment_of, assignments, is_running, owner_of
 from tests.world import World
 
 

@@ -1,4 +1,4 @@
-"""Writes `core/programs/manual/busybox.toml` from Debian's BusyBox.
+"""Writes `core/linux/programs/manual/busybox.toml` from Debian's BusyBox.
 
 Its help omits many options, so this asks each applet's parser. Every command ends in an invalid option, and does nothing.
 """
@@ -6,8 +6,8 @@ Its help omits many options, so this asks each applet's parser. Every command en
 import string
 from pathlib import Path
 
-from core.programs import manual
-from core.programs.shell.flavors import names
+from core.linux.programs import manual
+from core.linux.programs.shell.flavors import names
 from tests.programs.record_options import LONG, OPTION, PROGRAMS, SHORT, entry, is_rejected, run
 
 ALIASES = {"egrep": "grep", "fgrep": "grep", "gunzip": "gzip", "zcat": "gzip"}

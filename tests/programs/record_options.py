@@ -1,4 +1,4 @@
-"""Writes `core/programs/manual/real.toml` from the programs on a Debian machine with BusyBox and the test tools.
+"""Writes `core/linux/programs/manual/real.toml` from the programs on a Debian machine with BusyBox and the test tools.
 
 A program's options are those that its help names, those of BusyBox's help that it accepts, and those in UNDOCUMENTED.
 """
@@ -12,10 +12,10 @@ import tempfile
 from pathlib import Path
 from textwrap import fill
 
-from core.programs import manual
-from core.programs.openssl.encodings import DIGESTS
-from core.programs.openssl.main import COMMANDS
-from core.programs.shell.flavors import names
+from core.linux.programs import manual
+from core.linux.programs.openssl.encodings import DIGESTS
+from core.linux.programs.openssl.main import COMMANDS
+from core.linux.programs.shell.flavors import names
 
 PROGRAMS = names(
     "base64 basename cat chgrp chmod chown cmp column comm cp curl cut date df diff dirname du env fallocate findmnt "

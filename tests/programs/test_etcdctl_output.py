@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.etcd import cluster_id, member_id
-from core.programs.etcdctl.output import human_bytes, table
+from core.lib.kube.etcd import cluster_id, member_id
+from core.linux.programs.etcdctl.output import human_bytes, table
 
 
 def test_ids_are_those_of_etcd():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.controlplane import node_name
+from core.lib.kube.controlplane import node_name
 from tests.components.test_control_plane import run
 from tests.nodes.etcd import etcd_world
 from tests.workstation.learner import learner_at

@@ -1,7 +1,7 @@
 import pytest
 
-from core.proxy.iptables import chain_name, count_rules, probability, rules_of, table_text
-from core.proxy.services import service_ports
+from core.kubernetes.proxy.iptables import chain_name, count_rules, probability, rules_of, table_text
+from core.kubernetes.proxy.services import service_ports
 from tests.builders import make_service, make_slice
 
 

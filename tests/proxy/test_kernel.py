@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.proxy.iptables import rules_of, table_text
-from core.proxy.services import service_ports
-from core.proxy.userspace import proxy_ports
-from core.proxy.userspace import table_text as userspace_text
+from core.kubernetes.proxy.iptables import rules_of, table_text
+from core.kubernetes.proxy.services import service_ports
+from core.kubernetes.proxy.userspace import proxy_ports
+from core.kubernetes.proxy.userspace import table_text as userspace_text
 from tests.builders import make_service, make_slice
 from tests.proxy.namespace import NODE, appended, play
 

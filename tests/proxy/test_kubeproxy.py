@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.faults import act
-from core.proxy.rulebook import Rulebook
-from core.runtime.records import Portals, Rules
+from core.kubernetes.proxy.rulebook import Rulebook
+from core.kubernetes.runtime.records import Portals, Rules
+from core.simulator.faults import act
 from tests.builders import make_service, make_slice
 from tests.world import World, played_once
 

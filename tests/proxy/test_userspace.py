@@ -1,8 +1,8 @@
 """The rules of the historical userspace mode: they lead to kube-proxy's own ports, whatever the endpoints are."""
 
-from core.network.dump import parse
-from core.proxy.services import service_ports
-from core.proxy.userspace import proxy_ports, table_text
+from core.kubernetes.proxy.services import service_ports
+from core.kubernetes.proxy.userspace import proxy_ports, table_text
+from core.linux.network.dump import parse
 from tests.builders import make_service, make_slice
 
 

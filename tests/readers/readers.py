@@ -17,25 +17,25 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.urls import URLPattern, reverse
 
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reading import read_batch
-from core.dashboard.guards.permissions import CLUSTERS
-from core.dashboard.history.states import STATES
-from core.dashboard.inspect.registry import PANELS
-from core.dashboard.parts.rendering import part_names
-from core.dashboard.recording.period import stored_period
-from core.engine.lifecycle.servers import server_of
-from core.incidents.explanations import explain
+from core.analysis.incidents.explanations import explain
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.analysis.why.silence import panel_of
+from core.analysis.why.subjects import UnknownSubject, address_of
 from core.journal.events import ComponentTurned, Intervened, QuorumChanged
 from core.journal.reading import newest
-from core.kube.objects import key_of
-from core.kube.resources import CHATTER
-from core.language import LANGUAGES
+from core.lib.kube.objects import key_of
+from core.lib.kube.resources import CHATTER
+from core.lib.language import LANGUAGES
 from core.models import Cluster
-from core.readmodel.cluster_view import ClusterView
-from core.readmodel.secrecy import EXPLANATIONS
-from core.why.silence import panel_of
-from core.why.subjects import UnknownSubject, address_of
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.common.guards.permissions import CLUSTERS
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reading import read_batch
+from core.web.dashboard.history.states import STATES
+from core.web.dashboard.inspect.registry import PANELS
+from core.web.dashboard.parts.rendering import part_names
+from core.web.dashboard.recording.period import stored_period
 from tests.classroom.test_doors import ROUTES
 
 CLUSTER_ROUTES = [route for route in ROUTES if set(CLUSTERS) & set(route.pattern.converters)]

@@ -6,15 +6,15 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
-from core.dashboard import gallery
-from core.engine.history import forks
-from core.faults import act
-from core.kube.objects import key_of
-from core.labs.drills.proofs import seeds_to_prove
-from core.labs.drills.session import DrillSession
-from core.labs.drills.starting import drill_named, start_drill
-from core.labs.runner.virtual_cluster import VirtualCluster
+from core.lib.kube.objects import key_of
 from core.models import Cluster
+from core.simulator.engine.history import forks
+from core.simulator.faults import act
+from core.teaching.labs.drills.proofs import seeds_to_prove
+from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.starting import drill_named, start_drill
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.web.dashboard import gallery
 from tests.drills.proving import FOLDERS
 from tests.histories.history import STEPS, history_of
 from tests.hostile import lives

@@ -5,9 +5,9 @@ from contextlib import closing
 
 import pytest
 
-from core.dashboard.inspect.registry import PANELS
-from core.engine.creation import clusters
 from core.models import Cluster
+from core.simulator.engine.creation import clusters
+from core.web.dashboard.inspect.registry import PANELS
 from tests.readers.readers import CLUSTER_ROUTES, Readers
 from tests.readers.states import STATES
 from tests.soak import IS_SOAK

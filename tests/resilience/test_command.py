@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
+from core.analysis.resilience.results import Assumption, Figures, Incident, Report, Row, Verdict
 from core.management.commands.resilience import Command
-from core.resilience.results import Assumption, Figures, Incident, Report, Row, Verdict
 from tests.machine import ROOT
 from tests.resilience.advice.examples import WEB
 

@@ -6,18 +6,18 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from core.resilience.analysis import analyze
-from core.resilience.baseline import deploy
-from core.resilience.faults.fault import Fault, experiment
-from core.resilience.injection import replay
-from core.resilience.manifests import read_files
-from core.resilience.measuring import run
-from core.resilience.measuring.application import Doubt, Target
-from core.resilience.measuring.copies import temporary_copy
-from core.resilience.measuring.survey import survey
-from core.resilience.results import Figures, Objective, Options, Report, Row, Verdict
-from core.resilience.table import rows
-from core.resilience.verdicts import row_of
+from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.baseline import deploy
+from core.analysis.resilience.faults.fault import Fault, experiment
+from core.analysis.resilience.injection import replay
+from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.measuring import run
+from core.analysis.resilience.measuring.application import Doubt, Target
+from core.analysis.resilience.measuring.copies import temporary_copy
+from core.analysis.resilience.measuring.survey import survey
+from core.analysis.resilience.results import Figures, Objective, Options, Report, Row, Verdict
+from core.analysis.resilience.table import rows
+from core.analysis.resilience.verdicts import row_of
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 

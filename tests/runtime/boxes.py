@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass, field
 
-from core.runtime.cri import Runtime
-from core.runtime.disk import Disk
-from core.runtime.records import Config, Container, Sandbox
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.records import Config, Container, Sandbox
 
 POD = "default/web"
 

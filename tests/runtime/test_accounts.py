@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.runtime.accounts import user_of
-from core.runtime.images import resolve
-from core.runtime.records import User
+from core.kubernetes.runtime.accounts import user_of
+from core.kubernetes.runtime.images import resolve
+from core.kubernetes.runtime.records import User
 
 
 @pytest.mark.parametrize(

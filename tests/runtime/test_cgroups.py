@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.runtime.cgroups import Limits, filesystem_path, oci_path
+from core.kubernetes.runtime.cgroups import Limits, filesystem_path, oci_path
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from core.runtime.cri import kill_pod
-from core.runtime.records import Container, State
+from core.kubernetes.runtime.cri import kill_pod
+from core.kubernetes.runtime.records import Container, State
 from tests.runtime.boxes import POD, Box, script_at
 
 

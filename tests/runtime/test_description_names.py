@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.runtime.descriptions.configmaps import check_description
+from core.kubernetes.runtime.descriptions.configmaps import check_description
 
 
 def test_two_names_with_one_key_are_refused():

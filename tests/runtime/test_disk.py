@@ -3,8 +3,8 @@
 import orjson
 import pytest
 
-from core.runtime.disk import Disk
-from core.runtime.records import (
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.records import (
     Config,
     Container,
     KubeletStart,
@@ -17,7 +17,7 @@ from core.runtime.records import (
     StoredLayer,
     note_from_row,
 )
-from core.runtime.volume_mounts import VolumeMount
+from core.kubernetes.runtime.volume_mounts import VolumeMount
 
 CONFIG = Config("nginx:1.27")
 FULL = Config(

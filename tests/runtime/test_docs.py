@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from core.runtime.annotations import ANNOTATION, SETTINGS
+from core.kubernetes.runtime.annotations import ANNOTATION, SETTINGS
 
 TEXT = (Path(__file__).parents[2] / "docs" / "reference/workloads.md").read_text()
 

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.runtime.catalog import read_catalog
-from core.runtime.cri import Runtime, progress
-from core.runtime.disk import Disk
-from core.runtime.images import PullError, pull, resolve
-from core.runtime.references import BadReference, parse_reference
+from core.kubernetes.runtime.catalog import read_catalog
+from core.kubernetes.runtime.cri import Runtime, progress
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.images import PullError, pull, resolve
+from core.kubernetes.runtime.references import BadReference, parse_reference
 
 DIGEST = "sha256:" + "ab" * 32
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.runtime.logs import NoSuchContainer, logs
+from core.kubernetes.runtime.logs import NoSuchContainer, logs
 from tests.runtime.boxes import Box
 
 TICKS = "while true; do echo tick; sleep 10; done"

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.runtime import quota
-from core.runtime.records import User
-from core.runtime.volume_mounts import DISK, EMPTY_DIR, HOST_PATH, NODE, VolumeMount, key_of
+from core.kubernetes.runtime import quota
+from core.kubernetes.runtime.records import User
+from core.kubernetes.runtime.volume_mounts import DISK, EMPTY_DIR, HOST_PATH, NODE, VolumeMount, key_of
 from tests.kernel.node import Node, run
 
 SCRATCH = VolumeMount("/data", "data", EMPTY_DIR, key_of("uid-pod-0", "data"))

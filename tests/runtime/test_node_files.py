@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.runtime import Disk
-from core.runtime.node_files import NodeFiles
-from core.runtime.volumes import volumes_of
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.node_files import NodeFiles
+from core.kubernetes.runtime.volumes import volumes_of
 
 
 @pytest.fixture

@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.container import facts
-from core.kube.objects import Obj
+from core.kubernetes.runtime.accounts import user_of
+from core.kubernetes.runtime.capabilities import CAPABILITY_NUMBERS, DEFAULT_CAPABILITIES
+from core.kubernetes.runtime.images import resolve
+from core.lib.kube.objects import Obj
 from core.models import Cluster
-from core.runtime.accounts import user_of
-from core.runtime.capabilities import CAPABILITY_NUMBERS, DEFAULT_CAPABILITIES
-from core.runtime.images import resolve
+from core.web.dashboard.inspect.container import facts
 from tests.dashboard.demo import moment_of
 from tests.kernel.node import run
 from tests.world import World

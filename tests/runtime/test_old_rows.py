@@ -3,8 +3,8 @@
 from importlib import import_module
 from typing import Any
 
-from core.engine.lifecycle.old_records import old_container
-from core.runtime.records import Config, Pull, Sandbox, StoredImage, StoredLayer
+from core.kubernetes.runtime.records import Config, Pull, Sandbox, StoredImage, StoredLayer
+from core.simulator.engine.lifecycle.old_records import old_container
 
 rewriting = import_module("core.migrations.0004_node_records")
 users = import_module("core.migrations.0006_runtime")

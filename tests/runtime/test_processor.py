@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from core.runtime.processor import cpu_stat, shared
-from core.runtime.stats import usage
+from core.kubernetes.runtime.processor import cpu_stat, shared
+from core.kubernetes.runtime.stats import usage
 from tests.kernel.node import Node
 from tests.programs.servers.client import get
 from tests.runtime.boxes import Box, script_at

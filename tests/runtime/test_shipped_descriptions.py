@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.runtime.descriptions.library import shipped_descriptions
-from core.runtime.descriptions.parser import parse
-from core.runtime.images import find_description, image_of
+from core.kubernetes.runtime.descriptions.library import shipped_descriptions
+from core.kubernetes.runtime.descriptions.parser import parse
+from core.kubernetes.runtime.images import find_description, image_of
 
 IMAGE = "registry.k8s.io/serve_hostname"
 

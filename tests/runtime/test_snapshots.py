@@ -1,6 +1,6 @@
 """Which snapshot directories the containers of an image share."""
 
-from core.runtime.snapshots import chain_ids, mount_of
+from core.kubernetes.runtime.snapshots import chain_ids, mount_of
 from tests.runtime.boxes import Box
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.runtime.stats import NOTHING, usage
+from core.kubernetes.runtime.stats import NOTHING, usage
 from tests.runtime.boxes import Box, script_at
 
 MIB = 1 << 20

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from core.kube.objects import Obj
-from core.runtime.snapshots import Mount
-from core.runtime.syscalls import ABOUT, Syscall, Who, sequence
+from core.kubernetes.runtime.snapshots import Mount
+from core.kubernetes.runtime.syscalls import ABOUT, Syscall, Who, sequence
+from core.lib.kube.objects import Obj
 from tests.runtime.test_oci import config
 
 pytestmark = pytest.mark.django_db

@@ -7,27 +7,27 @@ from typing import Any
 
 import yaml
 
-from core.apiserver.admission.switching import NotSwitched, UnknownPlugin, switch
-from core.client import LoopId
-from core.engine.clock import ManualClock
-from core.engine.injection import node_drain
-from core.engine.lifecycle.status import as_text, cluster_status
-from core.faults import VERBS, NothingToDo, UnknownTarget, act
+from core.analysis.readmodel.history import name_of
+from core.analysis.readmodel.packets import read as send
 from core.journal.events import WatchDelivered
 from core.journal.reading import after, newest
 from core.journal.sentences import sentence
-from core.kube.errors import ApiError
-from core.kube.holders import leader_of
-from core.kube.nodes import pressures
-from core.kube.objects import Obj, is_true
-from core.kube.podlogs import LogOptions
-from core.kube.quantities import milli, whole
-from core.kube.resources import LEASES, REGISTRY, Resource
-from core.kube.storage import ATTACHMENTS, CLAIMS
-from core.kubelet.serving import container_id, read_log
+from core.kubernetes.apiserver.admission.switching import NotSwitched, UnknownPlugin, switch
+from core.kubernetes.client import LoopId
+from core.kubernetes.kubelet.serving import container_id, read_log
+from core.lib.kube.errors import ApiError
+from core.lib.kube.holders import leader_of
+from core.lib.kube.nodes import pressures
+from core.lib.kube.objects import Obj, is_true
+from core.lib.kube.podlogs import LogOptions
+from core.lib.kube.quantities import milli, whole
+from core.lib.kube.resources import LEASES, REGISTRY, Resource
+from core.lib.kube.storage import ATTACHMENTS, CLAIMS
 from core.models import Cluster, JournalEntry, Revision
-from core.readmodel.history import name_of
-from core.readmodel.packets import read as send
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.injection import node_drain
+from core.simulator.engine.lifecycle.status import as_text, cluster_status
+from core.simulator.faults import VERBS, NothingToDo, UnknownTarget, act
 from tests.dashboard.demo import moment_of
 from tests.world import START, World
 

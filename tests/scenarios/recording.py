@@ -11,13 +11,13 @@ The cluster is driven inline in virtual time, so that a start has one recording.
 from collections.abc import Iterator
 from typing import Any
 
-from core.dashboard.gallery import Start, requests_for
-from core.engine.lifecycle.status import cluster_status
-from core.faults import act
-from core.kube.errors import ApiError
-from core.kube.podsummary import summary
-from core.kube.requests import PatchType
-from core.readmodel.pod_states import tone_of
+from core.analysis.readmodel.pod_states import tone_of
+from core.lib.kube.errors import ApiError
+from core.lib.kube.podsummary import summary
+from core.lib.kube.requests import PatchType
+from core.simulator.engine.lifecycle.status import cluster_status
+from core.simulator.faults import act
+from core.web.dashboard.gallery import Start, requests_for
 from tests.world import World
 
 Frame = dict[str, Any]

@@ -5,14 +5,14 @@ from pathlib import Path
 import orjson
 import pytest
 
-from core.dashboard.gallery import BLANK, STARTS, UnknownStart, all_starts, free_name, start_named
-from core.engine.creation.clusters import create
+from core.simulator.engine.creation.clusters import create
+from core.web.dashboard.gallery import BLANK, STARTS, UnknownStart, all_starts, free_name, start_named
 from tests.scenarios.recording import record
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
 RECORDINGS = Path(__file__).parents[2] / "static" / "gallery"
-FOLDER = Path(__file__).parents[2] / "core" / "dashboard" / "gallery" / "starts"
+FOLDER = Path(__file__).parents[2] / "core" / "web" / "dashboard" / "gallery" / "starts"
 
 
 @pytest.mark.parametrize("slug", STARTS)

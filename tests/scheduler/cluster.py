@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable, Mapping
 
-from core.kube.objects import Obj
-from core.scheduler.affinity import Selector, label_selector
-from core.scheduler.cache import Cache
-from core.scheduler.handle import Handle
-from core.scheduler.podinfo import PodInfo, pod_info
-from core.scheduler.profile import Profile
-from core.scheduler.scheduling import Cycle, Decision
+from core.kubernetes.scheduler.affinity import Selector, label_selector
+from core.kubernetes.scheduler.cache import Cache
+from core.kubernetes.scheduler.handle import Handle
+from core.kubernetes.scheduler.podinfo import PodInfo, pod_info
+from core.kubernetes.scheduler.profile import Profile
+from core.kubernetes.scheduler.scheduling import Cycle, Decision
+from core.lib.kube.objects import Obj
 from tests.builders import NodeBuilder, PodBuilder, make_node
 
 

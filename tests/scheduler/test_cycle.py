@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.scheduler.scheduling import TOLD_MAX, worth_scoring
+from core.kubernetes.scheduler.scheduling import TOLD_MAX, worth_scoring
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 

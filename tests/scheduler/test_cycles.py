@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from core.scheduler.scheduling import Decision
+from core.kubernetes.scheduler.scheduling import Decision
 from tests.builders import make_node, make_pod
 from tests.scenarios import transcript
 from tests.scheduler.cluster import Cluster

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.scheduler.framework import Code
+from core.kubernetes.scheduler.framework import Code
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 

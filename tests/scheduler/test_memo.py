@@ -4,9 +4,9 @@ import random
 
 import pytest
 
-from core.kube.wellknown import ZONE
-from core.scheduler.memo import NodeMemo
-from core.scheduler.plugins import noderesources
+from core.kubernetes.scheduler.memo import NodeMemo
+from core.kubernetes.scheduler.plugins import noderesources
+from core.lib.kube.wellknown import ZONE
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 

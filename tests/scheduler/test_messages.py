@@ -1,6 +1,6 @@
 """The sentence of an unschedulable pod, and the way back from it to the reasons."""
 
-from core.scheduler.messages import reasons_of, unavailable
+from core.kubernetes.scheduler.messages import reasons_of, unavailable
 
 
 def test_reasons_are_read_back_out_of_the_sentence() -> None:

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.client import Agenda
-from core.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, Action, ClusterEvent
-from core.scheduler.podinfo import pod_info
-from core.scheduler.queue import SchedulingQueue, Where
+from core.kubernetes.client import Agenda
+from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, Action, ClusterEvent
+from core.kubernetes.scheduler.podinfo import pod_info
+from core.kubernetes.scheduler.queue import SchedulingQueue, Where
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import condition
+from core.lib.kube.objects import condition
 from tests.builders import make_node, make_pod
 from tests.world import World
 

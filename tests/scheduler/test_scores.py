@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.scheduler.plugins.imagelocality import MB
+from core.kubernetes.scheduler.plugins.imagelocality import MB
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 

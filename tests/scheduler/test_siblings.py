@@ -2,7 +2,7 @@
 
 from types import SimpleNamespace
 
-from core.scheduler.siblings import REMEMBERED_MAX, Siblings
+from core.kubernetes.scheduler.siblings import REMEMBERED_MAX, Siblings
 
 
 def test_cache_is_bounded_when_every_pod_has_a_new_owner():

@@ -3,10 +3,10 @@ takes."""
 
 import pytest
 
-from core.kube.objects import key_of
-from core.kube.resources import REGISTRY
-from core.kube.storage import BIND_COMPLETED, SELECTED_NODE
-from core.scheduler.plugins.volumerestrictions import IN_USE
+from core.kubernetes.scheduler.plugins.volumerestrictions import IN_USE
+from core.lib.kube.objects import key_of
+from core.lib.kube.resources import REGISTRY
+from core.lib.kube.storage import BIND_COMPLETED, SELECTED_NODE
 from tests.builders import make_node, make_pod
 from tests.scheduler.cluster import Cluster
 from tests.world import World

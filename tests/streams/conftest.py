@@ -5,10 +5,10 @@ import asyncio
 import orjson
 import pytest
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.server import ApiServer
-from core.engine.nodes.kubelets import Kubelets
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.server import ApiServer
+from core.simulator.engine.nodes.kubelets import Kubelets
 from tests.http.client import Client
 from tests.http.conftest import WALL, threads
 from tests.streams.inline import opener, with_pods

@@ -5,9 +5,9 @@ import contextvars
 
 from asgiref.sync import sync_to_async
 
-from core.processes.streams.client import Bridge
-from core.processes.streams.frames import Frame
-from core.processes.streams.worker import Relay
+from core.simulator.processes.streams.client import Bridge
+from core.simulator.processes.streams.frames import Frame
+from core.simulator.processes.streams.worker import Relay
 from tests.world import World, played_once
 
 

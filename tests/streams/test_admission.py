@@ -4,11 +4,11 @@ import asyncio
 
 import pytest
 
-from core.dashboard.terminal.container_shell import _reach
-from core.kube.errors import ApiError
-from core.kube.requests import ADMIN, Request
-from core.kube.resources import ADMISSION
-from core.kube.streams import Exec
+from core.lib.kube.errors import ApiError
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.resources import ADMISSION
+from core.lib.kube.streams import Exec
+from core.web.dashboard.terminal.container_shell import _reach
 from tests.streams.conftest import PODS, WebSocket
 from tests.webhooks.cluster import configure, error_of, hook, submit, with_server
 from tests.workstation.learner import learner_at

@@ -5,12 +5,12 @@ import asyncio
 import pytest
 from asgiref.sync import sync_to_async
 
-from core.engine.loop.fence import Fenced
-from core.kernel.limits import PIPE_CAPACITY
-from core.kube.errors import ApiError
-from core.kube.streams import WINDOW, End, Exec, Output
-from core.processes.streams import client, worker
-from core.processes.streams.frames import WORKER_LOST, Kind
+from core.lib.kube.errors import ApiError
+from core.lib.kube.streams import WINDOW, End, Exec, Output
+from core.linux.kernel.limits import PIPE_CAPACITY
+from core.simulator.engine.loop.fence import Fenced
+from core.simulator.processes.streams import client, worker
+from core.simulator.processes.streams.frames import WORKER_LOST, Kind
 from tests.streams.inline import InlineBridge
 
 CAT = Exec("default", "box", "", ("cat",), stdin=True)

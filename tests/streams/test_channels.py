@@ -4,7 +4,7 @@ import orjson
 import pytest
 from asgiref.sync import sync_to_async
 
-from core.apiserver.http.streams.channels import V4, V4_BASE64, V5
+from core.kubernetes.apiserver.http.streams.channels import V4, V4_BASE64, V5
 from tests.streams.conftest import PODS, WebSocket
 
 CAT = "box/exec?command=sh&command=-c&command=cat%3B+echo+oops+>%262%3B+exit+3&stdin=1&stdout=1"

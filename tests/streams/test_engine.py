@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.engine.nodes.disks import load_disk
-from core.engine.streams.kinds import ATTACHED_MAX, SKIPPED
-from core.engine.streams.manager import KUBELET_LOST, SERVER_LOST
-from core.faults import act
-from core.kernel.limits import PIPE_CAPACITY
-from core.kube.errors import ApiError
-from core.kube.streams import CLUSTER_STREAMS_MAX, WINDOW, Attach, Dial, End, Exec, PortForward
+from core.lib.kube.errors import ApiError
+from core.lib.kube.streams import CLUSTER_STREAMS_MAX, WINDOW, Attach, Dial, End, Exec, PortForward
+from core.linux.kernel.limits import PIPE_CAPACITY
+from core.simulator.engine.nodes.disks import load_disk
+from core.simulator.engine.streams.kinds import ATTACHED_MAX, SKIPPED
+from core.simulator.engine.streams.manager import KUBELET_LOST, SERVER_LOST
+from core.simulator.faults import act
 from tests.streams.inline import pod, with_pods
 
 

@@ -4,9 +4,9 @@ from typing import NamedTuple
 
 import pytest
 
-from core.engine.nodes import disks
-from core.kube.streams import WINDOW
+from core.lib.kube.streams import WINDOW
 from core.models.fields import dump_json
+from core.simulator.engine.nodes import disks
 from tests.streams.inline import pod
 from tests.streams.test_engine import forward, say, sh
 from tests.world import World, played_once

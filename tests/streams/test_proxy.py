@@ -4,7 +4,7 @@ from collections import deque
 
 import pytest
 
-from core.kube.streams import STDOUT, End, Output
+from core.lib.kube.streams import STDOUT, End, Output
 from tests.streams.conftest import PODS
 
 SERVICES = "/api/v1/namespaces/default/services"

@@ -7,9 +7,9 @@ from collections import defaultdict
 import pytest
 from asgiref.sync import sync_to_async
 
-from core.apiserver.http.streams import spdy
-from core.apiserver.http.streams.portforward import TUNNEL
-from core.faults import act
+from core.kubernetes.apiserver.http.streams import spdy
+from core.kubernetes.apiserver.http.streams.portforward import TUNNEL
+from core.simulator.faults import act
 from tests.streams.conftest import WebSocket
 
 

@@ -14,11 +14,11 @@ PATCHES_TIME = re.compile(
 MEASURES = re.compile(r"\b(time\.(monotonic|perf_counter|process_time|thread_time)(_ns)?|elapsed\.total_seconds)\(")
 
 MACHINE_CLOCK = {
-    "core/engine/clock.py": "the source",
-    "cluster_viz/sockets.py": "compares with the times of the host's files",
-    "core/apiserver/http/certificates.py": "real TLS clients check these certificates",
-    "core/dashboard/access/sessions.py": "Django sets the expiry",
-    "core/engine/history/clusterfile/reading.py": "stands in for Django's auto_now_add",
+    "core/simulator/engine/clock.py": "the source",
+    "core/lib/instance/sockets.py": "compares with the times of the host's files",
+    "core/kubernetes/apiserver/http/certificates.py": "real TLS clients check these certificates",
+    "core/web/common/access/sessions.py": "Django sets the expiry",
+    "core/simulator/engine/history/clusterfile/reading.py": "stands in for Django's auto_now_add",
     "core/hosting/backup/archive.py": "dates a file on the host",
     "core/hosting/backup/operations.py": "names a folder on the host",
 }

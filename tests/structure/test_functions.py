@@ -13,7 +13,7 @@ pytestmark = pytest.mark.long
 ROOT = Path(__file__).resolve().parent.parent.parent
 FILES = [
     path
-    for package in ("core", "cluster_viz", "docs")
+    for package in ("core", "cluster_viz", "tools")
     for path in sorted((ROOT / package).rglob("*.py"))
     if "migrations" not in path.parts
 ]

@@ -1,24 +1,28 @@
 """The import paths of earlier releases keep working."""
 
+from functools import reduce
 from importlib import import_module
 
 import pytest
 
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.moved import MOVED, RENAMED
-from core.readmodel.cluster_view import ClusterView
 from tests.structure.code import ROOT
 
 
 @pytest.mark.parametrize(("old", "new"), MOVED.items())
 def test_an_old_path_returns_the_moved_module(old, new):
-    assert import_module(f"core.{old}") is import_module(f"core.{new}")
+    assert import_module(old if old.startswith("cluster_viz.") else f"core.{old}") is import_module(f"core.{new}")
 
 
 @pytest.mark.parametrize(("path", "names"), RENAMED.items())
 def test_an_old_path_has_the_old_names(path, names):
-    old_path = next(old + path.removeprefix(new) for old, new in MOVED.items() if f"{path}.".startswith(f"{new}."))
-    module = import_module(f"core.{old_path}")
-    assert [old for old, new in names.items() if getattr(module, old) is not getattr(module, new)] == []
+    import_module("core.kube")
+    module = import_module(f"core.{path}")
+    for old, new in names.items():
+        if "." not in old:
+            home, _, name = new.rpartition(":")
+            assert getattr(module, old) == reduce(getattr, name.split("."), import_module(f"core.{home or path}"))
 
 
 def test_the_read_model_keeps_its_documented_name():
@@ -26,7 +30,9 @@ def test_the_read_model_keeps_its_documented_name():
 
 
 def test_a_module_of_a_moved_package_is_not_loaded_twice():
-    assert import_module("core.dashboard.kubectl.manifest.applying") is import_module("core.kubectl.manifest.applying")
+    assert import_module("core.dashboard.kubectl.manifest.applying") is import_module(
+        "core.terminal.kubectl.manifest.applying"
+    )
 
 
 @pytest.mark.parametrize("path", ["core.engine.missing", "core.dashboard.kubectl.missing"])

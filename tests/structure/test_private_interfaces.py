@@ -35,7 +35,7 @@ def test_each_private_name_is_in_the_table():
     foreign, _ = private_names(
         path.read_text() for top in ("core", "cluster_viz") for path in (ROOT / top).rglob("*.py")
     )
-    _, inherited = private_names(path.read_text() for path in (ROOT / "cluster_viz").rglob("*.py"))
+    _, inherited = private_names(path.read_text() for path in (ROOT / "core/db").rglob("*.py"))
     assert foreign | {name for name in inherited if re.match(r"_[^_]", name)} <= listed
 
 

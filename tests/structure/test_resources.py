@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apimachinery import conversion, defaults, fieldselectors, validation
-from core.apiserver import strategies, tables
-from core.kube.resources import REGISTRY
+from core.kubernetes.apiserver import strategies, tables
+from core.lib.apimachinery import conversion, defaults, fieldselectors, validation
+from core.lib.kube.resources import REGISTRY
 
 
 @pytest.mark.parametrize(

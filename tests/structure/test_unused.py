@@ -7,18 +7,18 @@ from pathlib import Path
 
 import pytest
 
-from core.engine.host_calls.registry import HANDLERS
-from core.labs.kinds import kinds, paths_of
-from core.programs.registry import PROGRAMS
+from core.linux.programs.registry import PROGRAMS
+from core.simulator.engine.host_calls.registry import HANDLERS
+from core.teaching.labs.kinds import kinds, paths_of
 from tests.structure.code import statements
 
 pytestmark = pytest.mark.long
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 PROGRAM = [
-    path for folder in ("core", "cluster_viz", "docs", "bench") for path in sorted((ROOT / folder).rglob("*.py"))
+    path for folder in ("core", "cluster_viz", "tools", "bench") for path in sorted((ROOT / folder).rglob("*.py"))
 ]
-LAZY = (ROOT / "core/dashboard/inspect/registry.py", ROOT / "core/dashboard/routing.py")
+LAZY = (ROOT / "core/web/dashboard/inspect/registry.py", ROOT / "core/web/dashboard/routing.py")
 LAZY_IMPORT = re.compile(r'(?:_lazy|lazy_consumer)\("(.+?)"\)')
 
 FORMATS = {str(path.relative_to(ROOT)) for path in ROOT.glob("cluster_viz/locale/*/formats.py")}
@@ -26,29 +26,30 @@ BY_OTHERS = {"cluster_viz/settings.py", "core/apps.py", *FORMATS}
 """Files whose names Django looks for."""
 
 ENTRIES = {
-    "core/labs/game_days/own_application/measuring.py",  # a job of the report server
+    "core/teaching/labs/game_days/own_application/measuring.py",  # a job of the report server
     "core/admin.py",
     "core/apps.py",
-    "core/dashboard/access/sessions.py",  # SESSION_ENGINE
-    "core/dashboard/urls.py",
-    "core/classroom/urls.py",
-    "core/campus/urls.py",
-    "core/campus/tasks.py",  # Celery discovers it
-    "core/campus/templatetags.py",  # named in the settings
-    "core/labs/urls.py",
-    "core/resilience/web/urls.py",
+    "core/web/common/access/sessions.py",  # SESSION_ENGINE
+    "core/web/dashboard/urls.py",
+    "core/teaching/classroom/urls.py",
+    "core/teaching/campus/urls.py",
+    "core/teaching/campus/tasks.py",  # Celery discovers it
+    "core/teaching/campus/templatetags.py",  # named in the settings
+    "core/teaching/labs/urls.py",
+    "core/web/reports/urls.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
-    "cluster_viz/postgresql/base.py",
+    "cluster_viz/beat.py",
+    "core/db/postgresql/base.py",
     "cluster_viz/urls.py",
-    "docs/__main__.py",
-    "docs/messages.py",
+    "tools/docs/__main__.py",
+    "tools/docs/messages.py",
     *FORMATS,
-    "core/labs/checkpoint_titles.py",  # this and the next four are named in the settings
-    "core/dashboard/templatetags/addresses.py",
-    "core/dashboard/templatetags/extensions.py",
-    "core/dashboard/templatetags/glossary.py",
-    "core/dashboard/templatetags/translation.py",
+    "core/teaching/labs/checkpoint_titles.py",  # this and the next four are named in the settings
+    "core/web/dashboard/templatetags/addresses.py",
+    "core/web/dashboard/templatetags/extensions.py",
+    "core/web/dashboard/templatetags/glossary.py",
+    "core/web/dashboard/templatetags/translation.py",
 }
 """Files that Django, a server or Python begin with."""
 
@@ -56,16 +57,17 @@ NOT_READ = {
     "core/journal/sentences.py: TOLD",  # a released name
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
-    "core/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
-    "core/incidents/predictions/forecast.py: last_estimate",  # released, so they stay for callers outside this repository
-    "core/dashboard/inspect/explaining.py: troubles",
-    "core/classroom/roster_file/workbook.py: read_workbook",
-    "core/labs/exams/running.py: drill_domains",
-    "core/labs/exams/ending.py: start_timer",
-    "core/labs/exams/early_checks.py: run_early_checks",
-    "core/engine/memory.py: keep_giving_back",
-    "core/labs/model/step.py: Standing",
-    "core/faults/burdens.py: REQUESTS_MAX",
+    "core/lib/apimachinery/gotypes.py: PRESENT",  # a sign of a file format, named with those that the code compares
+    # released, so they stay for callers outside this repository
+    "core/analysis/incidents/predictions/forecast.py: last_estimate",
+    "core/web/dashboard/inspect/explaining.py: troubles",
+    "core/teaching/classroom/roster_file/workbook.py: read_workbook",
+    "core/teaching/labs/exams/running.py: drill_domains",
+    "core/teaching/labs/exams/ending.py: start_timer",
+    "core/teaching/labs/exams/early_checks.py: run_early_checks",
+    "core/simulator/engine/memory.py: keep_giving_back",
+    "core/teaching/labs/model/step.py: Standing",
+    "core/simulator/faults/burdens.py: REQUESTS_MAX",
 }
 
 DOTTED_PATH = re.compile(r"\b(?:bench|core|cluster_viz)(?:\.\w+)*[.:](\w+)")

@@ -6,9 +6,9 @@ from threading import Event
 import pytest
 from django.db import connection
 
-from core.classroom import courses, grade_changes, roster, runs
-from core.classroom.grade_history import Reason, locked
 from core.models import GradeChange
+from core.teaching.classroom import courses, grade_changes, roster, runs
+from core.teaching.classroom.grade_history import Reason, locked
 
 
 @pytest.mark.django_db(transaction=True)

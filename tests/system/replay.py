@@ -14,9 +14,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from core.apimachinery.structs import completed
-from core.kube.objects import Obj
-from core.kube.resources import find_by_kind
+from core.lib.apimachinery.structs import completed
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import find_by_kind
 from tests.machine import Machine, eventually
 from tests.system.recordings import FILES, TOOL
 

@@ -6,8 +6,8 @@ from cluster_viz.settings import *  # noqa: F403
 
 
 def turn_off_poll(**_):
-    from core.dashboard.feed.reader import FeedReader
-    from core.dashboard.feed.scribe import Scribe
+    from core.web.dashboard.feed.reader import FeedReader
+    from core.web.dashboard.feed.scribe import Scribe
 
     FeedReader.is_poll_due = lambda *_: False
     Scribe.is_due = lambda *_: False  # its own regular writes would wake the feed too

@@ -23,8 +23,8 @@ import yaml
 django.setup()
 
 # ruff: noqa: E402
-from core.apiserver.http.certificates import authority_pem
-from core.kube.objects import is_true
+from core.kubernetes.apiserver.http.certificates import authority_pem
+from core.lib.kube.objects import is_true
 from tests.hosting.nginx import run_nginx
 from tests.hosting.test_deployment import Browser, Kubectl
 from tests.machine import eventually
@@ -39,7 +39,7 @@ CONFIG_MAPS, DEPLOYMENTS = "/api/v1/namespaces/default/configmaps", "/apis/apps/
 HOLD_LOCK = """
 import os, signal, psycopg
 connection = psycopg.connect(os.environ["DATABASE_URL"], autocommit=True)
-from cluster_viz.postgresql.base import CONFIGURE
+from core.db.postgresql.base import CONFIGURE
 connection.execute(CONFIGURE)
 connection.execute("SET idle_in_transaction_session_timeout = 0")  # only the network may end this session
 input()

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from websockets.sync.client import connect
 
-from core.workstation.shell_result import ShellResult
+from core.terminal.workstation.shell_result import ShellResult
 
 
 @contextmanager

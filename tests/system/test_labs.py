@@ -6,9 +6,9 @@ import re
 import pytest
 
 from bench.visitor import Browser
-from core.labs.loading.loader import read_lab
-from core.labs.runner.script import read_script
-from core.labs.runner.virtual_cluster import expect
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.runner.script import read_script
+from core.teaching.labs.runner.virtual_cluster import expect
 from tests.labs.test_catalogue import SERVER_SCRIPTS
 from tests.machine import eventually
 from tests.system.terminal import open_terminal, run

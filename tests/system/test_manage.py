@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from cluster_viz.environment import DATABASE
+from core.lib.instance.environment import DATABASE
 from tests.machine import ROOT, Machine
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

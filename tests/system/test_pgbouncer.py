@@ -9,7 +9,7 @@ import psycopg
 import pytest
 import requests
 
-from cluster_viz.postgresql.base import SESSION_SETTINGS
+from core.db.postgresql.base import SESSION_SETTINGS
 from tests.machine import Machine, eventually
 from tests.scaleout import pgbouncer, postgres
 

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from core.processes.supervisor import WORKER_ALIASES
+from core.simulator.processes.supervisor import WORKER_ALIASES
 from tests.machine import ONE_OF_EACH, ROOT, eventually
 from tests.ports import free_port, take
 from tests.scaleout import ROLES

@@ -6,7 +6,7 @@ import signal
 import pytest
 import requests
 
-from core.kube.objects import is_true
+from core.lib.kube.objects import is_true
 from tests.machine import Machine, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]

@@ -110,7 +110,7 @@ def test_ctrl_c_ends_everything_it_started():
 def test_ctrl_c_that_arrives_before_the_supervisor_runs_ends_it():
     script = """if True:
         import os, signal
-        from core.processes.supervisor import STOP_SIGNALS, Supervisor
+        from core.simulator.processes.supervisor import STOP_SIGNALS, Supervisor
         signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS)
         os.kill(os.getpid(), signal.SIGINT)
         Supervisor([]).run()

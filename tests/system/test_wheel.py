@@ -13,9 +13,9 @@ from pathlib import Path
 import pytest
 import requests
 
-from core.dashboard.manual.files import page_names
-from core.dashboard.manual.redirects import moved_pages
-from core.processes import listing
+from core.simulator.processes import listing
+from core.web.dashboard.manual.files import page_names
+from core.web.dashboard.manual.redirects import moved_pages
 from tests.machine import ONE_OF_EACH, ROOT, Machine, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(400)]

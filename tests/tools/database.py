@@ -17,8 +17,8 @@ CACHE = ROOT / ".pytest_cache" / "database"
 SCHEMA_SOURCES = (
     "core/migrations/*.py",
     "cluster_viz/settings.py",
-    "cluster_viz/sqlite/*.py",
-    "cluster_viz/postgresql/*.py",
+    "core/db/sqlite/*.py",
+    "core/db/postgresql/*.py",
 )
 
 

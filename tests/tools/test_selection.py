@@ -43,11 +43,11 @@ def test_the_budget_lets_each_file_be_drawn():
 def test_nearest_files_come_first():
     sources = {
         "tests/kube/test_changed.py": "",
-        "tests/http/test_importing.py": "from core.etcd import (\n    log,\n    store,\n)",
+        "tests/http/test_importing.py": "from core.kubernetes.etcd import (\n    log,\n    store,\n)",
         "tests/http/test_object_view.py": "",
         "tests/etcd/test_package.py": "",
         "tests/dashboard/test_clicks.py": "",
-        "tests/proxy/test_unrelated.py": "from core.etcd.log import Entry",
+        "tests/proxy/test_unrelated.py": "from core.kubernetes.etcd.log import Entry",
     }
-    changes = ["core/etcd/store.py", "static/js/object-view.js", "tests/kube/test_changed.py"]
+    changes = ["core/kubernetes/etcd/store.py", "static/js/object-view.js", "tests/kube/test_changed.py"]
     assert selection.near_files(sources, changes) == list(sources)[:-1]

@@ -2,10 +2,10 @@
 
 import shlex
 
-from core.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.ingresses import CONTROLLER_ADDRESS, INGRESSES
+from core.linux.network.objects import POLICIES
 from core.models import Cluster
-from core.network.objects import POLICIES
-from core.readmodel.cluster_view import ClusterView
 from tests.builders import make_pod, make_service
 from tests.dashboard.recorded_site import in_virtual_time
 from tests.kubectl.virtual import run_kubectl

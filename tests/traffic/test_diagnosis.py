@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.inspect.waterfall import example_links, waterfall
-from core.dashboard.outlook import outlook_of
-from core.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.web.dashboard.inspect.waterfall import example_links, waterfall
+from core.web.dashboard.outlook import outlook_of
 from tests.kernel.test_continuity import exported
 from tests.load.shop import fault, scale, shop
 from tests.traffic import failures

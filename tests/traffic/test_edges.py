@@ -4,17 +4,17 @@ import json
 
 import pytest
 
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reading import read_batch
-from core.dashboard.feed.replay import replay
-from core.dashboard.feed.snapshot import snapshot, snapshot_then
-from core.engine.nodes.pod_groups import PodGroups
+from core.analysis.readmodel.secrecy import EXPLANATIONS, redacted
 from core.journal.events import EdgeCount, RequestsCounted
 from core.journal.reading import Entry
 from core.journal.traffic import by_service, counted_between, edges_in, edges_of, totals_of
+from core.linux.network.objects import ListedObjects
 from core.models import Cluster, LabRun
-from core.network.objects import ListedObjects
-from core.readmodel.secrecy import EXPLANATIONS, redacted
+from core.simulator.engine.nodes.pod_groups import PodGroups
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reading import read_batch
+from core.web.dashboard.feed.replay import replay
+from core.web.dashboard.feed.snapshot import snapshot, snapshot_then
 from tests.builders import make_pod, make_service
 from tests.dashboard.recorded_site import in_virtual_time, responses_of
 from tests.traffic.clusters import LONG_NAME, blocked_database

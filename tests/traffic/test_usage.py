@@ -4,16 +4,16 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.inspect.usage_charts import usage_charts
-from core.engine.history import retention
-from core.engine.lifecycle import checkpoint
-from core.engine.nodes import usage_samples
-from core.faults import act
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.usage import usage_between, usage_series
-from core.kube.pods import node_of
-from core.kube.quantities import whole, write_size
+from core.lib.kube.pods import node_of
+from core.lib.kube.quantities import whole, write_size
 from core.models import Cluster, JournalEntry
-from core.readmodel.cluster_view import ClusterView
+from core.simulator.engine.history import retention
+from core.simulator.engine.lifecycle import checkpoint
+from core.simulator.engine.nodes import usage_samples
+from core.simulator.faults import act
+from core.web.dashboard.inspect.usage_charts import usage_charts
 from tests.builders import make_pod
 from tests.dashboard.recorded_site import responses_of
 from tests.traffic.clusters import kubectl, view_of

@@ -3,12 +3,12 @@
 import io
 from pathlib import Path
 
-from core.engine.clock import ManualClock
-from core.engine.history import forks
-from core.engine.nodes.disks import load_disk
-from core.kube.podlogs import LogOptions
-from core.kubelet.serving import container_id, read_log
+from core.kubernetes.kubelet.serving import container_id, read_log
+from core.lib.kube.podlogs import LogOptions
 from core.models import Cluster, Failure
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.history import forks
+from core.simulator.engine.nodes.disks import load_disk
 from tests.world import World
 
 FIXTURES = Path(__file__).parent / "fixtures"

@@ -9,7 +9,7 @@ import pytest
 from django.core.management import call_command
 from django.db import connections
 
-from core.engine.lifecycle import servers
+from core.simulator.engine.lifecycle import servers
 from tests.upgrade.clusters import FIXTURES
 
 

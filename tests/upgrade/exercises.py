@@ -15,7 +15,7 @@ from pathlib import Path
 import django
 from django.core.management import call_command
 
-from cluster_viz.paths import ROOT
+from core.lib.instance.paths import ROOT
 
 COMMITS = ("6d0b96d3", "aea12f78", "a43662dc", "2f1a4656")  # c56fe23 has no exercises
 UPLOAD = "released"
@@ -30,18 +30,18 @@ def git(*arguments: str) -> bytes:
 
 def shipped_folders(commit: str) -> list[Path]:
     """Return the folders of a commit's labs, drills, tasks and game days."""
-    paths = git("ls-tree", "-r", "--name-only", commit, "core/labs").decode().splitlines()
+    paths = git("ls-tree", "-r", "--name-only", commit, "core").decode().splitlines()
     return [path.parent for path in map(Path, paths) if path.name == "lab.yaml"]
 
 
 def problems_of(archive: bytes) -> Iterator[str]:
     """Upload a zip file with one exercise, play it, and yield what fails."""
-    from core.labs.authoring import uploads
-    from core.labs.authoring.check import check_of
-    from core.labs.drills import jobs
-    from core.labs.drills.proofs import seeds_to_prove
-    from core.labs.game_days import proofs as game_day_proofs
-    from core.labs.loading.registry import uploads_folder
+    from core.teaching.labs.authoring import uploads
+    from core.teaching.labs.authoring.check import check_of
+    from core.teaching.labs.drills import jobs
+    from core.teaching.labs.drills.proofs import seeds_to_prove
+    from core.teaching.labs.game_days import proofs as game_day_proofs
+    from core.teaching.labs.loading.registry import uploads_folder
 
     try:
         (lab,) = uploads.install(io.BytesIO(archive), f"{UPLOAD}.zip")

@@ -49,6 +49,7 @@ def inject(world, verb, target, peer=""):
 
 def pause(world):
     from core.engine import control
+
     from core.models import Cluster
 
     Cluster.objects.filter(pk=world.cluster.pk).update(clock_base=world.now, paused=True, watched_until=0)
@@ -101,12 +102,12 @@ def record_broken():
 
 def record_class():
     """The student has answered the first question and killed the leader."""
+    from core.classroom import roster
     from core.dashboard.inspect.moment import Moment
+    from core.engine.clock import ManualClock
     from core.labs.shelf import lab_named
     from core.labs.sitting import Sitting
 
-    from core.classroom import roster
-    from core.engine.clock import ManualClock
     from tests.dashboard.demo import moment_of
     from tests.world import World
 

@@ -32,16 +32,16 @@ def record_shop():
 
 def record_class():
     """Return the exported gradebook."""
-    from core.labs.lab_run import LabSession
-    from core.labs.registry import lab_named
-    from django.test import Client
-
     from core.classroom import roster
     from core.engine.clock import ManualClock
     from core.kernel.inodes import FILE
-    from core.models import HomeFile
+    from core.labs.lab_run import LabSession
+    from core.labs.registry import lab_named
     from core.readmodel.cluster_view import ClusterView
     from core.workstation.home import home_of_student
+    from django.test import Client
+
+    from core.models import HomeFile
     from tests.dashboard.demo import moment_of
     from tests.world import World
 

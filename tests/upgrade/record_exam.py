@@ -35,6 +35,7 @@ def record_exam(course):
     from core.classroom import assignments, roster
     from core.labs.exams import ending, running
     from core.labs.runs.result import lab_of
+
     from core.models import Exam
     from tests.nodes.shell import on_workstation
     from tests.upgrade.clusters import resume
@@ -58,13 +59,13 @@ def record_exam(course):
 
 def record_class():
     """Return the exported gradebook."""
-    from django.test import Client
-
     from core.classroom import assignments, courses, runs
     from core.kits.attachment import attach_to_class
     from core.kits.kit import kit_from_zip
     from core.kits.storage import store
     from core.labs.authoring import uploads
+    from django.test import Client
+
     from tests.upgrade.clusters import resume
 
     course = courses.create()

@@ -6,13 +6,13 @@ import orjson
 import pytest
 
 from core import models
-from core.engine.lifecycle import adoption
-from core.engine.lifecycle.checkpoint import Table
-from core.engine.lifecycle.upgrade_nodes import converted
-from core.kubelet import prober
+from core.kubernetes.kubelet import prober
+from core.kubernetes.runtime.records import Container, LogChunk, Sandbox
+from core.kubernetes.runtime.volumes import Content
 from core.models.fields import load_json
-from core.runtime.records import Container, LogChunk, Sandbox
-from core.runtime.volumes import Content
+from core.simulator.engine.lifecycle import adoption
+from core.simulator.engine.lifecycle.checkpoint import Table
+from core.simulator.engine.lifecycle.upgrade_nodes import converted
 from tests.kernel.node import START, Node, Running
 from tests.kubelet.pod.looks import pod
 

@@ -5,10 +5,10 @@ import json
 import pytest
 from django.urls import reverse
 
-from core.kube.leniencies import CURRENT_RELEASE
-from core.labs.loading.releases import as_assigned, grading_leniencies
-from core.labs.runs.earlier_runs import select_missing_leniencies
+from core.lib.kube.leniencies import CURRENT_RELEASE
 from core.models import Cluster, LabRun
+from core.teaching.labs.loading.releases import as_assigned, grading_leniencies
+from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
 from tests.access.test_goals import OPEN_POLICY, OWN_ADMIN_ROLE
 from tests.drills.test_tampering import COLLISIONS, FORGE, create
 from tests.drills.test_verdict import drill_in, verdicts

@@ -11,18 +11,18 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from cluster_viz.environment import DATABASE
-from cluster_viz.paths import ROOT
-from core.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
-from core.classroom import roster, runs
-from core.engine.lifecycle import kubeconfigs
-from core.kube.leniencies import GUARD_RAILS
-from core.labs.game_days.session import GameDaySession
-from core.labs.loading.registry import lab_named
-from core.labs.runs.earlier_runs import select_missing_leniencies
-from core.labs.runs.lab_run import LabSession
+from core.kubernetes.apiserver.access.kubeconfig import INSTRUCTOR_PREFIX
+from core.lib.instance.environment import DATABASE
+from core.lib.instance.paths import ROOT
+from core.lib.kube.leniencies import GUARD_RAILS
 from core.models import Classroom, Course, Enrollment, HomeFile, Student
-from core.workstation.home import files_of_student
+from core.simulator.engine.lifecycle import kubeconfigs
+from core.teaching.classroom import roster, runs
+from core.teaching.labs.game_days.session import GameDaySession
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
+from core.teaching.labs.runs.lab_run import LabSession
+from core.terminal.workstation.home import files_of_student
 from tests.upgrade.clusters import FIXTURES, containers, reimport, resume, run
 
 pytestmark = [

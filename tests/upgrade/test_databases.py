@@ -10,15 +10,15 @@ from contextlib import closing
 import pytest
 from django.test import Client
 
-from core.classroom import roster
-from core.engine.history import checkpoints, forks
-from core.engine.history.clusterfile import BadFile, Header, examine, read, write
-from core.engine.lifecycle.checkpoint import Table, take
 from core.journal import reading
 from core.journal.events import Decided, Reconciled, RequestAnswered
-from core.labs.loading.registry import lab_named
-from core.labs.runs.lab_run import LabSession
 from core.models import Classroom, Cluster, ClusterObject, JournalEntry, LabRun, Revision, SavedCheckpoint, Student
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.history.clusterfile import BadFile, Header, examine, read, write
+from core.simulator.engine.lifecycle.checkpoint import Table, take
+from core.teaching.classroom import roster
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.runs.lab_run import LabSession
 from tests.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("database")]

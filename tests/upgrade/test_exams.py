@@ -8,11 +8,11 @@ from contextlib import closing
 import pytest
 from django.core.management import call_command
 
-from core.classroom import assignments
-from core.labs.exams import plans
-from core.labs.exams.formats import FORMATS
-from core.labs.runs.activities import activities
 from core.models import Classroom, Student
+from core.teaching.classroom import assignments
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.runs.activities import activities
 from tests.upgrade.clusters import FIXTURES
 from tests.upgrade.conftest import default_database
 

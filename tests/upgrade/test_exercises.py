@@ -11,21 +11,21 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import call_command
 from django.urls import reverse
 
-from cluster_viz.paths import ROOT
-from core.kube.leniencies import CURRENT_RELEASE
-from core.labs.authoring import uploads
-from core.labs.drills import proofs
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.script import read_scripts
-from core.labs.drills.setup import set_up_drill
-from core.labs.drills.verdict import Check
-from core.labs.loading.loader import read_lab
-from core.labs.loading.registry import DRILLS
-from core.labs.loading.releases import as_assigned
-from core.labs.parsing.problems import BadLab
-from core.labs.runner.virtual_cluster import START
-from core.labs.solutions.proofs import prove
+from core.lib.instance.paths import ROOT
+from core.lib.kube.leniencies import CURRENT_RELEASE
 from core.models import Cluster
+from core.teaching.labs.authoring import uploads
+from core.teaching.labs.drills import proofs
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.script import read_scripts
+from core.teaching.labs.drills.setup import set_up_drill
+from core.teaching.labs.drills.verdict import Check
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.loading.registry import DRILLS
+from core.teaching.labs.loading.releases import as_assigned
+from core.teaching.labs.parsing.problems import BadLab
+from core.teaching.labs.runner.virtual_cluster import START
+from core.teaching.labs.solutions.proofs import prove
 from tests.upgrade.clusters import FIXTURES
 from tests.upgrade.test_leniencies import CASES, OWN_SELECTOR, manifest
 
@@ -75,7 +75,7 @@ def upload(client, settings, tmp_path):
 
 def test_the_package_and_its_exercises_are_of_the_current_release():
     assert tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"] == CURRENT_RELEASE
-    cards = list((ROOT / "core" / "labs").rglob("lab.yaml"))
+    cards = list((ROOT / "core/teaching/catalog").rglob("lab.yaml"))
     line = f"release: {CURRENT_RELEASE}"
     assert cards
     assert [path for path in cards if line not in path.read_text().splitlines()] == [], f"add `{line}`"

@@ -8,13 +8,13 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from core.engine.history import forks
 from core.journal.events import Outcome
 from core.journal.traffic import counts_between
-from core.kube.objects import condition
-from core.labs.runs.grading import OTHER_EDITION, grade
-from core.labs.runs.report import overview
-from core.labs.runs.submissions import Origin
+from core.lib.kube.objects import condition
+from core.simulator.engine.history import forks
+from core.teaching.labs.runs.grading import OTHER_EDITION, grade
+from core.teaching.labs.runs.report import overview
+from core.teaching.labs.runs.submissions import Origin
 from tests.builders import make_pod
 from tests.nodes.etcd import etcd_world, start_from, succeed
 from tests.nodes.shell import on_node, on_workstation

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.engine.lifecycle import checkpoint
-from core.kube.leniencies import HEY_CONNECTIONS
+from core.lib.kube.leniencies import HEY_CONNECTIONS
 from core.models import Cluster
+from core.simulator.engine.lifecycle import checkpoint
 from tests.load.shop import tasks_of
 from tests.load.test_connections import one_pod, rates, scale_up, script, start
 from tests.world import World

@@ -8,18 +8,18 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from core.classroom import roster, runs
-from core.classroom.pinning import leniencies_of
-from core.engine.history import forks
-from core.kits.attachment import current_kit
-from core.kube.leniencies import CLOSED_PROBE_PORTS, leniencies_named
-from core.labs.drills.session import DrillSession
-from core.labs.drills.verdict import Check
-from core.labs.exams import grading
-from core.labs.runner.virtual_cluster import VirtualCluster, state_of
-from core.labs.runs.earlier_runs import select_missing_leniencies
-from core.labs.runs.result import lab_of
+from core.lib.kube.leniencies import CLOSED_PROBE_PORTS, leniencies_named
 from core.models import Classroom, Course, Exam, ExamTask, FrozenSubmission, LabRun
+from core.simulator.engine.history import forks
+from core.teaching.classroom import roster, runs
+from core.teaching.classroom.pinning import leniencies_of
+from core.teaching.labs.drills.session import DrillSession
+from core.teaching.labs.drills.verdict import Check
+from core.teaching.labs.exams import grading
+from core.teaching.labs.runner.virtual_cluster import VirtualCluster, state_of
+from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
+from core.teaching.labs.runs.result import lab_of
+from core.terminal.kits.attachment import current_kit
 from tests.nodes.shell import on_workstation
 from tests.upgrade.clusters import FIXTURES, containers, resume, run
 from tests.upgrade.test_course import migrated  # noqa: F401

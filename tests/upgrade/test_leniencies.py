@@ -6,14 +6,14 @@ from typing import NamedTuple
 
 import pytest
 
-from core.engine.history import checkpoints, forks
-from core.engine.history.clusterfile import BadFile
-from core.engine.history.clusterfile.reading import unpacked
-from core.kube import leniencies
-from core.labs.runner.beginning import Beginning
-from core.labs.runner.script import read_script
-from core.labs.runner.virtual_cluster import START, VirtualCluster
+from core.lib.kube import leniencies
 from core.models import Cluster
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.history.clusterfile import BadFile
+from core.simulator.engine.history.clusterfile.reading import unpacked
+from core.teaching.labs.runner.beginning import Beginning
+from core.teaching.labs.runner.script import read_script
+from core.teaching.labs.runner.virtual_cluster import START, VirtualCluster
 
 pytestmark = pytest.mark.django_db
 

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.access.visitor import Visitor
-from core.labs.runs.attempts import Attempt
-from core.labs.runs.progress import Progress, progress_of
-from core.labs.runs.submissions import read_submission
 from core.models import Classroom, Exam, LabRun
+from core.teaching.labs.runs.attempts import Attempt
+from core.teaching.labs.runs.progress import Progress, progress_of
+from core.teaching.labs.runs.submissions import read_submission
+from core.web.common.access.visitor import Visitor
 from tests.upgrade.clusters import FIXTURES
 
 

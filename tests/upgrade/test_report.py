@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from cluster_viz.paths import ROOT
+from core.lib.instance.paths import ROOT
 from tests.upgrade.clusters import FIXTURES
 
 REPORT = FIXTURES / "2f1a4656-report.json"

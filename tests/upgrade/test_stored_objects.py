@@ -5,14 +5,14 @@ from unittest.mock import patch
 
 import pytest
 
-from core.apimachinery import validation
-from core.apiserver.section.batch import Batch
-from core.engine.history.clusterfile.consistency import can_be_stored
-from core.kube.errors import Invalid
-from core.kube.objects import Obj
-from core.kube.requests import PatchType
-from core.kube.resources import REGISTRY, Resource
+from core.kubernetes.apiserver.section.batch import Batch
+from core.lib.apimachinery import validation
+from core.lib.kube.errors import Invalid
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import REGISTRY, Resource
 from core.models import ClusterObject
+from core.simulator.engine.history.clusterfile.consistency import can_be_stored
 from tests.apiserver.objects import pod
 from tests.world import World
 

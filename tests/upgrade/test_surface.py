@@ -10,9 +10,9 @@ from importlib import import_module
 import pytest
 from django.urls import get_resolver
 
-from docs.cli import parsers
-from docs.packages import ROOT
 from tests.upgrade.clusters import FIXTURES
+from tools.docs.cli import parsers
+from tools.docs.packages import ROOT
 
 MODULES = (FIXTURES / "modules.txt").read_text().split()
 

@@ -3,12 +3,12 @@
 import base64
 from typing import Any
 
-from core.apiserver.section.batcher import Batcher
-from core.kube.errors import ApiError
-from core.kube.objects import Obj
-from core.kube.requests import ADMIN, Request
-from core.kube.webhooks import VALIDATING_WEBHOOKS
-from core.kubeadm import pki
+from core.kubernetes.apiserver.section.batcher import Batcher
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.webhooks import VALIDATING_WEBHOOKS
+from core.lib.kubeadm import pki
 from tests.world import World, played_once
 
 CA_BUNDLE = base64.b64encode(pki.new_authority("any", "", 0).certificate.encode()).decode()

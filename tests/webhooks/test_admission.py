@@ -4,13 +4,13 @@ import base64
 
 import pytest
 
-from core.apiserver.admission.webhooks.invocation import TOO_MANY, WEBHOOKS_MAX
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.asking import ask
 from core.journal.events import RequestAnswered
-from core.kube.requests import ADMIN, DRY_RUN, Request
-from core.kube.webhooks import MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS
+from core.kubernetes.apiserver.admission.webhooks.invocation import TOO_MANY, WEBHOOKS_MAX
+from core.lib.kube.requests import ADMIN, DRY_RUN, Request
+from core.lib.kube.webhooks import MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS
 from core.models import Cluster
-from core.readmodel.cluster_view import ClusterView
-from core.why.asking import ask
 from tests.webhooks.cluster import configure, creation, error_of, hook, names, serve, submit, with_server
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -5,16 +5,16 @@ import socket
 import pytest
 from django.db import connection
 
-from core.apiserver.section.deferred import TIMED_OUT
-from core.apiserver.section.in_flight import WebhookWait
-from core.apiserver.server import ApiServer
-from core.engine.loop.drive import Driver
-from core.engine.loop.host import Host
-from core.engine.nodes import webhook_client
-from core.engine.roles import CONTROL_PLANE, NODES
-from core.faults.verbs import act
-from core.kube.webhooks import MUTATING_WEBHOOKS
+from core.kubernetes.apiserver.section.deferred import TIMED_OUT
+from core.kubernetes.apiserver.section.in_flight import WebhookWait
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.webhooks import MUTATING_WEBHOOKS
 from core.models import WebhookCall
+from core.simulator.engine.loop.drive import Driver
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.nodes import webhook_client
+from core.simulator.engine.roles import CONTROL_PLANE, NODES
+from core.simulator.faults.verbs import act
 from tests.webhooks.cluster import configure, creation, error_of, hook, names, serve, submit, with_server
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -7,11 +7,11 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.x509 import CertificateBuilder
 
-from core.kube.objects import clone
-from core.kube.requests import ADMIN, Request
-from core.kube.webhooks import VALIDATING_WEBHOOKS
-from core.kubeadm import pki
-from core.kubeadm.ca_bundle import trust_error
+from core.lib.kube.objects import clone
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.webhooks import VALIDATING_WEBHOOKS
+from core.lib.kubeadm import pki
+from core.lib.kubeadm.ca_bundle import trust_error
 from tests.machine import ROOT
 from tests.nodes.shell import on_workstation
 from tests.webhooks.cluster import (
@@ -82,7 +82,7 @@ def test_the_bundle_must_hold_the_authority_of_the_certificate_that_the_server_l
 def test_a_webhook_of_an_earlier_release_needs_no_bundle_until_its_client_config_changes(monkeypatch):
     world = with_server()
     with monkeypatch.context() as earlier:
-        earlier.setattr("core.apiserver.verbs.writing.update_record", lambda *arguments: None)
+        earlier.setattr("core.kubernetes.apiserver.verbs.writing.update_record", lambda *arguments: None)
         configure(world, denying(""))
     assert "denied the request" in error_of(world, creation())
     reconfigure(world, denying("", timeoutSeconds=3), hook("/configmaps", "new"))

@@ -3,11 +3,11 @@
 import orjson
 import pytest
 
-from core.apiserver.section.conversion_webhooks import convert_with
-from core.kube.errors import ApiError
-from core.kube.requests import ADMIN, Request
-from core.kube.resources import CRDS
-from core.kube.webhooks import Outcome
+from core.kubernetes.apiserver.section.conversion_webhooks import convert_with
+from core.lib.kube.errors import ApiError
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.resources import CRDS
+from core.lib.kube.webhooks import Outcome
 from tests.addons.cluster import kubectl
 from tests.customresources.widgets import definition, version
 from tests.webhooks.cluster import AGNHOST, hook, serve

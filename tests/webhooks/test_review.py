@@ -5,9 +5,9 @@ import base64
 import orjson
 import pytest
 
-from core.apiserver.admission.webhooks.review import CallFailed, post_for, response_of
-from core.apiserver.verbs import effectless
-from core.kube.webhooks import VALIDATING_WEBHOOKS, Outcome
+from core.kubernetes.apiserver.admission.webhooks.review import CallFailed, post_for, response_of
+from core.kubernetes.apiserver.verbs import effectless
+from core.lib.kube.webhooks import VALIDATING_WEBHOOKS, Outcome
 from tests.webhooks.cluster import hook
 
 INVALID, FAILED = "received invalid webhook response: ", "failed to call webhook: "

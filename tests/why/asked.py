@@ -1,10 +1,10 @@
 """What a learner reads when asking why: the question, the clauses, and what happens next, in one text."""
 
-from core.language import speaking
-from core.network.topology import Walk
-from core.readmodel.cluster_view import ClusterView
-from core.why.answer import Chain, worst
-from core.why.asking import ask
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.answer import Chain, worst
+from core.analysis.why.asking import ask
+from core.lib.language import speaking
+from core.linux.network.topology import Walk
 from tests.language.english import is_english
 
 

@@ -6,17 +6,17 @@ from pathlib import Path
 
 import pytest
 
-import core.why
-from core.dashboard.inspect.controller.facts import LOOPS
-from core.kube.objects import Obj
-from core.kube.resources import REGISTRY
-from core.scheduler.messages import reasons_of, unavailable
-from core.why.asking import DEPTH_MAX, ask
-from core.why.plain import as_text
-from core.why.questions import QUESTIONS
-from core.why.rollout import LOOPS as KEPT_UP
-from core.why.subjects import UnknownSubject, named
-from core.why.undeleted import FINALIZERS
+import core.analysis.why
+from core.analysis.why.asking import DEPTH_MAX, ask
+from core.analysis.why.plain import as_text
+from core.analysis.why.questions import QUESTIONS
+from core.analysis.why.rollout import LOOPS as KEPT_UP
+from core.analysis.why.subjects import UnknownSubject, named
+from core.analysis.why.undeleted import FINALIZERS
+from core.kubernetes.scheduler.messages import reasons_of, unavailable
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY
+from core.web.dashboard.inspect.controller.facts import LOOPS
 from tests.builders import make_node, make_pod
 from tests.dashboard.scene import scene, stamp
 from tests.why.asked import asked
@@ -127,7 +127,7 @@ def test_questions_are_about_things_that_exist() -> None:
 
 
 def test_each_question_is_a_file_and_a_row() -> None:
-    modules = {path.stem: ast.parse(path.read_text()) for path in Path(core.why.__file__).parent.glob("*.py")}
+    modules = {path.stem: ast.parse(path.read_text()) for path in Path(core.analysis.why.__file__).parent.glob("*.py")}
     asking = {
         name: (ast.get_docstring(tree) or "").partition(":")[0].lower()
         for name, tree in modules.items()
@@ -137,6 +137,6 @@ def test_each_question_is_a_file_and_a_row() -> None:
 
 
 def test_control_loops_are_called_by_their_names() -> None:
-    modules = Path(core.why.__file__).parent.glob("*.py")
+    modules = Path(core.analysis.why.__file__).parent.glob("*.py")
     linked = {name for path in modules for name in re.findall(r'"controller/([a-z-]+)"', path.read_text())}
     assert linked | {keeper.loop for keeper in FINALIZERS.values()} | set(KEPT_UP.values()) <= LOOPS.keys()

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.hostpaths import LOCAL_PATH
-from core.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.hostpaths import LOCAL_PATH
 from tests.volumes import CLAIMS, CLASSES, make_claim, make_class, phase
 from tests.why.asked import asked
 from tests.world import World

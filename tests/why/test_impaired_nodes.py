@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.faults import act
-from core.kube.objects import is_true
-from core.why.asking import ask
+from core.analysis.why.asking import ask
+from core.lib.kube.objects import is_true
+from core.simulator.faults import act
 from tests.dashboard.demo import moment_of
 from tests.world import World
 

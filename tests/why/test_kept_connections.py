@@ -11,7 +11,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_grpc_waits_for_a_lost_node_until_tcp_gives_up(monkeypatch):
-    monkeypatch.setattr("core.kernel.pools.RETRANSMISSION_SECONDS", 80)
+    monkeypatch.setattr("core.linux.kernel.pools.RETRANSMISSION_SECONDS", 80)
     world = one_pod()
     start(world, load())
     scale_up(world)

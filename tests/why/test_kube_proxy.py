@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from core.why.asking import ask
-from core.why.log_lines import last_line
+from core.analysis.why.asking import ask
+from core.analysis.why.log_lines import last_line
 from tests.dashboard.demo import moment_of
 from tests.why.asked import told
 from tests.world import World

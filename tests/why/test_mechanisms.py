@@ -4,12 +4,12 @@ import re
 
 import pytest
 
-from core.dashboard.incident_reports import cause_text
-from core.faults import act
-from core.incidents.grouping import incidents
-from core.incidents.pod_inputs import PRIORITY_CLASSES
-from core.language import speaking
-from core.network.objects import POLICIES
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.pod_inputs import PRIORITY_CLASSES
+from core.lib.language import speaking
+from core.linux.network.objects import POLICIES
+from core.simulator.faults import act
+from core.web.dashboard.incident_reports import cause_text
 from tests.incidents.generator import DEPLOYMENTS, running
 from tests.incidents.readers import causes, why
 from tests.load.shop import change, fault, scale, shop

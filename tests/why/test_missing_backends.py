@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.why.asking import answers
-from core.why.subjects import thing_at
+from core.analysis.why.asking import answers
+from core.analysis.why.subjects import thing_at
 from tests.dashboard.demo import moment_of, working_world
 from tests.load.shop import scale, set_env, shop
 from tests.traffic.clusters import view_of

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from core.journal.events import Intervened
-from core.kube.objects import Obj
-from core.network.topology import Hop, Walk, WalkResult
+from core.lib.kube.objects import Obj
+from core.linux.network.topology import Hop, Walk, WalkResult
 from tests.builders import PodBuilder, make_node, make_pod, make_service, make_slice
 from tests.dashboard.scene import past, scene
 from tests.why.asked import asked

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from core.journal.events import Intervened
-from core.kube.objects import Obj
-from core.kube.taints import UNREACHABLE
+from core.lib.kube.objects import Obj
+from core.lib.kube.taints import UNREACHABLE
 from tests.builders import DEFAULT_TOLERATIONS, make_node, make_pod
 from tests.dashboard.scene import past, scene, stamp
 from tests.why.asked import asked

@@ -6,11 +6,11 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from core.dashboard.outlook import outlook_fields
-from core.engine.creation import demo
-from core.engine.loop.host import RELIST_EVERY
-from core.faults import act
-from core.kube.wellknown import ZONE
+from core.lib.kube.wellknown import ZONE
+from core.simulator.engine.creation import demo
+from core.simulator.engine.loop.host import RELIST_EVERY
+from core.simulator.faults import act
+from core.web.dashboard.outlook import outlook_fields
 from tests.dashboard.demo import moment_of
 from tests.dashboard.recorded_site import in_virtual_time
 from tests.load.shop import shop

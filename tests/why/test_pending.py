@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
+from core.analysis.why.asking import ask
 from core.journal.events import BackedOff, Decided, Intervened
-from core.kube.objects import Obj
-from core.kube.taints import DISK_PRESSURE, UNREACHABLE
-from core.why.asking import ask
+from core.lib.kube.objects import Obj
+from core.lib.kube.taints import DISK_PRESSURE, UNREACHABLE
 from tests.builders import PodBuilder, make_node, make_pod
 from tests.dashboard.scene import NOW, past, scene
 from tests.volumes import claiming, make_claim, make_class

@@ -6,11 +6,11 @@ from typing import Any
 import pytest
 
 from core.journal.events import Intervened
-from core.kube.objects import Obj
-from core.kubelet.prober import READINESS, start_prober
-from core.runtime import Disk
-from core.runtime.cri import Runtime
-from core.runtime.records import Config
+from core.kubernetes.kubelet.prober import READINESS, start_prober
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.records import Config
+from core.lib.kube.objects import Obj
 from tests.builders import make_node, make_pod
 from tests.dashboard.scene import NOW, past, scene, stamp
 from tests.volumes import claiming, make_claim

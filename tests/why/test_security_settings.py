@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.webhooks import VALIDATING_WEBHOOKS
-from core.why.webhooks import failing_webhook
+from core.analysis.why.webhooks import failing_webhook
+from core.lib.kube.webhooks import VALIDATING_WEBHOOKS
 from tests.dashboard.demo import moment_of
 from tests.why.asked import asked
 from tests.world import World

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from core.analysis.readmodel.cluster_view import Past
+from core.analysis.why.saturation import probe_clauses
 from core.journal.events import EdgeCount, PathCount, PodUsage, RequestSampled, RequestsCounted, Span, UsageSampled
-from core.readmodel.cluster_view import Past
-from core.why.saturation import probe_clauses
 from tests.builders import make_pod, make_service, make_slice
 from tests.dashboard.scene import NOW, scene
 from tests.why.asked import asked

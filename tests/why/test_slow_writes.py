@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView
 from tests.engine.test_slow_writes import fault
 from tests.why.asked import asked
 from tests.world import World

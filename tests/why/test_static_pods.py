@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core.faults import act
+from core.simulator.faults import act
 from tests.dashboard.demo import moment_of
 from tests.nodes.shell import on_node
 from tests.why.asked import asked

@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from core.kube.objects import Obj
-from core.kube.storage import unique_name
-from core.why.asking import answer_of
-from core.why.subjects import thing_at
+from core.analysis.why.asking import answer_of
+from core.analysis.why.subjects import thing_at
+from core.lib.kube.objects import Obj
+from core.lib.kube.storage import unique_name
 from tests.builders import make_pod
 from tests.dashboard.scene import scene, stamp
 from tests.volumes import make_claim, make_class, make_volume

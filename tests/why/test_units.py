@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubeadm import paths
+from core.lib.kubeadm import paths
 from tests.dashboard.demo import moment_of
 from tests.nodes.test_units import edit, restart
 from tests.why.asked import asked

@@ -5,9 +5,9 @@ import shlex
 import pytest
 import yaml
 
-from core.dashboard.feed import compact
-from core.dashboard.inspect.editor.panel import apply
-from core.runtime.descriptions.configmaps import SERVER, shared_configmaps
+from core.kubernetes.runtime.descriptions.configmaps import SERVER, shared_configmaps
+from core.web.dashboard.feed import compact
+from core.web.dashboard.inspect.editor.panel import apply
 from tests.dashboard.demo import moment_of
 from tests.kubectl.virtual import run_kubectl
 from tests.why.asked import asked

@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
+from core.analysis.why.asking import answer_of
+from core.analysis.why.subjects import thing_at
 from core.journal.events import Reconciled
-from core.kube.objects import Obj
-from core.why.asking import answer_of
-from core.why.subjects import thing_at
+from core.lib.kube.objects import Obj
 from tests.builders import Builder, make_node, make_pod
 from tests.controllers.workloads.test_autoscaler import make_hpa
 from tests.dashboard.scene import past, scene, stamp

@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from core.faults import act
-from core.kube.objects import Obj, key_of
-from core.kube.resources import REGISTRY
-from core.why.asking import ask
-from core.why.silence import panel_of
-from core.why.subjects import UnknownSubject, address_of
+from core.analysis.why.asking import ask
+from core.analysis.why.silence import panel_of
+from core.analysis.why.subjects import UnknownSubject, address_of
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.resources import REGISTRY
+from core.simulator.faults import act
 from tests.builders import make_pod, make_service
 from tests.controllers.workloads.test_autoscaler import MODEST, make_deployment, make_hpa
 from tests.dashboard.demo import moment_of, working_world

@@ -8,8 +8,8 @@ from unittest import mock
 
 from django.test import override_settings
 
-from core.processes.streams import client
-from core.workstation.events import (
+from core.simulator.processes.streams import client
+from core.terminal.workstation.events import (
     Exited,
     HistoryChanged,
     Mode,
@@ -19,8 +19,8 @@ from core.workstation.events import (
     Page,
     RemoteModeChanged,
 )
-from core.workstation.home import home_of_user
-from core.workstation.terminal import Terminal
+from core.terminal.workstation.home import home_of_user
+from core.terminal.workstation.terminal import Terminal
 from tests.streams.inline import InlineBridge
 
 PROMPT = "PS1='$?'"  # so that each prompt reports the exit status

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kernel.jobs import STOPPED
-from core.workstation.history_expansion import ExpansionError, expand
+from core.linux.kernel.jobs import STOPPED
+from core.terminal.workstation.history_expansion import ExpansionError, expand
 from tests.streams.inline import with_pods
 from tests.workstation.learner import learner_at
 

@@ -3,7 +3,7 @@
 import pytest
 
 from core.models.refusals import FULL, NotWritable
-from core.workstation import programs
+from core.terminal.workstation import programs
 from tests.streams.inline import with_pods
 from tests.workstation.learner import learner_at
 

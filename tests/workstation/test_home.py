@@ -3,10 +3,10 @@
 import pytest
 from django.db import OperationalError
 
-from core.classroom import assignments, courses, roster, runs
 from core.models import Exam, Home, HomeFile, StudentHome
-from core.workstation.home import HomeDirectory
-from core.workstation.limits import HOME_BYTES, HOME_FILES
+from core.teaching.classroom import assignments, courses, roster, runs
+from core.terminal.workstation.home import HomeDirectory
+from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
 from tests.workstation.learner import learner_at
 from tests.world import World
 

@@ -5,7 +5,7 @@ import threading
 
 import pytest
 
-from core.faults import act
+from core.simulator.faults import act
 from tests.streams.inline import with_pods
 from tests.workstation.learner import learner_at
 

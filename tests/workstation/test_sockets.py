@@ -10,16 +10,16 @@ from channels.testing import WebsocketCommunicator
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.classroom import courses, roster
-from core.dashboard.guards import sockets
-from core.dashboard.routing import websocket_application
-from core.dashboard.terminal import base, consumer
-from core.dashboard.terminal.workstation import WINDOW
-from core.labs.loading.registry import lab_named
 from core.models import Home, HomeFile, Student
-from core.workstation.home import home_of_user
-from core.workstation.terminal import Terminal
-from core.workstation.workstation import _workstations
+from core.teaching.classroom import courses, roster
+from core.teaching.labs.loading.registry import lab_named
+from core.terminal.workstation.home import home_of_user
+from core.terminal.workstation.terminal import Terminal
+from core.terminal.workstation.workstation import _workstations
+from core.web.dashboard import socket_guard as sockets
+from core.web.dashboard.routing import websocket_application
+from core.web.dashboard.terminal import base, consumer
+from core.web.dashboard.terminal.workstation import WINDOW
 from tests.classroom.conftest import nobody_was_here  # noqa: F401
 from tests.classroom.people import gather
 from tests.world import World

@@ -5,12 +5,12 @@ import threading
 import pytest
 
 from core.models import Home
-from core.workstation import runner
-from core.workstation.buckets import TokenBucket
-from core.workstation.events import Mode
-from core.workstation.limits import PASTED_MAX, PROCESSES_MAX, TERMINALS_MAX
-from core.workstation.screen import CLEAR_SCREEN, Screen
-from core.workstation.workstation import TooManyTerminals, _workstations
+from core.terminal.workstation import runner
+from core.terminal.workstation.buckets import TokenBucket
+from core.terminal.workstation.events import Mode
+from core.terminal.workstation.limits import PASTED_MAX, PROCESSES_MAX, TERMINALS_MAX
+from core.terminal.workstation.screen import CLEAR_SCREEN, Screen
+from core.terminal.workstation.workstation import TooManyTerminals, _workstations
 from tests.workstation.learner import Shell, learner_at
 from tests.world import World
 

@@ -4,13 +4,13 @@ import time
 
 import pytest
 
-from core.apiserver.http.identity import Identities
-from core.apiserver.http.incoming import Incoming
-from core.kube.errors import Unauthorized
-from core.kubectl.cli import sandbox
-from core.kubectl.client import Client
-from core.kubectl.credentials import OWN_TOKEN
+from core.kubernetes.apiserver.http.identity import Identities
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.lib.kube.errors import Unauthorized
 from core.models import ApiToken, Cluster
+from core.terminal.kubectl.cli import sandbox
+from core.terminal.kubectl.client import Client
+from core.terminal.kubectl.credentials import OWN_TOKEN
 from tests.kubectl.programs import Recorder
 from tests.nodes.shell import on_workstation
 from tests.streams.inline import with_pods

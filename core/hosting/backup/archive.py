@@ -10,8 +10,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import IO
 
-from cluster_viz.environment import DATABASE
 from core.hosting.backup.progress import Progress
+from core.lib.instance.environment import DATABASE
 
 MANIFEST, FORMAT, VERSION = "backup.json", "cluster-viz backup", 1
 MANIFEST_MAX = 64 * 1024  # bytes

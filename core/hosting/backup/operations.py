@@ -17,12 +17,12 @@ from django.contrib.auth.models import User
 from django.core.management import call_command
 from django.db import DatabaseError
 
-from cluster_viz import instances, restarts
-from cluster_viz.environment import DATABASE
-from core.apiserver.http.certificates import authority_pem
 from core.hosting.backup import archive, database
 from core.hosting.backup.archive import FOLDERS, SECRET_KEY, BackupError
 from core.hosting.backup.progress import Progress
+from core.kubernetes.apiserver.http.certificates import authority_pem
+from core.lib.instance import instances, restarts
+from core.lib.instance.environment import DATABASE
 from core.models import Cluster
 from core.models.schema import newer_migrations
 

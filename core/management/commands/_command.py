@@ -6,11 +6,11 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError, connection
 
-from core.engine.files import write_file
-from core.engine.lifecycle import suspension
+from core.analysis.readmodel.hidden_components import hidden_in
+from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.models import Cluster
-from core.readmodel.hidden_components import hidden_in
-from core.readmodel.secrecy import EXPLANATIONS
+from core.simulator.engine.files import write_file
+from core.simulator.engine.lifecycle import suspension
 
 DATA_HELP = "data folder of the instance to use (default: the running instance)"
 NAME_HELP = "name of the cluster"
@@ -21,7 +21,7 @@ UNUSABLE = (
 
 
 class ClusterCommand(BaseCommand):
-    """A command about the clusters of one instance. cluster_viz.instances takes `--data` before settings are read."""
+    """A command about the clusters of one instance. core.lib.instance.instances takes `--data` before settings are read."""
 
     # The checks import every page, which takes longer than most commands; `make lint` runs them.
     requires_system_checks: tuple[str, ...] = ()

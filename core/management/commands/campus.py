@@ -7,12 +7,12 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.urls import reverse
 
-from core.campus import registration
-from core.campus.endpoints import EndpointError
-from core.engine.lifecycle.addresses import web_url
 from core.management.commands._command import ClusterCommand
 from core.models import IdentityProvider, OutgoingScore
 from core.models.schema import update_schema
+from core.simulator.engine.lifecycle.addresses import web_url
+from core.teaching.campus import registration
+from core.teaching.campus.endpoints import EndpointError
 
 ROUTES = {
     "OpenID Connect redirect URI": "oidc-callback",

@@ -6,15 +6,15 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from core.engine.files import BadText, read_text
-from core.engine.injection import chaos
-from core.faults import NothingToDo
-from core.faults.experiments import SHIPPED, shipped, text_of
-from core.faults.experiments.parsing import InvalidExperiment
 from core.journal.actors import COMMAND_LINE, author
 from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
 from core.models import Cluster
-from core.processes.wakeups import line
+from core.simulator.engine.files import BadText, read_text
+from core.simulator.engine.injection import chaos
+from core.simulator.faults import NothingToDo
+from core.simulator.faults.experiments import SHIPPED, shipped, text_of
+from core.simulator.faults.experiments.parsing import InvalidExperiment
+from core.simulator.processes.wakeups import line
 
 WHO = COMMAND_LINE
 FILE_MAX = 128 * 1024  # bytes: enough for the longest experiment in any encoding

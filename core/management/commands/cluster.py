@@ -7,25 +7,25 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.utils import translation
 
-from core.apiserver.admission import switching
-from core.apiserver.admission.registry import PLUGINS
-from core.dashboard import gallery
-from core.engine.clock import SPEEDS, WallClock
-from core.engine.creation import clusters
-from core.engine.history import forks
-from core.engine.lifecycle import suspension
-from core.engine.lifecycle.addresses import web_url
-from core.engine.lifecycle.kubeconfigs import export_line
-from core.engine.loop import control
 from core.journal.actors import COMMAND_LINE, author
-from core.kits.attachment import kit_configmaps, missing_kit_notice
-from core.kits.kit import read_kit
-from core.kits.notices import notices_of
-from core.kits.storage import store
-from core.language import ENGLISH, LANGUAGES, speaking
+from core.kubernetes.apiserver.admission import switching
+from core.kubernetes.apiserver.admission.registry import PLUGINS
+from core.lib.language import ENGLISH, LANGUAGES, speaking
 from core.management.commands._command import NAME_HELP, ClusterCommand, named, outside_drill, save
 from core.models import Cluster
-from core.processes.wakeups import line
+from core.simulator.engine.clock import SPEEDS, WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle import suspension
+from core.simulator.engine.lifecycle.addresses import web_url
+from core.simulator.engine.lifecycle.kubeconfigs import export_line
+from core.simulator.engine.loop import control
+from core.simulator.processes.wakeups import line
+from core.terminal.kits.attachment import kit_configmaps, missing_kit_notice
+from core.terminal.kits.kit import read_kit
+from core.terminal.kits.notices import notices_of
+from core.terminal.kits.storage import store
+from core.web.dashboard import gallery
 
 WHO = COMMAND_LINE
 METHODS = {"import": "open"}
@@ -215,7 +215,7 @@ class Command(ClusterCommand):
         return f"cluster {copy.name} forked from {options['name']}\nopen:    {web_url()}/clusters/{copy.name}/"
 
     def reset(self, options: dict[str, Any]) -> str:
-        from core.labs.pages.views import lock_predictions  # slow to import, and no other verb needs it
+        from core.teaching.labs.pages.views import lock_predictions  # slow to import, and no other verb needs it
 
         cluster = named(options["name"])
         lock_predictions(cluster.name)
@@ -228,8 +228,8 @@ class Command(ClusterCommand):
         return f"cluster {options['name']} exported to {options['file']} ({len(content):,} bytes)"
 
     def record(self, options: dict[str, Any]) -> str:
-        from core.dashboard.recording.page import recording_of  # slow to import, and no other verb needs them
-        from core.dashboard.recording.period import period_of
+        from core.web.dashboard.recording.page import recording_of  # slow to import, and no other verb needs them
+        from core.web.dashboard.recording.period import period_of
 
         period = period_of(outside_drill(options["name"]), options["start"], options["end"])
         self.stdout.write(f"recording {period.end - period.start:.0f} s of cluster time...")

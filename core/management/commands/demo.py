@@ -7,13 +7,13 @@ from typing import Any
 
 from django.conf import settings
 
-from cluster_viz.paths import full_command
-from core.engine.creation.demo import make_demo
-from core.engine.lifecycle.addresses import web_url
-from core.engine.lifecycle.kubeconfigs import export_line
+from core.lib.instance.paths import full_command
 from core.management.commands._command import ClusterCommand
 from core.models import Cluster
-from core.processes.wakeups import line
+from core.simulator.engine.creation.demo import make_demo
+from core.simulator.engine.lifecycle.addresses import web_url
+from core.simulator.engine.lifecycle.kubeconfigs import export_line
+from core.simulator.processes.wakeups import line
 
 OPEN_SECONDS = 60.0  # how long the web process may take to start listening
 

@@ -18,15 +18,15 @@ from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import connection
 
-from cluster_viz import instances
-from cluster_viz.environment import unusable
-from core.labs.runner import jobs
+from core.lib.instance import instances
+from core.lib.instance.environment import unusable
 from core.management import checks
 from core.management.checks import Result
 from core.management.commands import up
 from core.management.commands._command import ClusterCommand
-from core.processes.limits import allow_open_files
-from core.processes.trials import dotted
+from core.simulator.processes.limits import allow_open_files
+from core.simulator.processes.trials import dotted
+from core.teaching.labs.runner import jobs
 
 PYTHON_OLDEST, PYTHON_NEWEST = (3, 11), (3, 14)
 FREE_MIB_MIN = 200
@@ -37,7 +37,7 @@ class Command(ClusterCommand):
     help = "Check whether an instance can start on this machine, and show which outside programs it would use."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.allow_abbrev = False  # `cluster_viz.instances` recognizes `--data` only by its full name
+        parser.allow_abbrev = False  # `core.lib.instance.instances` recognizes `--data` only by its full name
         up.add_address_arguments(parser)
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -7,19 +7,19 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.urls import reverse
 
-from cluster_viz.paths import COMMAND
-from core.engine.creation.clusters import BadCluster
-from core.engine.lifecycle.addresses import web_url
-from core.labs.drills import jobs
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.mutants.report import PROGRESS, check_mutants
-from core.labs.drills.proofs import NOT_PROVEN, SEEDS, seeds_to_prove
-from core.labs.drills.starting import drill_named, start_drill
-from core.labs.game_days import proofs as game_day_proofs
-from core.labs.loading.registry import UnknownLab, drill_catalog
-from core.labs.parsing.text import displayed_text
+from core.lib.instance.paths import COMMAND
 from core.management.commands._command import ClusterCommand
 from core.management.commands.lab import folder_of
+from core.simulator.engine.creation.clusters import BadCluster
+from core.simulator.engine.lifecycle.addresses import web_url
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.mutants.report import PROGRESS, check_mutants
+from core.teaching.labs.drills.proofs import NOT_PROVEN, SEEDS, seeds_to_prove
+from core.teaching.labs.drills.starting import drill_named, start_drill
+from core.teaching.labs.game_days import proofs as game_day_proofs
+from core.teaching.labs.loading.registry import UnknownLab, drill_catalog
+from core.teaching.labs.parsing.text import displayed_text
 
 
 class Command(ClusterCommand):

@@ -5,16 +5,16 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from core.engine.injection.dispatch import VERBS, do
-from core.faults import NothingToDo, UnknownTarget
-from core.impairments import IMPAIRMENTS
-from core.incidents.impact.summary import as_text, caveat
-from core.incidents.predictions.forecast import PlannedFault
-from core.incidents.predictions.prediction_client import NoForecast, ask
+from core.analysis.incidents.impact.summary import as_text, caveat
+from core.analysis.incidents.predictions.forecast import PlannedFault
+from core.analysis.incidents.predictions.prediction_client import NoForecast, ask
+from core.analysis.readmodel.secrecy import INTERNALS
 from core.journal.actors import COMMAND_LINE, author
+from core.lib.impairments import IMPAIRMENTS
 from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
-from core.processes.wakeups import line
-from core.readmodel.secrecy import INTERNALS
+from core.simulator.engine.injection.dispatch import VERBS, do
+from core.simulator.faults import NothingToDo, UnknownTarget
+from core.simulator.processes.wakeups import line
 
 
 class Command(ClusterCommand):

@@ -6,19 +6,19 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from core.classroom import courses
-from core.classroom.kit_check.report import check_kit
-from core.classroom.kit_check.summary import summary_lines
-from core.kits.attachment import attach_to_class, attach_to_cluster
-from core.kits.entries import BadFiles
-from core.kits.kit import Kit, read_kit
-from core.kits.notices import notices_of
-from core.kits.storage import store
-from core.kube.errors import ApiError
+from core.lib.kube.errors import ApiError
 from core.management.commands._command import ClusterCommand, named, save
 from core.models import Student
-from core.processes.wakeups import line
-from core.workstation.screen import printable
+from core.simulator.processes.wakeups import line
+from core.teaching.classroom import courses
+from core.teaching.kit_check.report import check_kit
+from core.teaching.kit_check.summary import summary_lines
+from core.terminal.kits.attachment import attach_to_class, attach_to_cluster
+from core.terminal.kits.entries import BadFiles
+from core.terminal.kits.kit import Kit, read_kit
+from core.terminal.kits.notices import notices_of
+from core.terminal.kits.storage import store
+from core.terminal.workstation.screen import printable
 
 
 class Command(ClusterCommand):

@@ -8,13 +8,13 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from core.apiserver.access.kubeconfig import kubeconfig
-from core.apiserver.http.certificates import authority_pem
-from core.engine.clock import WallClock
-from core.engine.lifecycle import kubeconfigs
-from core.engine.lifecycle.addresses import api_url, public_api_url
+from core.kubernetes.apiserver.access.kubeconfig import kubeconfig
+from core.kubernetes.apiserver.http.certificates import authority_pem
 from core.management.commands._command import NAME_HELP, ClusterCommand, named, save
 from core.models import Cluster
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.lifecycle import kubeconfigs
+from core.simulator.engine.lifecycle.addresses import api_url, public_api_url
 
 
 class Command(ClusterCommand):

@@ -7,21 +7,21 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from core.engine.history.clusterfile import BadFile
-from core.kube.leniencies import CURRENT_RELEASE, leniencies_named
-from core.labs.authoring.check import check_of
-from core.labs.authoring.checking import check_lab
-from core.labs.authoring.concepts import concept_problems
-from core.labs.authoring.unread_files import unread_in_folder
-from core.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts
-from core.labs.loading.loader import CARD, lab_name, source_texts
-from core.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
-from core.labs.model.lab import Lab
-from core.labs.parsing.fields import BadLab, find_file
-from core.labs.parsing.translations import FILES, Translations, updated
-from core.labs.runs.grading import Grade, grade
-from core.labs.runs.report import overview, side_by_side, spreadsheet
+from core.lib.kube.leniencies import CURRENT_RELEASE, leniencies_named
 from core.management.commands._command import ClusterCommand, save
+from core.simulator.engine.history.clusterfile import BadFile
+from core.teaching.labs.authoring.check import check_of
+from core.teaching.labs.authoring.checking import check_lab
+from core.teaching.labs.authoring.concepts import concept_problems
+from core.teaching.labs.authoring.unread_files import unread_in_folder
+from core.teaching.labs.demos.script_registry import SHIPPED, captions_of, demo_scripts
+from core.teaching.labs.loading.loader import CARD, lab_name, source_texts
+from core.teaching.labs.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.parsing.fields import BadLab, find_file
+from core.teaching.labs.parsing.translations import FILES, Translations, updated
+from core.teaching.labs.runs.grading import Grade, grade
+from core.teaching.labs.runs.report import overview, side_by_side, spreadsheet
 
 SCRIPTS = "scripts"
 

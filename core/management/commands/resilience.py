@@ -11,13 +11,13 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from core.engine.files import write_file
-from core.processes.fork_server import set_up_django
-from core.resilience.advice.patches import DIFF, KUBECTL, KUSTOMIZE
-from core.resilience.analysis import analyze
-from core.resilience.cli import arguments, files, text
-from core.resilience.manifests import BadInput, Manifests, read_paths
-from core.resilience.results import Options, Progress, Report, Row
+from core.analysis.resilience.advice.patches import DIFF, KUBECTL, KUSTOMIZE
+from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.cli import arguments, files, text
+from core.analysis.resilience.manifests import BadInput, Manifests, read_paths
+from core.analysis.resilience.results import Options, Progress, Report, Row
+from core.simulator.engine.files import write_file
+from core.simulator.processes.fork_server import set_up_django
 
 MISSED, BAD_INPUT = 1, 2  # exit codes
 SUFFIXES = {DIFF: ".patch", KUSTOMIZE: ".yaml", KUBECTL: ".sh"}
@@ -91,7 +91,7 @@ class Command(BaseCommand):
 
     def write_files(self, report: Report, earlier: Report | None, page: Path | None, folder: Path | None) -> None:
         if page:
-            from core.resilience.web.document import html  # slow to import
+            from core.web.reports.document import html  # slow to import
 
             write_file(page, html(report, earlier).encode(errors="replace"))
         if folder:

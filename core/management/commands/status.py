@@ -5,9 +5,9 @@ from typing import Any
 
 import orjson
 
-from core.engine.lifecycle.status import as_text, cluster_status
+from core.analysis.readmodel.secrecy import INTERNALS
 from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
-from core.readmodel.secrecy import INTERNALS
+from core.simulator.engine.lifecycle.status import as_text, cluster_status
 
 
 class Command(ClusterCommand):

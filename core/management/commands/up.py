@@ -18,29 +18,30 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError, connection
+from django.utils.module_loading import import_string
 
-from cluster_viz import instances, paths, programs, public
-from cluster_viz.environment import count, port, unusable, without_passwords
-from core.classroom.retention import forget_the_old
-from core.classroom.scores import record_missing
-from core.dashboard.preloading import preload
-from core.engine.creation.server_images import read_descriptions
-from core.engine.history.forks import restrict_older_forks
-from core.engine.lifecycle.addresses import web_url
-from core.engine.lifecycle.kubeconfigs import keep_all
-from core.engine.lifecycle.shape import BadCluster
-from core.engine.lifecycle.suspension import resume_clocks
 from core.hosting.logins import unused_logins_warning
-from core.labs.runs.earlier_runs import select_missing_leniencies
+from core.lib.instance import instances, paths, programs, public
+from core.lib.instance.environment import count, port, unusable, without_passwords
 from core.management import checks
 from core.management.commands.demo import create_if_missing
 from core.models import Cluster
 from core.models.schema import newer_migrations, update_schema
 from core.models.space import compact_at_start
-from core.processes import redis_server, sizing
-from core.processes.lifetime import HAS_DEATH_SIGNAL
-from core.processes.limits import allow_open_files
-from core.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES, WORKER_ALIASES
+from core.simulator.engine.creation.server_images import read_descriptions
+from core.simulator.engine.history.forks import restrict_older_forks
+from core.simulator.engine.lifecycle.addresses import web_url
+from core.simulator.engine.lifecycle.kubeconfigs import keep_all
+from core.simulator.engine.lifecycle.shape import BadCluster
+from core.simulator.engine.lifecycle.suspension import resume_clocks
+from core.simulator.processes import redis_server, sizing
+from core.simulator.processes.lifetime import HAS_DEATH_SIGNAL
+from core.simulator.processes.limits import allow_open_files
+from core.simulator.processes.supervisor import REDIS_ENVIRONMENT, STOP_SIGNALS, SUPERVISED_ROLES, WORKER_ALIASES
+from core.teaching.classroom.retention import forget_the_old
+from core.teaching.classroom.scores import record_missing
+from core.teaching.labs.runs.earlier_runs import select_missing_leniencies
+from core.web.dashboard.preloading import preload
 
 ROLES = (*SUPERVISED_ROLES, *WORKER_ALIASES)
 MAKE_VARIABLES = {"--data": "DATA", "--port": "PORT", "--api-port": "API_PORT"}
@@ -170,7 +171,7 @@ class Command(BaseCommand):
     def become_supervisor(self, redis: list[str], *, demo: bool) -> NoReturn:
         """Prepare the database, then exec the supervisor, which starts each process that was not forked here."""
         self.say(f"Python {platform.python_version()}; preparing the database")
-        command = [sys.executable, "-m", "core.processes.supervisor"]
+        command = [sys.executable, "-m", "core.simulator.processes.supervisor"]
         if redis:
             command += ["--redis", *redis]
         if demo:
@@ -185,7 +186,7 @@ class Command(BaseCommand):
 
     def fork_roles(self, redis: list[str], *, demo: bool) -> list[str]:
         """Fork Redis and the roles, which starts them faster. Return the options that hand them to the supervisor."""
-        from core.processes import prefork
+        from core.simulator.processes import prefork
 
         options = []
         if redis:
@@ -245,10 +246,10 @@ def run_role(role: str) -> None:
     if role == "web":
         from django.db import connections
 
-        from core.classroom.pinning import pin_missing
-        from core.incidents.predictions import prediction_client
-        from core.labs.exams.timing import credit_restart
-        from core.processes import web
+        from core.analysis.incidents.predictions import prediction_client
+        from core.simulator.processes import web
+        from core.teaching.classroom.pinning import pin_missing
+        from core.teaching.labs.exams.timing import credit_restart
 
         prediction_client.fork_server()
         pin_missing()
@@ -256,7 +257,7 @@ def run_role(role: str) -> None:
         connections.close_all()
         web.run_web()
         return
-    from core.processes import worker
+    from core.simulator.processes import worker
 
     if role == "beat":
         worker.run_beat()
@@ -266,21 +267,19 @@ def run_role(role: str) -> None:
 
 def run_forked_beat() -> None:
     """Run Celery's beat in a fork, which shares its memory with the workers."""
-    from cluster_viz import beat
-
-    beat.main()
+    import_string("cluster_viz.beat.main")()
 
 
 def prepare_certificate() -> None:
     """Create the API server's certificate first: web processes that start together would mix up their keys."""
-    from core.processes import web
+    from core.simulator.processes import web
 
     web.prepare_certificate()
 
 
 def fork_demo_creation() -> str:
     """Fork `demo`, and wait until it has created its cluster, so that the first page lists it."""
-    from core.processes import prefork
+    from core.simulator.processes import prefork
 
     waiting, created = os.pipe()
 

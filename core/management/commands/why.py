@@ -7,15 +7,15 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from core.dashboard.incident_reports import cause_text, incident_fields
-from core.incidents.detection import with_cached_reads
-from core.incidents.explanations import explain, explanation_of, problems
-from core.incidents.grouping import Incident, incidents
+from core.analysis.incidents.detection import with_cached_reads
+from core.analysis.incidents.explanations import explain, explanation_of, problems
+from core.analysis.incidents.grouping import Incident, incidents
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.why import subjects
+from core.analysis.why.plain import as_text
+from core.analysis.why.spoken import ago, some
 from core.management.commands._command import NAME_HELP, ClusterCommand, outside_drill
-from core.readmodel.cluster_view import ClusterView, NothingThere
-from core.why import subjects
-from core.why.plain import as_text
-from core.why.spoken import ago, some
+from core.web.dashboard.incident_reports import cause_text, incident_fields
 
 
 class Command(ClusterCommand):

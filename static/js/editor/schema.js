@@ -1,4 +1,4 @@
-// What the API server's schema says of a place in a manifest. Pure. A schema is `{root, types}`; see core/kubectl/schema.py.
+// What the API server's schema says of a place in a manifest. Pure. A schema is `{root, types}`; see core/terminal/kubectl/schema.py.
 import { tr } from '../language.js';
 
 /** The fields that may stand below `path`; null when the schema does not tell. */

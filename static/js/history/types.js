@@ -1,5 +1,5 @@
 // @ts-check
-// The document of core/dashboard/history. Times are seconds on the cluster's clock.
+// The document of core/web/dashboard/history. Times are seconds on the cluster's clock.
 
 /**
  * @typedef {[start: number, end: number]} Range

@@ -1,5 +1,5 @@
 // @ts-check
-// The server's last report of what is wrong (core/dashboard/views/outlook.py). The page decides none of this itself.
+// The server's last report of what is wrong (core/web/dashboard/views/outlook.py). The page decides none of this itself.
 
 /**
  * @typedef {{subject: string, name: string, symptom: string, target: string}} Problem

@@ -1,5 +1,5 @@
 // @ts-check
-// Builds the table of an access matrix, and the details of one cell. core/dashboard/matrices/model.py describes the data.
+// Builds the table of an access matrix, and the details of one cell. core/web/dashboard/matrices/model.py describes the data.
 import { html } from '../history/markup.js';
 import { tr } from '../language.js';
 

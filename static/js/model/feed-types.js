@@ -1,5 +1,5 @@
 // @ts-check
-// The types of the live feed, which core/dashboard/feed produces. A page gets a snapshot over HTTP, then batches over a
+// The types of the live feed, which core/web/dashboard/feed produces. A page gets a snapshot over HTTP, then batches over a
 // WebSocket. Times are virtual seconds of the cluster.
 
 /** @typedef {[revision: number, journalSequence: number]} Position */

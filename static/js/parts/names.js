@@ -1,5 +1,5 @@
 // @ts-check
-// The names of the diagram's parts, and which of them are open. core/dashboard/parts/names.py has the same names. Pure.
+// The names of the diagram's parts, and which of them are open. core/web/dashboard/parts/names.py has the same names. Pure.
 import { STATES } from '../events.gen.js';
 import { candidateOf, quorum } from '../model/etcd.js';
 import { WORKLOADS, workloads } from '../model/objects.js';

@@ -1,5 +1,5 @@
 // @ts-check
-// The content of a recording, which loader.js has unpacked. core/dashboard/recording/page.py writes it.
+// The content of a recording, which loader.js has unpacked. core/web/dashboard/recording/page.py writes it.
 
 /**
  * @typedef {{question: string, reasons: {verdict: string, text: string}[]}} Answer

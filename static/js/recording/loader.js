@@ -1,5 +1,5 @@
 // @ts-check
-// The only script in the markup of a recording. It unpacks the other files (core/dashboard/recording), and runs them from blob: URLs.
+// The only script in the markup of a recording. It unpacks the other files (core/web/dashboard/recording), and runs them from blob: URLs.
 {
   const { nonce, dataset } = /** @type {HTMLScriptElement} */ (document.currentScript);
 

@@ -4,9 +4,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery.patches import apply_patch, merge
-from core.kube.requests import PatchType
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery.patches import apply_patch, merge
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import REGISTRY
 
 pytestmark = pytest.mark.long
 

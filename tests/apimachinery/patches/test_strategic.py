@@ -4,11 +4,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from core.apimachinery.patches import apply_patch
-from core.kube.errors import ApiError, BadRequest
-from core.kube.objects import clone
-from core.kube.requests import PatchType
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery.patches import apply_patch
+from core.lib.kube.errors import ApiError, BadRequest
+from core.lib.kube.objects import clone
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import REGISTRY
 from tests.work import costing_less_than
 
 PODS = REGISTRY["pods"]

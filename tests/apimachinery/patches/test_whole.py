@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.apimachinery.patches import apply_patch
-from core.kube.errors import BadRequest
-from core.kube.requests import PatchType
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery.patches import apply_patch
+from core.lib.kube.errors import BadRequest
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import REGISTRY
 
 PODS = REGISTRY["pods"]
 

@@ -10,11 +10,11 @@ from typing import Any
 
 import pytest
 
-from core.apimachinery import schema
-from core.apimachinery.defaults import apply_defaults
-from core.apimachinery.validation import validate_create, validate_update
-from core.kube.objects import Obj, clone
-from core.kube.resources import REGISTRY
+from core.lib.apimachinery import schema
+from core.lib.apimachinery.defaults import apply_defaults
+from core.lib.apimachinery.validation import validate_create, validate_update
+from core.lib.kube.objects import Obj, clone
+from core.lib.kube.resources import REGISTRY
 
 GONE = object()
 PART = re.compile(r"([^.\[\]]+)|\[(\d+)\]")

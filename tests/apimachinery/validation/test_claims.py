@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from core.apimachinery import formats
-from core.apimachinery.validation import claims
-from core.kube.objects import Obj
-from core.kube.storage import BETA_CLASS
+from core.lib.apimachinery import formats
+from core.lib.apimachinery.validation import claims
+from core.lib.kube.objects import Obj
+from core.lib.kube.storage import BETA_CLASS
 from tests.apimachinery.validation.table import GONE, Table, cases, changed, created, updated
 
 SUB, LABEL, QUALIFIED = formats.SUBDOMAIN, formats.LABEL, formats.QUALIFIED

@@ -3,8 +3,8 @@
 import base64
 from typing import Any
 
-from core.apimachinery import formats
-from core.kube.objects import Obj
+from core.lib.apimachinery import formats
+from core.lib.kube.objects import Obj
 from tests.apimachinery.validation.table import GONE, Table, cases, changed, created, updated
 
 SUB, LABEL, QUALIFIED = formats.SUBDOMAIN, formats.LABEL, formats.QUALIFIED

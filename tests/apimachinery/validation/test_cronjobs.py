@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.apimachinery.validation.table import Table, cases, changed, container, created
 
 AT_LEAST_0 = "must be greater than or equal to 0"

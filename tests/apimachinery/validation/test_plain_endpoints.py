@@ -2,7 +2,7 @@
 
 from itertools import product
 
-from core.apimachinery.validation import endpoints
+from core.lib.apimachinery.validation import endpoints
 
 
 def test_the_shortcut_reports_the_causes_of_the_full_check(monkeypatch):

@@ -2,9 +2,9 @@
 
 from typing import Any
 
-from core.apimachinery import formats
-from core.apimachinery.validation import quotas
-from core.kube.objects import Obj
+from core.lib.apimachinery import formats
+from core.lib.apimachinery.validation import quotas
+from core.lib.kube.objects import Obj
 from tests.apimachinery.validation.table import Table, cases, changed, created, updated
 
 AT_LEAST_0 = "must be greater than or equal to 0"

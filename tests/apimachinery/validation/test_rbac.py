@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from core.apimachinery import formats
-from core.kube.objects import Obj
+from core.lib.apimachinery import formats
+from core.lib.kube.objects import Obj
 from tests.apimachinery.validation.table import Table, cases, changed, created, updated
 
 SUB, LABEL, QUALIFIED = formats.SUBDOMAIN, formats.LABEL, formats.QUALIFIED

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from core.apimachinery.validation import workloads as messages
-from core.kube.objects import Obj
+from core.lib.apimachinery.validation import workloads as messages
+from core.lib.kube.objects import Obj
 from tests.apimachinery.validation.table import GONE, Table, cases, changed, container, created, updated, workload
 
 AT_LEAST_0 = "must be greater than or equal to 0"

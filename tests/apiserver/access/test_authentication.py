@@ -5,11 +5,11 @@ import hashlib
 import jwt
 import pytest
 
-from core.apiserver.access import tokens
-from core.apiserver.access.authorization import Attributes
-from core.apiserver.access.impersonation import impersonate
-from core.kube.errors import ApiError, Forbidden, Unauthorized
-from core.kube.requests import User
+from core.kubernetes.apiserver.access import tokens
+from core.kubernetes.apiserver.access.authorization import Attributes
+from core.kubernetes.apiserver.access.impersonation import impersonate
+from core.lib.kube.errors import ApiError, Forbidden, Unauthorized
+from core.lib.kube.requests import User
 from core.models import ApiToken, Cluster
 from tests.apiserver.conftest import ALICE
 from tests.apiserver.objects import pod

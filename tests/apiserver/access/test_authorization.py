@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apiserver.access.authorization import Attributes, Rule, compiled, forbidden
-from core.apiserver.access.bootstrap import CONTROLLERS
-from core.kube.requests import Request, User, service_account
+from core.kubernetes.apiserver.access.authorization import Attributes, Rule, compiled, forbidden
+from core.kubernetes.apiserver.access.bootstrap import CONTROLLERS
+from core.lib.kube.requests import Request, User, service_account
 from tests.apiserver.conftest import ALICE
 from tests.apiserver.objects import config_map, pod
 

@@ -4,7 +4,7 @@ import base64
 
 import pytest
 
-from core.kube.errors import BadRequest, Conflict, NotFound
+from core.lib.kube.errors import BadRequest, Conflict, NotFound
 from tests.world import World
 
 INVALIDATED = "[invalid bearer token, service account token has been invalidated]"

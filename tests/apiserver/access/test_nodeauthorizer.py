@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.apiserver.access.authorization import Attributes
-from core.engine.history import retention
-from core.kube.requests import PatchType, User, node_user
+from core.kubernetes.apiserver.access.authorization import Attributes
+from core.lib.kube.requests import PatchType, User, node_user
+from core.simulator.engine.history import retention
 from tests.apiserver.objects import pod
 from tests.world import World
 

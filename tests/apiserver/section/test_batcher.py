@@ -5,10 +5,10 @@ import time
 
 import pytest
 
-from core.apiserver.section.batcher import Batcher
 from core.journal import Announcement, heard
-from core.kube.errors import ApiError, Forbidden, StoreTimeout
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.section.batcher import Batcher
+from core.lib.kube.errors import ApiError, Forbidden, StoreTimeout
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster
 from tests.apiserver.objects import config_map
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.faults import act
-from core.kube.errors import NotFound, StoreTimeout
-from core.kube.requests import ADMIN, Request
+from core.lib.kube.errors import NotFound, StoreTimeout
+from core.lib.kube.requests import ADMIN, Request
+from core.simulator.faults import act
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -3,10 +3,10 @@
 import pytest
 from django.db import connection
 
-from core.apimachinery.steps import STEPS_MAX, spend
-from core.apiserver.admission.resourcequota import ResourceQuota
-from core.kube.errors import Conflict, Forbidden
-from core.kube.requests import ADMIN, PatchType, Request
+from core.kubernetes.apiserver.admission.resourcequota import ResourceQuota
+from core.lib.apimachinery.steps import STEPS_MAX, spend
+from core.lib.kube.errors import Conflict, Forbidden
+from core.lib.kube.requests import ADMIN, PatchType, Request
 
 
 @pytest.fixture
@@ -71,7 +71,7 @@ def test_work_is_redone_when_the_object_changes_meanwhile(world, review):
 
 
 def test_request_whose_input_never_settles_gets_a_conflict(world, monkeypatch):
-    monkeypatch.setattr("core.apiserver.section.decisions.ATTEMPTS_MAX", 3)
+    monkeypatch.setattr("core.kubernetes.apiserver.section.decisions.ATTEMPTS_MAX", 3)
     monkeypatch.setattr(ResourceQuota, "validate", lambda self, attempt, batch: batch.outside(id, object()))
     monkeypatch.setattr(ResourceQuota, "configured_by", "")
     (answer,) = world.host.server.execute([create(name="a")])

@@ -5,12 +5,12 @@ from functools import partial
 
 import pytest
 
-from core.apiserver.section.batcher import Batcher
-from core.apiserver.section.host_delay import SERVER_BUSY, HostDelay
-from core.apiserver.section.webhook_calls import StoredDispatcher
-from core.faults import act
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.section.host_delay import SERVER_BUSY, HostDelay
+from core.kubernetes.apiserver.section.webhook_calls import StoredDispatcher
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, RoleState, WebhookCall
+from core.simulator.faults import act
 from tests.webhooks.cluster import configure, creation, hook, names
 from tests.world import World
 

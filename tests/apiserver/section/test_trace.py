@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from core.apiserver.section import trace
-from core.apiserver.server import ApiServer
-from core.kube.errors import ApiError
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.section import trace
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.errors import ApiError
+from core.lib.kube.requests import ADMIN, Request
 from core.models import JournalEntry
 from core.models.limits import ALONE
 from tests.apiserver.conftest import ALICE

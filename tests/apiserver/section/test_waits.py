@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from core.apiserver.section.batcher import Batcher
-from core.faults import act
-from core.kube.errors import ApiError, StoreTimeout
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.section.batcher import Batcher
+from core.lib.kube.errors import ApiError, StoreTimeout
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry
+from core.simulator.faults import act
 from tests.apiserver.objects import config_map
 from tests.world import World
 

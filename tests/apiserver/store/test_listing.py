@@ -5,8 +5,8 @@ import json
 
 import pytest
 
-from core.apiserver.server import ApiServer
-from core.kube.requests import ADMIN, Request
+from core.kubernetes.apiserver.server import ApiServer
+from core.lib.kube.requests import ADMIN, Request
 from tests.apiserver.objects import config_map, pod
 
 
@@ -184,8 +184,8 @@ def test_pods_are_selected_by_their_node(world):
 
 
 def test_read_needs_a_quorum_unless_it_may_be_old(world):
-    from core.faults import act
-    from core.kube.errors import StoreTimeout
+    from core.lib.kube.errors import StoreTimeout
+    from core.simulator.faults import act
 
     world.create("configmaps", config_map("a"))
     for name in ("etcd-1", "etcd-2"):

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.apiserver.store.watch import Watch
-from core.apiserver.store.watchcache import WatchCache
-from core.kube.errors import ApiError
-from core.kube.requests import ADMIN, Request
-from core.kube.resources import resource
+from core.kubernetes.apiserver.store.watch import Watch
+from core.kubernetes.apiserver.store.watchcache import WatchCache
+from core.lib.kube.errors import ApiError
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.resources import resource
 from tests.apiserver.conftest import ALICE
 from tests.apiserver.objects import config_map
 

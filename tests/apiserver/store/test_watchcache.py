@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from core.apiserver.server import ApiServer
-from core.apiserver.store import watchcache
-from core.etcd import changes_since
-from core.kube.errors import ApiError, Expired
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.apiserver.store import watchcache
+from core.kubernetes.etcd import changes_since
+from core.lib.kube.errors import ApiError, Expired
 from core.models import limits
 from tests.world import World
 

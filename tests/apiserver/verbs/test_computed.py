@@ -1,9 +1,9 @@
 """ComponentStatuses and APIServices follow the cluster's state, and a Binding assigns a Pod."""
 
-from core.apiserver.tables import table
-from core.faults import act
-from core.kube.requests import ADMIN, Request
-from core.kube.resources import API_SERVICES, COMPONENT_STATUSES, CRDS
+from core.kubernetes.apiserver.tables import table
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.resources import API_SERVICES, COMPONENT_STATUSES, CRDS
+from core.simulator.faults import act
 from tests.apiserver.objects import pod
 from tests.kinds import examples
 from tests.world import World

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from core.apiserver.verbs.effectless import KINDS, TABLE, TEMPLATES, rows_of, said, shown
-from core.kube.definitions import REFERENCE, definition_name, definitions
-from core.kube.objects import Obj
-from core.kube.resources import REGISTRY
+from core.kubernetes.apiserver.verbs.effectless import KINDS, TABLE, TEMPLATES, rows_of, said, shown
+from core.lib.kube.definitions import REFERENCE, definition_name, definitions
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY
 from tests.builders import make_pod
 
 CORE = Path(__file__).parents[3] / "core"
@@ -19,7 +19,7 @@ VOCABULARY = {"validation", "defaults", "tables", "patches", "fields", "effectle
 SOURCE = "".join(
     path.read_text()
     for package in READERS
-    for path in (CORE / package).rglob("*.py")
+    for path in next(CORE.glob(f"*/{package}")).rglob("*.py")
     if not VOCABULARY & set(path.relative_to(CORE).parts)
 )
 WORDS = set(re.findall(r"[A-Za-z]\w*", SOURCE))

@@ -5,14 +5,14 @@ from random import Random
 import orjson
 import pytest
 
-from core.apiserver.admission import switching
-from core.apiserver.section import admitted, pipeline
-from core.apiserver.section.batch import Batch
-from core.apiserver.server import ApiServer
-from core.apiserver.verbs import repeated, subresources, writing
-from core.kube.errors import ApiError, Forbidden
-from core.kube.objects import clone
-from core.kube.requests import ADMIN, Request, node_user
+from core.kubernetes.apiserver.admission import switching
+from core.kubernetes.apiserver.section import admitted, pipeline
+from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.apiserver.verbs import repeated, subresources, writing
+from core.lib.kube.errors import ApiError, Forbidden
+from core.lib.kube.objects import clone
+from core.lib.kube.requests import ADMIN, Request, node_user
 from core.models import ClusterObject
 from tests.apiserver.objects import deployment, namespace
 

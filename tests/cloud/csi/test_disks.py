@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.cloud.csi.provisioner import somewhere, topology_of
-from core.kube.objects import condition
+from core.kubernetes.cloud.csi.provisioner import somewhere, topology_of
+from core.lib.kube.objects import condition
 from tests.builders import make_node, make_pod
 from tests.volumes import CLAIMS, CLASSES, VOLUMES, make_claim, make_class, phase
 from tests.world import World, played_once

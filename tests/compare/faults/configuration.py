@@ -6,7 +6,7 @@ from pathlib import Path
 
 import orjson
 
-from core.kubeadm import pki
+from core.lib.kubeadm import pki
 from tests.ports import free_port
 
 MEMBERS = ("etcd-0", "etcd-1", "etcd-2")

@@ -2,10 +2,10 @@
 
 import shlex
 
-from core import faults
-from core.etcd import group_status
-from core.kube.controlplane import STATIC_PODS, target_on
-from core.kube.webhooks import VALIDATING_WEBHOOKS
+from core.kubernetes.etcd import group_status
+from core.lib.kube.controlplane import STATIC_PODS, target_on
+from core.lib.kube.webhooks import VALIDATING_WEBHOOKS
+from core.simulator import faults
 from tests.compare.faults.outcomes import (
     FSYNC_SECONDS,
     OBSERVE_AFTER,

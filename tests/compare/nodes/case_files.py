@@ -6,8 +6,8 @@ from typing import Any
 
 import yaml
 
-from core.kube.objects import Obj
-from core.kube.resources import find_by_kind
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import find_by_kind
 
 FILES = sorted((Path(__file__).parent / "cases").glob("*.yaml"))
 IMAGE, POD = "busybox:1.36", "case"

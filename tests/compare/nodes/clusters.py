@@ -10,13 +10,13 @@ from typing import Any, Protocol
 
 import requests
 
-from core import faults
-from core.apiserver.http.podlogs import Log
-from core.kube import resources
-from core.kube.errors import ApiError
-from core.kube.objects import Obj
-from core.kube.podlogs import LogOptions, LogPiece
-from core.kube.requests import PatchType
+from core.kubernetes.apiserver.http.podlogs import Log
+from core.lib.kube import resources
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.podlogs import LogOptions, LogPiece
+from core.lib.kube.requests import PatchType
+from core.simulator import faults
 from tests.compare.nodes.case_files import IMAGE, expand
 from tests.compare.servers import Call, Peer
 from tests.world import World

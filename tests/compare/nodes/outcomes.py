@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.compare.nodes.runner import STATUSES, statuses
 
 MASKS = {

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from contextlib import closing
 from pathlib import Path
 
-from core.kube.errors import ApiError
+from core.lib.kube.errors import ApiError
 from tests.compare.nodes import recordings, timings
 from tests.compare.nodes.case_files import Case
 from tests.compare.nodes.clusters import Cluster, RealCluster, SimulatedCluster

@@ -4,9 +4,9 @@ import json
 from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
 
-from core.kube.errors import ApiError
-from core.kube.objects import Obj
-from core.kube.pods import is_finished
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import is_finished
 from tests.compare.nodes.case_files import CONDITIONS, POD, Case, expand, expand_container, resource_of
 from tests.compare.nodes.clusters import Cluster
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from itertools import pairwise
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.compare.nodes.case_files import expand, expand_container, resource_of
 from tests.compare.nodes.clusters import Cluster
 from tests.compare.nodes.runner import evict, is_ready, new_namespace, workers

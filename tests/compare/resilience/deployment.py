@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import yaml
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.compare.nodes.case_files import resource_of
 from tests.compare.nodes.clusters import Cluster
 from tests.compare.nodes.runner import is_ready, workers

@@ -6,8 +6,8 @@ from dataclasses import replace
 from http import HTTPStatus
 from itertools import pairwise
 
-from core.kube.errors import ApiError
-from core.kube.objects import Obj
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
 from tests.compare.nodes.case_files import resource_of
 from tests.compare.nodes.runner import evict
 from tests.compare.resilience import client

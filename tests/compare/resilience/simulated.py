@@ -1,8 +1,8 @@
 """Reads the outcomes of a design from its resilience report."""
 
-from core.resilience.analysis import analyze
-from core.resilience.manifests import read_files
-from core.resilience.results import Options, Report, Row, Verdict
+from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.results import Options, Report, Row, Verdict
 from tests.compare.resilience.agreement import Outcome
 from tests.compare.resilience.recorder import FAULTS
 from tests.compare.resilience.recordings import DESIGNS

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 
 COMMANDS = yaml.safe_load(Path(__file__).with_name("commands.yaml").read_text())
 MANIFESTS = yaml.safe_load(Path(__file__).with_name("manifests.yaml").read_text())

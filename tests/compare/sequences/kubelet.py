@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Iterator
 from zlib import crc32
 
-from core.kube.objects import Obj, is_deleting, labels_of
-from core.kube.times import timestamp
+from core.lib.kube.objects import Obj, is_deleting, labels_of
+from core.lib.kube.times import timestamp
 from tests.compare.servers import Call
 
 STRATEGIC = "application/strategic-merge-patch+json"

@@ -7,7 +7,7 @@ from typing import Any
 
 import orjson
 
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from tests.compare.differences import ABSENT, Difference, compare_fields, normalize
 from tests.compare.sequences.sides import Outcome
 

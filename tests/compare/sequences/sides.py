@@ -13,12 +13,12 @@ from pathlib import Path
 from threading import Thread
 from typing import NamedTuple
 
-from core.apiserver.http.serve import door, listen, tls_context
-from core.kube.objects import Obj
-from core.kube.registry import BUILT_IN
-from core.kube.resources import Resource, resource
-from core.kubectl.cli.invocation import kind_of
-from core.processes.web import prepare_certificate
+from core.kubernetes.apiserver.http.serve import door, listen, tls_context
+from core.lib.kube.objects import Obj
+from core.lib.kube.registry import BUILT_IN
+from core.lib.kube.resources import Resource, resource
+from core.simulator.processes.web import prepare_certificate
+from core.terminal.kubectl.cli.invocation import kind_of
 from tests.compare.sequences import kubelet
 from tests.compare.sequences.commands import MANIFESTS, Step
 from tests.compare.sequences.watching import Watcher

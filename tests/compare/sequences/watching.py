@@ -6,8 +6,8 @@ from threading import Thread
 
 import orjson
 
-from core.kube.objects import Obj
-from core.kube.resources import Resource
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import Resource
 from tests.compare.cases import collection_of
 from tests.compare.servers import Peer
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.errors import Invalid
-from core.kube.objects import is_deleting, owner_reference
+from core.lib.kube.errors import Invalid
+from core.lib.kube.objects import is_deleting, owner_reference
 from tests.world import World, played_once
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

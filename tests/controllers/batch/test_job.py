@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.controllers.batch.job.indexes import INDEX, format_indexes, parse_indexes
-from core.controllers.batch.job.tracking import TRACKING
-from core.kube.objects import clone, is_true
-from core.kube.times import timestamp
+from core.kubernetes.controllers.batch.job.indexes import INDEX, format_indexes, parse_indexes
+from core.kubernetes.controllers.batch.job.tracking import TRACKING
+from core.lib.kube.objects import clone, is_true
+from core.lib.kube.times import timestamp
 from tests.controllers.stage import template
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -6,9 +6,9 @@ import jwt
 import pytest
 from jwt.warnings import InsecureKeyLengthWarning
 
-from core.kube.errors import NotFound, Unauthorized
-from core.kube.requests import AUTHENTICATED
-from core.kube.times import timestamp
+from core.lib.kube.errors import NotFound, Unauthorized
+from core.lib.kube.requests import AUTHENTICATED
+from core.lib.kube.times import timestamp
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -5,12 +5,12 @@ import base64
 import pytest
 from cryptography import x509
 
-from core.apiserver.access.authentication import home_of
-from core.apiserver.access.clientcertificates import user_of
-from core.controllers.certificates.cleaner import ends_at
-from core.kube.errors import Forbidden, NotFound
-from core.kube.objects import condition
-from core.kube.requests import ADMIN, AUTHENTICATED, User, node_user
+from core.kubernetes.apiserver.access.authentication import home_of
+from core.kubernetes.apiserver.access.clientcertificates import user_of
+from core.kubernetes.controllers.certificates.cleaner import ends_at
+from core.lib.kube.errors import Forbidden, NotFound
+from core.lib.kube.objects import condition
+from core.lib.kube.requests import ADMIN, AUTHENTICATED, User, node_user
 from tests.controllers.certificates.requests import pem, request
 from tests.world import World
 

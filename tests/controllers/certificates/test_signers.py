@@ -5,9 +5,9 @@ from ipaddress import ip_address
 import pytest
 from cryptography import x509
 
-from core.controllers.certificates.requests import asked_in
-from core.controllers.certificates.signers import SIGNERS
-from core.kube.wellknown import API_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_SIGNER
+from core.kubernetes.controllers.certificates.requests import asked_in
+from core.kubernetes.controllers.certificates.signers import SIGNERS
+from core.lib.kube.wellknown import API_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_SIGNER
 from tests.controllers.certificates.requests import pem
 
 NODE, IP, DNS = ("system:node:w", "system:nodes"), [x509.IPAddress(ip_address("10.0.0.1"))], [x509.DNSName("w")]

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.errors import NotAuthorized
-from core.kube.requests import AUTHENTICATED, User
+from core.lib.kube.errors import NotAuthorized
+from core.lib.kube.requests import AUTHENTICATED, User
 from tests.world import World, played_once
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.errors import Conflict, TooManyRequests
+from core.lib.kube.errors import Conflict, TooManyRequests
 from tests.controllers.stage import LABELS, deployment, pod
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

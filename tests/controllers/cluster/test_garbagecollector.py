@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import controller_of, is_deleting
+from core.lib.kube.objects import controller_of, is_deleting
 from tests.controllers.stage import deployment, pod
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

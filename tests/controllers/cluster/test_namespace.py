@@ -4,7 +4,7 @@ import logging
 
 import pytest
 
-from core.kube.errors import NotFound
+from core.lib.kube.errors import NotFound
 from tests.controllers.stage import deployment, pod, service
 from tests.world import World
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.errors import ApiError
-from core.kube.events import COMBINED
+from core.lib.kube.errors import ApiError
+from core.lib.kube.events import COMBINED
 from tests.controllers.stage import pod, replica_set
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

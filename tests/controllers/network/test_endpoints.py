@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.controllers.network.endpoints import subsets
-from core.controllers.network.endpointslice import RESOURCE, plan_slices
-from core.kube.objects import clone, controller_of, labels_of
+from core.kubernetes.controllers.network.endpoints import subsets
+from core.kubernetes.controllers.network.endpointslice import RESOURCE, plan_slices
+from core.lib.kube.objects import clone, controller_of, labels_of
 from tests.controllers.stage import LABELS, deployment, pod, service
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.controllers.network.endpointslicemirroring import MANAGER
-from core.kube.errors import NotFound
-from core.kube.wellknown import MANAGED_BY
-from core.runtime.records import Rules
+from core.kubernetes.controllers.network.endpointslicemirroring import MANAGER
+from core.kubernetes.runtime.records import Rules
+from core.lib.kube.errors import NotFound
+from core.lib.kube.wellknown import MANAGED_BY
 from tests.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kube.errors import Invalid, NotFound
-from core.kube.objects import condition
-from core.kube.wellknown import IP_ADDRESSES, SERVICE_CIDRS
+from core.lib.kube.errors import Invalid, NotFound
+from core.lib.kube.objects import condition
+from core.lib.kube.wellknown import IP_ADDRESSES, SERVICE_CIDRS
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.faults import act
-from core.kube.storage import attached_to, mounted_on
+from core.lib.kube.storage import attached_to, mounted_on
+from core.simulator.faults import act
 from tests.builders import make_pod
 from tests.volumes import ATTACHMENTS, CLAIMS, attachments, make_claim
 from tests.world import World, played_once

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kube.errors import Forbidden
-from core.kube.objects import annotations_of
+from core.lib.kube.errors import Forbidden
+from core.lib.kube.objects import annotations_of
 from tests.volumes import CLAIMS, CLASSES, VOLUMES, make_claim, make_class, make_volume, phase
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

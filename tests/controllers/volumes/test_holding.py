@@ -4,8 +4,8 @@ from math import inf
 
 import pytest
 
-from core.controllers.volumes.holding import held_for
-from core.kube.storage import unique_name
+from core.kubernetes.controllers.volumes.holding import held_for
+from core.lib.kube.storage import unique_name
 from tests.volumes import make_volume
 
 VOLUME = make_volume(csi={"driver": "d", "volumeHandle": "h"})

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import finalizers_of, is_deleting
+from core.lib.kube.objects import finalizers_of, is_deleting
 from tests.controllers.stage import pod
 from tests.volumes import CLAIMS, VOLUMES, make_claim, make_volume
 

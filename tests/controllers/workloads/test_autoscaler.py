@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import condition
+from core.lib.kube.objects import condition
 from tests.world import World, played_once
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

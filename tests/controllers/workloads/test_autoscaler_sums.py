@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.controllers.workloads.autoscaler.calculator import Measure, Target, Unknowable, propose
-from core.controllers.workloads.autoscaler.speed import Moment, Past, pace
-from core.kube.times import timestamp
+from core.kubernetes.controllers.workloads.autoscaler.calculator import Measure, Target, Unknowable, propose
+from core.kubernetes.controllers.workloads.autoscaler.speed import Moment, Past, pace
+from core.lib.kube.times import timestamp
 from tests.builders import make_pod
 
 NOW = 10_000.0

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import is_deleting, is_true
+from core.lib.kube.objects import is_deleting, is_true
 from tests.controllers.stage import template
 from tests.world import World, played_once
 

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.controllers.workloads.deployment.newset import HASH_LABEL, find_new
-from core.controllers.workloads.deployment.revisions import REVISION
-from core.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM
-from core.kube.objects import annotations_of, labels_of
-from core.kube.requests import PatchType
+from core.kubernetes.controllers.workloads.deployment.newset import HASH_LABEL, find_new
+from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
+from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM
+from core.lib.kube.objects import annotations_of, labels_of
+from core.lib.kube.requests import PatchType
 from tests.controllers.stage import deployment, template
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kube.objects import controller_of
+from core.lib.kube.objects import controller_of
 from tests.controllers.stage import LABELS, pod, replica_set, template
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.controllers.workloads.retention import owners
+from core.kubernetes.controllers.workloads.retention import owners
 
 OTHER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "mine", "uid": "c"}
 

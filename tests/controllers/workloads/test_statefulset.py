@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.controllers.workloads.ordinals import ordinal_of
-from core.kube.objects import is_deleting, is_true
+from core.kubernetes.controllers.workloads.ordinals import ordinal_of
+from core.lib.kube.objects import is_deleting, is_true
 from tests.controllers.stage import template
 from tests.world import World, played_once
 

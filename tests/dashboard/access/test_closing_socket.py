@@ -2,7 +2,7 @@
 
 from autobahn.exception import Disconnected
 
-from core.dashboard.guards.sockets import GuardedSocket
+from core.web.dashboard.socket_guard import GuardedSocket
 
 
 async def test_a_message_to_a_closing_socket_is_dropped():

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.dashboard.access.links import key_of, link_at, share, take_back
 from core.models import Cluster, ViewLink
+from core.web.common.access.links import key_of, link_at, share, take_back
 
 pytestmark = pytest.mark.django_db
 

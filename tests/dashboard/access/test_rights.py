@@ -4,7 +4,7 @@ from pathlib import Path
 
 from django.conf import settings
 
-from core.dashboard.access.rights import MAY, Permission
+from core.web.common.access.rights import MAY, Permission
 
 
 def test_documentation_shows_the_table() -> None:

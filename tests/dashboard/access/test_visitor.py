@@ -5,9 +5,9 @@ from typing import Any
 import pytest
 from django.contrib.auth.models import User
 
-from core.dashboard.access.rights import MAY, Permission, Role
-from core.dashboard.access.visitor import Visitor
 from core.models import Cluster, ViewLink
+from core.web.common.access.rights import MAY, Permission, Role
+from core.web.common.access.visitor import Visitor
 from tests.classroom.people import student_in
 
 pytestmark = pytest.mark.django_db

@@ -1,7 +1,7 @@
 """The incident that the tests of History and of recordings share."""
 
-from core.faults import act
 from core.models import Cluster
+from core.simulator.faults import act
 from tests.dashboard.demo import working_world
 from tests.world import World, played_once
 

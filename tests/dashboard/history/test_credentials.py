@@ -5,11 +5,11 @@ import re
 import orjson
 import pytest
 
-from core.dashboard.recording.messages import shareable
-from core.dashboard.recording.page import content_of
-from core.dashboard.recording.period import period_of
-from core.language import LANGUAGES, speaking
+from core.lib.language import LANGUAGES, speaking
 from core.models import Cluster
+from core.web.dashboard.recording.messages import shareable
+from core.web.dashboard.recording.page import content_of
+from core.web.dashboard.recording.period import period_of
 from tests.hostile.samples import HOOK
 from tests.upgrade.clusters import run
 from tests.world import World

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.dashboard.history import objects
-from core.dashboard.history.markers import Marker, incidents_of
 from core.journal.usage import usage_between, usage_series
 from core.models import LabRun
+from core.web.dashboard.history import objects
+from core.web.dashboard.history.markers import Marker, incidents_of
 from tests.dashboard.history.incident import END, KILL, ROLLOUT, TOKEN, incident, inject
 from tests.dashboard.recorded_site import in_virtual_time
 from tests.world import START

@@ -9,11 +9,11 @@ import orjson
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.dashboard.feed import replay
-from core.dashboard.guards.permissions import BY_ROUTE
-from core.dashboard.recording import assets
-from core.dashboard.recording.redaction import redacted
-from core.engine.lifecycle.servers import server_of
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.common.guards.permissions import BY_ROUTE
+from core.web.dashboard.feed import replay
+from core.web.dashboard.recording import assets
+from core.web.dashboard.recording.redaction import redacted
 from tests.dashboard.history.incident import HOST_PATH, MARKUP, PASSWORD, TOKEN, incident
 from tests.world import START
 

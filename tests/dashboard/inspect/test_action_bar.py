@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.dashboard.inspect.action_bar import ActionBar, action_bar
-from core.dashboard.inspect.panel import Act, Panel, well
+from core.web.dashboard.inspect.action_bar import ActionBar, action_bar
+from core.web.dashboard.inspect.panel import Act, Panel, well
 
 RESTART = Act("restart", "node/a")
 

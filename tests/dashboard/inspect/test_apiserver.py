@@ -4,14 +4,14 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.apiserver import words
-from core.dashboard.inspect.apiserver.facts import ApiServer
-from core.dashboard.inspect.apiserver.panel import apiserver
-from core.dashboard.inspect.request.facts import Request, each_once, newest, stages
-from core.dashboard.inspect.request.words import label, took
-from core.dashboard.inspect.silence import Barrier, Silence
+from core.analysis.readmodel.cluster_view import Past
 from core.journal.events import Line, RequestAnswered
-from core.readmodel.cluster_view import Past
+from core.web.dashboard.inspect.apiserver import words
+from core.web.dashboard.inspect.apiserver.facts import ApiServer
+from core.web.dashboard.inspect.apiserver.panel import apiserver
+from core.web.dashboard.inspect.request.facts import Request, each_once, newest, stages
+from core.web.dashboard.inspect.request.words import label, took
+from core.web.dashboard.inspect.silence import Barrier, Silence
 from tests.dashboard.scene import past, scene
 
 CLOCK = {"speed": 1.0, "paused": False}

@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.inspect.attempt import changes, words
-from core.dashboard.inspect.attempt.board import board
-from core.dashboard.inspect.attempt.changes import CHANGES, NotSo, Thought
-from core.dashboard.inspect.attempt.facts import Attempt
-from core.dashboard.inspect.attempt.panel import attempt
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.journal.events import Considered, Decided
-from core.kube.objects import labels_of
-from core.kube.taints import taints_of
-from core.readmodel.cluster_view import ClusterView, NothingThere
+from core.lib.kube.objects import labels_of
+from core.lib.kube.taints import taints_of
+from core.web.dashboard.inspect.attempt import changes, words
+from core.web.dashboard.inspect.attempt.board import board
+from core.web.dashboard.inspect.attempt.changes import CHANGES, NotSo, Thought
+from core.web.dashboard.inspect.attempt.facts import Attempt
+from core.web.dashboard.inspect.attempt.panel import attempt
 from tests.builders import make_node, make_pod
 from tests.dashboard.demo import moment_of, working_world
 from tests.dashboard.scene import past, scene

@@ -1,8 +1,8 @@
 """An autoscaler's panel: the sum that its controller makes."""
 
-from core.dashboard.inspect.autoscaler.facts import read, scalers_of
-from core.dashboard.inspect.autoscaler.panel import autoscaler
-from core.dashboard.inspect.autoscaler.words import why
+from core.web.dashboard.inspect.autoscaler.facts import read, scalers_of
+from core.web.dashboard.inspect.autoscaler.panel import autoscaler
+from core.web.dashboard.inspect.autoscaler.words import why
 from tests.builders import make_service
 from tests.controllers.workloads.test_autoscaler import make_deployment, make_hpa
 from tests.dashboard.scene import scene

@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.dashboard.inspect.chaos.panel import chaos
-from core.dashboard.inspect.panel import Panel
-from core.engine.injection import chaos as experiments
-from core.faults import NothingToDo
-from core.faults.experiments import text_of
 from core.models import Cluster, Programme
+from core.simulator.engine.injection import chaos as experiments
+from core.simulator.faults import NothingToDo
+from core.simulator.faults.experiments import text_of
+from core.web.dashboard.inspect.chaos.panel import chaos
+from core.web.dashboard.inspect.panel import Panel
 from tests.dashboard.demo import moment_of
 from tests.dashboard.scene import scene
 from tests.world import World

@@ -4,13 +4,13 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.component import facts
-from core.dashboard.inspect.component.panel import component
+from core.analysis.readmodel.cluster_view import NothingThere
 from core.journal.events import RuntimeCalled
-from core.readmodel.cluster_view import NothingThere
-from core.runtime import Disk
-from core.runtime.cri import Runtime
-from core.runtime.records import Config, Rules
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.records import Config, Rules
+from core.web.dashboard.inspect.component import facts
+from core.web.dashboard.inspect.component.panel import component
 from tests.dashboard.scene import NOW, past, scene
 
 CUT = [("node/worker-1", "apiserver")]

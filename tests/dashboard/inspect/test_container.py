@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.inspect.container import facts, words
-from core.dashboard.inspect.container.facts import Container, Layer, Namespace
-from core.dashboard.inspect.container.panel import container
-from core.dashboard.inspect.silence import Barrier, Silence
-from core.kubelet.inspection import Lying
-from core.readmodel.cluster_view import ClusterView, NothingThere
-from core.runtime import Disk
-from core.runtime.cri import Runtime
-from core.runtime.records import Config
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.kubernetes.kubelet.inspection import Lying
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.records import Config
+from core.web.dashboard.inspect.container import facts, words
+from core.web.dashboard.inspect.container.facts import Container, Layer, Namespace
+from core.web.dashboard.inspect.container.panel import container
+from core.web.dashboard.inspect.silence import Barrier, Silence
 from tests.builders import make_pod
 from tests.dashboard.demo import moment_of
 from tests.dashboard.scene import NOW, scene

@@ -4,12 +4,12 @@ import json
 
 import pytest
 
-from core.dashboard.access.rights import Permission
-from core.dashboard.inspect.container import facts
-from core.dashboard.inspect.container.panel import container
-from core.dashboard.inspect.panel_access import as_seen
-from core.engine.history import forks
-from core.kubelet.eviction.outofmemory import adjustment
+from core.kubernetes.kubelet.eviction.outofmemory import adjustment
+from core.simulator.engine.history import forks
+from core.web.common.access.rights import Permission
+from core.web.dashboard.inspect.container import facts
+from core.web.dashboard.inspect.container.panel import container
+from core.web.dashboard.inspect.panel_access import as_seen
 from tests.dashboard.demo import moment_of
 from tests.nodes.shell import on_node
 from tests.upgrade.clusters import FIXTURES, resume

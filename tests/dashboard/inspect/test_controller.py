@@ -5,13 +5,13 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.inspect.controller import facts, words
-from core.dashboard.inspect.controller.facts import LOOPS, Controller, Deed, Manager, Run, purpose, runs
-from core.dashboard.inspect.controller.panel import controller, controllers
-from core.dashboard.inspect.failing import Failure
-from core.dashboard.inspect.silence import Barrier, Silence
+from core.analysis.readmodel.cluster_view import NothingThere, Past
 from core.journal.events import Compared, Depth, QueuedKey, QueuesStood, Reconciled
-from core.readmodel.cluster_view import NothingThere, Past
+from core.web.dashboard.inspect.controller import facts, words
+from core.web.dashboard.inspect.controller.facts import LOOPS, Controller, Deed, Manager, Run, purpose, runs
+from core.web.dashboard.inspect.controller.panel import controller, controllers
+from core.web.dashboard.inspect.failing import Failure
+from core.web.dashboard.inspect.silence import Barrier, Silence
 from tests.dashboard.scene import NOW, past, scene
 
 STOPPED = Silence(Barrier.PROCESS, "the controller manager", "stopped", 60)

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.inspect.deletion.panel import delete
-from core.dashboard.inspect.panel import Panel
-from core.faults import act
-from core.kubectl import object_actions
-from core.kubectl.target import Target
+from core.simulator.faults import act
+from core.terminal.kubectl import object_actions
+from core.terminal.kubectl.target import Target
+from core.web.dashboard.inspect.deletion.panel import delete
+from core.web.dashboard.inspect.panel import Panel
 from tests.apiserver.objects import config_map
 from tests.dashboard.demo import moment_of, working_world
 from tests.dashboard.hand import client_of

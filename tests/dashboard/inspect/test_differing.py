@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from core.kubectl.field_diff import differences
+from core.terminal.kubectl.field_diff import differences
 
 PAIRS: dict[str, tuple[Any, Any, list[tuple[str, Any, Any]]]] = {
     "the same": ({"a": [1, {"b": 2}]}, {"a": [1, {"b": 2}]}, []),

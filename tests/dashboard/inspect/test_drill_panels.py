@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from core.dashboard.inspect.drill_panels import drill_panel
-from core.dashboard.inspect.twin.tables import tables
-from core.readmodel.cluster_view import ClusterView
-from core.readmodel.secrecy import EXPLANATIONS, INTERNALS, UNTIL_DEBRIEF
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, UNTIL_DEBRIEF
+from core.web.dashboard.inspect.drill_panels import drill_panel
+from core.web.dashboard.inspect.twin.tables import tables
 from tests.dashboard.demo import working_world
 
 

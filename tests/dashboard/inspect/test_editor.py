@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.dashboard.inspect.editor import words
-from core.dashboard.inspect.editor.panel import apply, edit
-from core.kubectl.manifest import applying, editing
-from core.kubectl.manifest.documents import InvalidManifest, LineError
-from core.kubectl.object_actions import scale
-from core.kubectl.target import Target
+from core.terminal.kubectl.manifest import applying, editing
+from core.terminal.kubectl.manifest.documents import InvalidManifest, LineError
+from core.terminal.kubectl.object_actions import scale
+from core.terminal.kubectl.target import Target
+from core.web.dashboard.inspect.editor import words
+from core.web.dashboard.inspect.editor.panel import apply, edit
 from tests.apiserver.objects import deployment
 from tests.dashboard.demo import moment_of
 from tests.dashboard.hand import client_of

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.inspect.etcd import facts, words
-from core.dashboard.inspect.etcd.facts import Group
-from core.dashboard.inspect.etcd.panel import etcd
-from core.engine.lifecycle.etcd_status import SIZES
-from core.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.simulator.engine.lifecycle.etcd_status import SIZES
+from core.web.dashboard.inspect.etcd import facts, words
+from core.web.dashboard.inspect.etcd.facts import Group
+from core.web.dashboard.inspect.etcd.panel import etcd
 from tests.dashboard.scene import member, scene
 from tests.world import World
 

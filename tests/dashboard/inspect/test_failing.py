@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.failing import failures_of, why_failed
+from core.web.dashboard.inspect.failing import failures_of, why_failed
 from tests.dashboard.scene import NOW, scene
 
 

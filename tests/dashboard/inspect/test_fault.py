@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.fault.panel import fault, predict
-from core.dashboard.inspect.panel import Act
-from core.incidents.impact import measure
-from core.incidents.impact.serialization import ImpactReport, report_of
-from core.incidents.predictions.prediction_requests import PROBLEM
+from core.analysis.incidents.impact import measure
+from core.analysis.incidents.impact.serialization import ImpactReport, report_of
+from core.analysis.incidents.predictions.prediction_requests import PROBLEM
+from core.analysis.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.fault_records import FaultRecords
 from core.journal.events import Intervened
 from core.models import Prediction
-from core.readmodel.cluster_view import NothingThere
-from core.readmodel.fault_records import FaultRecords
+from core.web.dashboard.inspect.fault.panel import fault, predict
+from core.web.dashboard.inspect.panel import Act
 from tests.dashboard.scene import NOW, past, scene
 from tests.incidents.impact.test_report import DEAD_NODE, ELECTED, span
 

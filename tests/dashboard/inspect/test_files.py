@@ -5,13 +5,13 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from core.dashboard.access.rights import Permission
-from core.dashboard.inspect.files.addresses import decoded, encoded
-from core.dashboard.inspect.files.panel import files
-from core.dashboard.inspect.panel_access import as_seen, why_not
-from core.dashboard.inspect.registry import ONLY_NOW
-from core.dashboard.inspect.running import activity
-from core.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.cluster_view import NothingThere
+from core.web.common.access.rights import Permission
+from core.web.dashboard.inspect.files.addresses import decoded, encoded
+from core.web.dashboard.inspect.files.panel import files
+from core.web.dashboard.inspect.panel_access import as_seen, why_not
+from core.web.dashboard.inspect.registry import ONLY_NOW
+from core.web.dashboard.inspect.running import activity
 from tests.dashboard.demo import moment_of
 from tests.world import World, played_once
 

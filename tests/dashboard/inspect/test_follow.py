@@ -8,14 +8,14 @@ import jsonschema_rs
 import pytest
 from django.test import Client
 
-from core.dashboard.inspect.follow import facts, otlp, words
-from core.dashboard.inspect.follow.facts import Followed
-from core.dashboard.inspect.follow.panel import follow
-from core.faults import act
+from core.analysis.readmodel.cluster_view import NothingThere
 from core.journal.consequences import Change, Span
 from core.journal.events import Considered, Decided, Reconciled
 from core.models import Cluster, JournalEntry
-from core.readmodel.cluster_view import NothingThere
+from core.simulator.faults import act
+from core.web.dashboard.inspect.follow import facts, otlp, words
+from core.web.dashboard.inspect.follow.facts import Followed
+from core.web.dashboard.inspect.follow.panel import follow
 from tests.apiserver.objects import config_map, deployment, pod, service
 from tests.dashboard.demo import moment_of
 from tests.dashboard.opentelemetry import TRACES

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from core.dashboard.inspect.editor.panel import apply
+from core.web.dashboard.inspect.editor.panel import apply
 from tests.dashboard.demo import moment_of
 from tests.world import World
 

@@ -6,7 +6,7 @@ from html import unescape
 
 import pytest
 
-from core.dashboard.inspect.widgets.json import highlighted
+from core.web.dashboard.inspect.widgets.json import highlighted
 
 LINES = {
     "a text": ({"cwd": "/"}, '<span class="key">&quot;cwd&quot;</span>: <span class="text">&quot;/&quot;</span>'),

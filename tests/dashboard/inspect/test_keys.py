@@ -4,17 +4,17 @@ from base64 import b64encode
 
 import pytest
 
-from core.apiserver.configuration import Configuration, ConfigurationCache
-from core.dashboard.inspect.everything.panel import everything
-from core.dashboard.inspect.keys import facts
-from core.dashboard.inspect.keys.panel import keys, values
-from core.dashboard.inspect.object.panel import thing
-from core.dashboard.inspect.panel import Panel
-from core.dashboard.inspect.registry import PANELS
-from core.kube.errors import AlreadyExists
-from core.kube.objects import Obj
-from core.kube.resources import REGISTRY
-from core.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.kubernetes.apiserver.configuration import Configuration, ConfigurationCache
+from core.lib.kube.errors import AlreadyExists
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY
+from core.web.dashboard.inspect.everything.panel import everything
+from core.web.dashboard.inspect.keys import facts
+from core.web.dashboard.inspect.keys.panel import keys, values
+from core.web.dashboard.inspect.object.panel import thing
+from core.web.dashboard.inspect.panel import Panel
+from core.web.dashboard.inspect.registry import PANELS
 from tests.kinds import examples, row_of
 from tests.world import World, played_once
 

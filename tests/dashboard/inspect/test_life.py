@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.pod.life import FIRST_SHOWN, LAST_SHOWN, Life, life
-from core.dashboard.inspect.pod.panel import pod as panel
-from core.dashboard.inspect.pod.probes import LOOKS_SHOWN, said
-from core.kube.objects import Obj
-from core.kubelet.prober import FAILURE, SUCCESS, Check
-from core.readmodel.history import Version
+from core.analysis.readmodel.history import Version
+from core.kubernetes.kubelet.prober import FAILURE, SUCCESS, Check
+from core.lib.kube.objects import Obj
+from core.web.dashboard.inspect.pod.life import FIRST_SHOWN, LAST_SHOWN, Life, life
+from core.web.dashboard.inspect.pod.panel import pod as panel
+from core.web.dashboard.inspect.pod.probes import LOOKS_SHOWN, said
 from tests.builders import make_pod
 from tests.dashboard.demo import moment_of, working_world
 from tests.dashboard.scene import scene, stamp

@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.member import facts, words
-from core.dashboard.inspect.member.facts import Entry, Group, Member, Peer
-from core.dashboard.inspect.member.panel import acts
+from core.analysis.readmodel.cluster_view import NothingThere
 from core.journal.events import Elected, Waited
-from core.readmodel.cluster_view import NothingThere
+from core.web.dashboard.inspect.member import facts, words
+from core.web.dashboard.inspect.member.facts import Entry, Group, Member, Peer
+from core.web.dashboard.inspect.member.panel import acts
 from tests.dashboard.scene import member, past, scene
 
 WHOLE = Group(3, 2, has_quorum=True, leader="etcd-0")

@@ -3,8 +3,8 @@
 import pytest
 from django.test import Client
 
-from core.engine.lifecycle.status import as_text, cluster_status
-from core.faults import act
+from core.simulator.engine.lifecycle.status import as_text, cluster_status
+from core.simulator.faults import act
 from tests.markup import compact
 from tests.world import World
 

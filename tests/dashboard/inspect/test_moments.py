@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.inspect.moments.panel import moments
-from core.dashboard.inspect.panel import Panel
-from core.engine.history import checkpoints, forks
-from core.engine.injection import dispatch
 from core.models import Cluster
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.injection import dispatch
+from core.web.dashboard.inspect.moments.panel import moments
+from core.web.dashboard.inspect.panel import Panel
 from tests.apiserver.objects import config_map
 from tests.dashboard.demo import moment_of
 from tests.world import World

@@ -5,18 +5,18 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.inspect.node import facts, words
-from core.dashboard.inspect.node.conditions import Turns, turns
-from core.dashboard.inspect.node.facts import Condition, Node
-from core.dashboard.inspect.node.panel import acts, node
-from core.dashboard.inspect.node.plans import Plans, plans
-from core.dashboard.inspect.silence import Barrier, Silence
-from core.dashboard.inspect.widgets.bars import bar
-from core.engine.injection.node_drain import DRAIN, Drain
-from core.kube.objects import Obj
-from core.readmodel.cluster_view import NothingThere, Part
-from core.readmodel.history import Version
-from core.runtime import Disk
+from core.analysis.readmodel.cluster_view import NothingThere, Part
+from core.analysis.readmodel.history import Version
+from core.kubernetes.runtime import Disk
+from core.lib.kube.objects import Obj
+from core.simulator.engine.injection.node_drain import DRAIN, Drain
+from core.web.dashboard.inspect.node import facts, words
+from core.web.dashboard.inspect.node.conditions import Turns, turns
+from core.web.dashboard.inspect.node.facts import Condition, Node
+from core.web.dashboard.inspect.node.panel import acts, node
+from core.web.dashboard.inspect.node.plans import Plans, plans
+from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.widgets.bars import bar
 from tests.builders import make_node, make_pod
 from tests.dashboard.demo import moment_of, working_world
 from tests.dashboard.scene import NOW, scene, stamp

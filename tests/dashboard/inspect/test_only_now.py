@@ -3,9 +3,9 @@
 import pytest
 from django.test import Client
 
-from core.dashboard.inspect.everything.facts import subject
-from core.dashboard.inspect.registry import ONLY_NOW
 from core.models import Cluster
+from core.web.dashboard.inspect.everything.facts import subject
+from core.web.dashboard.inspect.registry import ONLY_NOW
 from tests.dashboard.demo import working_world
 from tests.world import World
 

@@ -2,16 +2,16 @@
 
 import pytest
 
-from core.dashboard.inspect.component.panel import component
-from core.dashboard.inspect.packet import words
-from core.dashboard.inspect.packet.panel import packet
-from core.dashboard.inspect.panel import Panel
-from core.faults import act
-from core.network.topology import Walk, WalkResult
-from core.readmodel import packets
-from core.readmodel.cluster_view import NothingThere
-from core.readmodel.packet_ends import End, can_send
-from core.readmodel.packets import Sent
+from core.analysis.readmodel import packets
+from core.analysis.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.packet_ends import End, can_send
+from core.analysis.readmodel.packets import Sent
+from core.linux.network.topology import Walk, WalkResult
+from core.simulator.faults import act
+from core.web.dashboard.inspect.component.panel import component
+from core.web.dashboard.inspect.packet import words
+from core.web.dashboard.inspect.packet.panel import packet
+from core.web.dashboard.inspect.panel import Panel
 from tests.builders import make_pod, make_service
 from tests.dashboard.demo import moment_of, working_world
 from tests.dashboard.scene import scene

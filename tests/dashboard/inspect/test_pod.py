@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.kin import Owner
-from core.dashboard.inspect.pod import facts, words
-from core.dashboard.inspect.pod.brief import Brief
-from core.dashboard.inspect.pod.facts import Container, End, Next, Pod
-from core.dashboard.inspect.pod.panel import pod as panel
-from core.kube.objects import Obj
-from core.runtime import Disk
-from core.runtime.cri import Runtime
-from core.runtime.records import Config
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.records import Config
+from core.lib.kube.objects import Obj
+from core.web.dashboard.inspect.kin import Owner
+from core.web.dashboard.inspect.pod import facts, words
+from core.web.dashboard.inspect.pod.brief import Brief
+from core.web.dashboard.inspect.pod.facts import Container, End, Next, Pod
+from core.web.dashboard.inspect.pod.panel import pod as panel
 from tests.builders import make_pod
 from tests.dashboard.scene import NOW, scene, stamp
 

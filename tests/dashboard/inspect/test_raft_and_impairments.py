@@ -2,14 +2,14 @@
 
 import pytest
 
-from core.dashboard.inspect.etcd.panel import etcd
-from core.dashboard.inspect.impairments import impair
-from core.dashboard.inspect.packet.panel import packet
-from core.dashboard.inspect.raft import logs, words
-from core.dashboard.inspect.raft.panel import raft
-from core.etcd.raft import Type
-from core.faults import act
-from core.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.cluster_view import NothingThere
+from core.kubernetes.etcd.raft import Type
+from core.simulator.faults import act
+from core.web.dashboard.inspect.etcd.panel import etcd
+from core.web.dashboard.inspect.impairments import impair
+from core.web.dashboard.inspect.packet.panel import packet
+from core.web.dashboard.inspect.raft import logs, words
+from core.web.dashboard.inspect.raft.panel import raft
 from tests.builders import make_pod
 from tests.dashboard.demo import moment_of
 from tests.world import World, played_once

@@ -2,16 +2,16 @@
 
 import pytest
 
-from core.dashboard.access.rights import Permission
-from core.dashboard.inspect.attempt.changes import NotSo, Thought, think
-from core.dashboard.inspect.autoscaler.facts import Metric
-from core.dashboard.inspect.autoscaler.words import reckoned
-from core.dashboard.inspect.fault.panel import share
-from core.dashboard.inspect.panel_access import why_not
-from core.dashboard.inspect.registry import PANELS
-from core.dashboard.inspect.workers.facts import Crew
-from core.dashboard.inspect.workers.words import killed
-from core.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.cluster_view import NothingThere
+from core.web.common.access.rights import Permission
+from core.web.dashboard.inspect.attempt.changes import NotSo, Thought, think
+from core.web.dashboard.inspect.autoscaler.facts import Metric
+from core.web.dashboard.inspect.autoscaler.words import reckoned
+from core.web.dashboard.inspect.fault.panel import share
+from core.web.dashboard.inspect.panel_access import why_not
+from core.web.dashboard.inspect.registry import PANELS
+from core.web.dashboard.inspect.workers.facts import Crew
+from core.web.dashboard.inspect.workers.words import killed
 from tests.dashboard.scene import scene, stamp
 
 

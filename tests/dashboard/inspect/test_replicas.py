@@ -1,8 +1,8 @@
 """Two schedulers: who leads, and what can be done to each."""
 
-from core.dashboard.inspect.controller.panel import controllers
-from core.dashboard.inspect.scheduler.panel import scheduler
-from core.kube.times import timestamp
+from core.lib.kube.times import timestamp
+from core.web.dashboard.inspect.controller.panel import controllers
+from core.web.dashboard.inspect.scheduler.panel import scheduler
 from tests.dashboard.scene import NOW, scene
 
 

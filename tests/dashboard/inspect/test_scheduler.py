@@ -2,12 +2,12 @@
 
 import pytest
 
-from core.dashboard.inspect.failing import Failure
-from core.dashboard.inspect.scheduler import facts, words
-from core.dashboard.inspect.scheduler.facts import Scheduler
-from core.dashboard.inspect.scheduler.panel import scheduler
-from core.dashboard.inspect.silence import Barrier, Silence
 from core.journal.events import BackedOff, Decided
+from core.web.dashboard.inspect.failing import Failure
+from core.web.dashboard.inspect.scheduler import facts, words
+from core.web.dashboard.inspect.scheduler.facts import Scheduler
+from core.web.dashboard.inspect.scheduler.panel import scheduler
+from core.web.dashboard.inspect.silence import Barrier, Silence
 from tests.builders import make_pod
 from tests.dashboard.scene import NOW, past, scene
 

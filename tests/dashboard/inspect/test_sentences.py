@@ -1,5 +1,5 @@
-"""Whatever a learner can read in the inspector, and be told by `core/why`, a test has read: each sentence is quoted by one
-that has it said."""
+"""Whatever a learner can read in the inspector, and be told by `core/analysis/why`, a test has read: each sentence is
+quoted by one that has it said."""
 
 import ast
 import re
@@ -47,7 +47,7 @@ def test_every_sentence_is_quoted_by_a_test(package: str) -> None:
     quoted = {
         run for path in (ROOT / "tests" / package).glob("test_*.py") for text in texts(path) for run in runs(text)
     }
-    said = ROOT / "core" / package
+    (said,) = ROOT.glob(f"core/*/{package}")
     assert [
         f"{path.relative_to(said)}: {text}"
         for path in sorted(said.rglob("*.py"))

@@ -4,12 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from core.dashboard.inspect.service import facts, words
-from core.dashboard.inspect.service.facts import Endpoint, Service
-from core.dashboard.inspect.service.panel import service, services
-from core.kube.objects import Key
-from core.runtime import Disk
-from core.runtime.records import Rules
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.records import Rules
+from core.lib.kube.objects import Key
+from core.web.dashboard.inspect.service import facts, words
+from core.web.dashboard.inspect.service.facts import Endpoint, Service
+from core.web.dashboard.inspect.service.panel import service, services
 from tests.builders import make_service, make_slice
 from tests.dashboard.scene import scene
 

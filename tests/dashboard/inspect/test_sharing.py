@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.sharing.panel import sharing
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.models import ViewLink
-from core.readmodel.cluster_view import ClusterView
+from core.web.dashboard.inspect.sharing.panel import sharing
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.silence import Barrier, Silence, outage, silence_of, stale, why_deaf
 from core.journal.events import QuorumChanged
+from core.web.dashboard.inspect.silence import Barrier, Silence, outage, silence_of, stale, why_deaf
 from tests.dashboard.scene import member, past, scene
 
 CUT = ("node/worker-1", "apiserver")

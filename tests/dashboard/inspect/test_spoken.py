@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from django.template import Context, Template
 
-from core.dashboard.templatetags.formatting import ago, breakable, capitalized, clock, span
+from core.web.dashboard.templatetags.formatting import ago, breakable, capitalized, clock, span
 
 SPANS = json.loads(Path("tests/dashboard/spans.json").read_text())
 """The page says them alike: its own tests read the same file."""

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.inspect.apiserver.panel import apiserver
-from core.dashboard.inspect.node.panel import node as node_panel
-from core.dashboard.inspect.scheduler.panel import scheduler
-from core.faults import act
-from core.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.simulator.faults import act
+from core.web.dashboard.inspect.apiserver.panel import apiserver
+from core.web.dashboard.inspect.node.panel import node as node_panel
+from core.web.dashboard.inspect.scheduler.panel import scheduler
 from tests.dashboard.demo import moment_of
 from tests.world import World
 

@@ -3,21 +3,21 @@
 import pytest
 from django.test import Client
 
-from core.dashboard.feed.batches import Position
-from core.dashboard.feed.reading import read_batch
-from core.dashboard.feed.snapshot import snapshot_then
-from core.dashboard.feed.timeline import timeline
-from core.dashboard.inspect.fault.panel import fault
-from core.dashboard.inspect.service.panel import service
-from core.dashboard.inspect.traffic import period_text
-from core.engine.lifecycle.servers import server_of
-from core.faults import act
-from core.incidents.impact.queries import cost_of
-from core.incidents.impact.serialization import report_of
-from core.incidents.impact.summary import answered, how_answered
-from core.kernel.interfaces import Exchange
+from core.analysis.incidents.impact.queries import cost_of
+from core.analysis.incidents.impact.serialization import report_of
+from core.analysis.incidents.impact.summary import answered, how_answered
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.linux.kernel.interfaces import Exchange
 from core.models import Cluster, JournalEntry
-from core.readmodel.cluster_view import ClusterView
+from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.faults import act
+from core.web.dashboard.feed.batches import Position
+from core.web.dashboard.feed.reading import read_batch
+from core.web.dashboard.feed.snapshot import snapshot_then
+from core.web.dashboard.feed.timeline import timeline
+from core.web.dashboard.inspect.fault.panel import fault
+from core.web.dashboard.inspect.service.panel import service
+from core.web.dashboard.inspect.traffic import period_text
 from tests.dashboard.demo import moment_of, working_world
 from tests.world import World
 

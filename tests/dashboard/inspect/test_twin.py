@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.dashboard.inspect.pod.brief import brief
-from core.dashboard.inspect.silence import unheard_nodes
-from core.dashboard.inspect.twin import log, tables
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import ComponentTurned, Intervened
-from core.readmodel.cluster_view import ClusterView
+from core.web.dashboard.inspect.pod.brief import brief
+from core.web.dashboard.inspect.silence import unheard_nodes
+from core.web.dashboard.inspect.twin import log, tables
 from tests.builders import make_node, make_pod
 from tests.dashboard.demo import working_world
 from tests.dashboard.scene import member, past, scene

@@ -5,13 +5,13 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.versions.blame import blame, manager_of
-from core.dashboard.inspect.versions.panel import versions
-from core.dashboard.inspect.widgets.yaml import fields_of, text_of
-from core.kube.requests import PatchType, User
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.history import Version
+from core.lib.kube.requests import PatchType, User
 from core.models import Cluster
-from core.readmodel.cluster_view import ClusterView, NothingThere
-from core.readmodel.history import Version
+from core.web.dashboard.inspect.versions.blame import blame, manager_of
+from core.web.dashboard.inspect.versions.panel import versions
+from core.web.dashboard.inspect.widgets.yaml import fields_of, text_of
 from tests.dashboard.demo import moment_of, working_world
 from tests.world import World
 

@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.volume import facts, words
-from core.dashboard.inspect.volume.panel import attachment, claim, storageclass, volume, volumes
-from core.kube.objects import Obj
-from core.kube.storage import unique_name
+from core.lib.kube.objects import Obj
+from core.lib.kube.storage import unique_name
+from core.web.dashboard.inspect.volume import facts, words
+from core.web.dashboard.inspect.volume.panel import attachment, claim, storageclass, volume, volumes
 from tests.builders import make_pod
 from tests.dashboard.scene import scene, stamp
 from tests.volumes import make_claim, make_class, make_volume

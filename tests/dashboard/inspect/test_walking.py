@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.packet.panel import chains
-from core.dashboard.inspect.packet.walking import thrown, walk
-from core.dashboard.inspect.widgets.chains import steps
-from core.network.rules import Die
-from core.network.topology import Hop
-from core.readmodel import packets
+from core.analysis.readmodel import packets
+from core.linux.network.rules import Die
+from core.linux.network.topology import Hop
+from core.web.dashboard.inspect.packet.panel import chains
+from core.web.dashboard.inspect.packet.walking import thrown, walk
+from core.web.dashboard.inspect.widgets.chains import steps
 from tests.dashboard.demo import moment_of, working_world
 
 SENT = Hop("worker-1", "pod eth0", "a sends", "a → b", pod="default/a")

@@ -5,16 +5,16 @@ import html
 import pytest
 from django.test import Client
 
-from core.apiserver.store.watch import Watch
-from core.dashboard.inspect.watching import SHOWN, Watcher, watcher, watchers
-from core.engine.analysis.watches import watches_of
-from core.engine.lifecycle import servers
-from core.engine.lifecycle.servers import server_of
-from core.engine.roles import LOOPS
-from core.faults import act
-from core.kube.requests import ADMIN, Request
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.kubernetes.apiserver.store.watch import Watch
+from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster
-from core.readmodel.cluster_view import ClusterView
+from core.simulator.engine.analysis.watches import watches_of
+from core.simulator.engine.lifecycle import servers
+from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.engine.roles import LOOPS
+from core.simulator.faults import act
+from core.web.dashboard.inspect.watching import SHOWN, Watcher, watcher, watchers
 from tests.apiserver.objects import pod
 from tests.builders import make_service
 from tests.controllers.stage import deployment

@@ -4,13 +4,13 @@ from types import SimpleNamespace
 
 import pytest
 
-from core.client import Agenda
-from core.dashboard.inspect.waterfall import example_links, waterfall
-from core.engine.nodes.request_counts import RequestCounts
-from core.engine.nodes.request_examples import RequestExamples
+from core.analysis.readmodel.cluster_view import ClusterView, Past
 from core.journal.events import RequestSampled, RequestsCounted
-from core.kernel.interfaces import Exchange
-from core.readmodel.cluster_view import ClusterView, Past
+from core.kubernetes.client import Agenda
+from core.linux.kernel.interfaces import Exchange
+from core.simulator.engine.nodes.request_counts import RequestCounts
+from core.simulator.engine.nodes.request_examples import RequestExamples
+from core.web.dashboard.inspect.waterfall import example_links, waterfall
 from tests.dashboard.scene import NOW, scene
 
 

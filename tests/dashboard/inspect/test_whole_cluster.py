@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from core.engine.clock import WallClock
-from core.faults import act
-from core.kube.objects import Obj
+from core.lib.kube.objects import Obj
 from core.models import Failure
+from core.simulator.engine.clock import WallClock
+from core.simulator.faults import act
 from tests.builders import make_node, make_pod, make_service
 from tests.dashboard.demo import working_world
 from tests.world import World

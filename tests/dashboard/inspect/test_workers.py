@@ -6,11 +6,11 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from core.dashboard.inspect.workers import facts, words
-from core.dashboard.inspect.workers.facts import Crew, Driver
-from core.dashboard.inspect.workers.panel import figures, process, queues, role
 from core.models import RoleState
-from core.processes.worker_status import Assignment, Broker
+from core.simulator.processes.worker_status import Assignment, Broker
+from core.web.dashboard.inspect.workers import facts, words
+from core.web.dashboard.inspect.workers.facts import Crew, Driver
+from core.web.dashboard.inspect.workers.panel import figures, process, queues, role
 from tests.world import World
 
 POST = Assignment("lab", "nodes", "h1", 7, 2, 10.0, 11.0, 3.0)

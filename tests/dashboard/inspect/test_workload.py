@@ -5,13 +5,13 @@ from typing import Any
 
 import pytest
 
-from core.dashboard.inspect.object.panel import thing
-from core.dashboard.inspect.silence import Barrier, Silence
-from core.dashboard.inspect.workload import facts, words
-from core.dashboard.inspect.workload.facts import Workload
-from core.dashboard.inspect.workload.panel import workloads
-from core.kube.objects import Obj
-from core.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.cluster_view import NothingThere
+from core.lib.kube.objects import Obj
+from core.web.dashboard.inspect.object.panel import thing
+from core.web.dashboard.inspect.silence import Barrier, Silence
+from core.web.dashboard.inspect.workload import facts, words
+from core.web.dashboard.inspect.workload.facts import Workload
+from core.web.dashboard.inspect.workload.panel import workloads
 from tests.builders import Builder, make_pod
 from tests.dashboard.scene import scene, stamp
 

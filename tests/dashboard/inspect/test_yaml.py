@@ -7,13 +7,13 @@ from random import Random
 
 import pytest
 
-from core.apimachinery import plainyaml
-from core.dashboard.inspect.widgets.yaml import highlighted
-from core.kernel.encoding import to_text
-from core.kubeadm import documents
-from core.kubectl.manifest.serialization import as_yaml
-from core.kubectl.printers.formats import print_yaml
-from core.programs.node import crictl_output
+from core.lib.apimachinery import plainyaml
+from core.lib.kubeadm import documents
+from core.linux.kernel.encoding import to_text
+from core.linux.programs.node import crictl_output
+from core.terminal.kubectl.manifest.serialization import as_yaml
+from core.terminal.kubectl.printers.formats import print_yaml
+from core.web.dashboard.inspect.widgets.yaml import highlighted
 
 LINES = {
     "a text": ({"kind": "Pod"}, '<span class="key">kind</span>:<span class="text"> Pod</span>'),

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.dashboard.manual.rendering import render_page
-from core.dashboard.manual.search import search
+from core.web.dashboard.manual.rendering import render_page
+from core.web.dashboard.manual.search import search
 
 
 def html(markdown: str, source: str = "docs/page.md") -> str:
@@ -53,8 +53,8 @@ def test_headings_have_the_anchors_of_github() -> None:
         ("[all](decisions/index.md)", '<a href="../decisions/">all</a>'),
         ("[file](examples/guestbook.yaml)", '<a href="../examples/guestbook.yaml">file</a>'),
         ("[etcd](https://etcd.io/)", '<a href="https://etcd.io/" rel="external">etcd</a>'),
-        ("[`step.py`](../core/etcd/raft/step.py)", "<code>core/etcd/raft/step.py</code>"),
-        ("[Raft](../core/etcd/raft/step.py).", "Raft (<code>core/etcd/raft/step.py</code>)."),
+        ("[`step.py`](../core/kubernetes/etcd/raft/step.py)", "<code>core/kubernetes/etcd/raft/step.py</code>"),
+        ("[Raft](../core/kubernetes/etcd/raft/step.py).", "Raft (<code>core/kubernetes/etcd/raft/step.py</code>)."),
         ("![A page](pictures/dashboard.png)", '<img src="../pictures/dashboard.png" alt="A page" />'),
         ("![A film](pictures/node-failure.gif)", '<a href="../pictures/node-failure.gif">A film</a>'),
         ("![A logo](https://etcd.io/a.png)", '<a href="https://etcd.io/a.png" rel="external">A logo</a>'),

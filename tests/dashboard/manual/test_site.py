@@ -8,10 +8,10 @@ from urllib.parse import urldefrag, urljoin
 import pytest
 from django.test import Client
 
-from core.dashboard.guards.permissions import BY_ROUTE
-from core.dashboard.manual.files import page_names
-from core.dashboard.manual.pages import contents
-from core.dashboard.manual.topics import TOPICS
+from core.web.common.guards.permissions import BY_ROUTE
+from core.web.dashboard.manual.files import page_names
+from core.web.dashboard.manual.pages import contents
+from core.web.dashboard.manual.topics import TOPICS
 from tests.language.english import english_in
 
 pytestmark = pytest.mark.django_db

@@ -8,10 +8,10 @@ import pytest
 import requests
 from django.core.management import call_command
 
-from cluster_viz.public import EMBED_ORIGINS
-from core.engine.history.clusterfile import Header, write
-from core.engine.lifecycle.checkpoint import take
+from core.lib.instance.public import EMBED_ORIGINS
 from core.models import Cluster
+from core.simulator.engine.history.clusterfile import Header, write
+from core.simulator.engine.lifecycle.checkpoint import take
 from tests.dashboard.pictures.states import Story, slug
 from tests.machine import Machine
 

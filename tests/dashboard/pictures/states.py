@@ -4,9 +4,9 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from core.engine.creation import demo
-from core.faults import act
 from core.models import Cluster
+from core.simulator.engine.creation import demo
+from core.simulator.faults import act
 from tests.builders import make_pod, make_service
 from tests.controllers.workloads.test_autoscaler import make_hpa
 from tests.volumes import make_claim

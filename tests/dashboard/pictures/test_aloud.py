@@ -16,10 +16,10 @@ from django.db.models import QuerySet
 from django.template.loader import render_to_string
 from playwright.sync_api import Browser, WebSocketRoute, expect
 
-from cluster_viz.environment import DATABASE
-from core.dashboard.guards import exam_access
-from core.dashboard.inspect.registry import PANELS
+from core.lib.instance.environment import DATABASE
 from core.models import IdentityProvider
+from core.web.common.guards import exam_access
+from core.web.dashboard.inspect.registry import PANELS
 from tests.axe import violations
 from tests.dashboard.pictures.states import Story, at_rest, eventful
 from tests.language.english import english_in

@@ -2,22 +2,22 @@
 
 from copy import deepcopy
 
-from cluster_viz.paths import STATIC
-from core.controllers.workloads.autoscaler.controller import AUTOSCALERS
-from core.dashboard.gallery import row_of
-from core.engine.creation import demo
-from core.engine.lifecycle.status import etcd_status
-from core.faults import act
-from core.kube.objects import Obj
-from core.kube.wellknown import ZONE
-from core.labs.loading.loader import read_lab
-from core.labs.runs.lab_run import LabSession
+from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS
+from core.lib.instance.paths import STATIC
+from core.lib.kube.objects import Obj
+from core.lib.kube.wellknown import ZONE
 from core.models import LabRun
+from core.simulator.engine.creation import demo
+from core.simulator.engine.lifecycle.status import etcd_status
+from core.simulator.faults import act
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.runs.lab_run import LabSession
+from core.web.dashboard.gallery import row_of
 from tests.builders import make_pod
 from tests.load.shop import change, shop
 from tests.world import World, played_once
 
-GAME_DAY = STATIC.parent / "core/labs/game_days/catalogue/1-losing-a-node"
+GAME_DAY = STATIC.parent / "core/teaching/catalog/game_days/1-losing-a-node"
 LONGEST_NAME = "-".join(["a-very-long-name"] * 15)[:253]
 
 

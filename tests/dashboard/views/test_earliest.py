@@ -5,9 +5,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from core.dashboard.views.stage import told
-from core.engine.history.past import Forgotten
 from core.models import Cluster
+from core.simulator.engine.history.past import Forgotten
+from core.web.dashboard.views.stage import told
 from tests.world import START
 
 

@@ -7,7 +7,7 @@ import re
 import pytest
 from django.test import Client
 
-from core.kubectl.examples import examples
+from core.terminal.kubectl.examples import examples
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

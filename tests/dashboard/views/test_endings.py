@@ -5,8 +5,8 @@ import gzip
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from core.engine.history.checkpoints import Why, keep
 from core.models import Cluster, SavedCheckpoint
+from core.simulator.engine.history.checkpoints import Why, keep
 from tests.builders import make_pod
 from tests.world import World
 

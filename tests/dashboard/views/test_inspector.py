@@ -5,7 +5,7 @@ from urllib.parse import quote
 import pytest
 from django.test import Client
 
-from core.dashboard.inspect.registry import PANELS
+from core.web.dashboard.inspect.registry import PANELS
 from tests.controllers.workloads.test_autoscaler import make_hpa
 from tests.dashboard.demo import working_world
 from tests.world import World

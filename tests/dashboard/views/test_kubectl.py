@@ -7,7 +7,7 @@ import pytest
 import yaml
 from django.test import Client
 
-from core.engine.lifecycle.kubeconfigs import export_line, path_of
+from core.simulator.engine.lifecycle.kubeconfigs import export_line, path_of
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

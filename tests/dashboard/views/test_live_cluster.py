@@ -6,8 +6,8 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from core.dashboard.views import live_cluster
 from core.models import Cluster
+from core.web.dashboard.views import live_cluster
 from tests.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)

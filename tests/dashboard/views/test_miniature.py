@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.dashboard.views.miniature import NODES_MAX, Tile, disc, miniature, ring, tile
+from core.web.dashboard.views.miniature import NODES_MAX, Tile, disc, miniature, ring, tile
 from tests.dashboard.scene import member
 
 LOOKS = {

@@ -9,9 +9,9 @@ from django.test import Client, RequestFactory
 from django.urls import reverse
 from django.views.defaults import server_error
 
-from core.dashboard.gallery import STARTS
-from core.faults import act
 from core.models import Cluster, ClusterObject
+from core.simulator.faults import act
+from core.web.dashboard.gallery import STARTS
 from tests.dashboard.demo import working_world
 from tests.markup import compact
 from tests.world import World

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.dashboard.inspect.registry import ONLY_NOW, PANELS
-from core.faults import act
 from core.models import Cluster
+from core.simulator.faults import act
+from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS
 from tests.dashboard.demo import working_world
 from tests.world import START, World
 

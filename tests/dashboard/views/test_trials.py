@@ -5,8 +5,8 @@ import json
 import pytest
 from django.test import Client
 
-from core.faults.experiments import text_of
 from core.models import Cluster, Component, JournalEntry, Prediction, Programme
+from core.simulator.faults.experiments import text_of
 from tests.dashboard.views.test_commands import said, send
 from tests.world import World
 

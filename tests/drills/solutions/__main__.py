@@ -9,10 +9,10 @@ import django
 
 
 def results_of(selection, options):
-    from core.labs.drills import jobs
-    from core.labs.drills.proofs import seeds_to_prove
-    from core.labs.loading.registry import DRILLS
-    from core.labs.parsing.problems import BadLab
+    from core.teaching.labs.drills import jobs
+    from core.teaching.labs.drills.proofs import seeds_to_prove
+    from core.teaching.labs.loading.registry import DRILLS
+    from core.teaching.labs.parsing.problems import BadLab
     from tests.drills.solutions.grading import Result, grade
     from tests.drills.solutions.parsing import CASES, read_solutions
 

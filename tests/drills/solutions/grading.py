@@ -4,15 +4,15 @@ from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
 
-from core.labs.drills import jobs
-from core.labs.drills.causes import covering_seeds
-from core.labs.drills.drill_lab import DrillLab
-from core.labs.drills.proofs import cached_expectations
-from core.labs.drills.setup import set_up_drill
-from core.labs.drills.verdict import judge
-from core.labs.loading.loader import read_lab
-from core.labs.runner.server import run_proofs
-from core.labs.runner.virtual_cluster import START, ScriptFailed
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.causes import covering_seeds
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.proofs import cached_expectations
+from core.teaching.labs.drills.setup import set_up_drill
+from core.teaching.labs.drills.verdict import judge
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.runner.server import run_proofs
+from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed
 from tests.drills.solutions.parsing import script_of
 
 

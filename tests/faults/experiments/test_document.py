@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from core.faults.experiments import SHIPPED, parse
-from core.faults.experiments.parsing import KEYWORDS, MODIFIERS, UNDO_VERBS
-from core.faults.experiments.selectors import SELECTORS
+from core.simulator.faults.experiments import SHIPPED, parse
+from core.simulator.faults.experiments.parsing import KEYWORDS, MODIFIERS, UNDO_VERBS
+from core.simulator.faults.experiments.selectors import SELECTORS
 
 DOCS = Path(__file__).resolve().parents[3] / "docs"
 TEXT = "".join((DOCS / page).read_text() for page in ("faults.md", "reference/faults.md", "reference/scripts.md"))

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.faults.experiments import SHIPPED, parse, shipped
-from core.faults.experiments.parsing import ACTIONS_MAX, LINES_MAX, UNDO_VERBS, ChaosStep, InvalidExperiment
-from core.faults.verbs import VERBS
 from core.journal.fault_verbs import FAULT_VERBS, HEALS
+from core.simulator.faults.experiments import SHIPPED, parse, shipped
+from core.simulator.faults.experiments.parsing import ACTIONS_MAX, LINES_MAX, UNDO_VERBS, ChaosStep, InvalidExperiment
+from core.simulator.faults.verbs import VERBS
 
 HEAD = "title Lesson\n"
 

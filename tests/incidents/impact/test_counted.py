@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.incidents.impact.endpoints import EndpointCount
-from core.incidents.impact.report import Period, ServiceAvailability, with_counts
-from core.incidents.impact.request_periods import periods
+from core.analysis.incidents.impact.endpoints import EndpointCount
+from core.analysis.incidents.impact.report import Period, ServiceAvailability, with_counts
+from core.analysis.incidents.impact.request_periods import periods
 from core.journal.events import RequestCount
 
 

@@ -4,13 +4,13 @@ from typing import Any
 
 import pytest
 
-from core.incidents.impact import Records, Write, measure
-from core.incidents.impact.first_detection import Detection
-from core.incidents.impact.serialization import report_of
-from core.incidents.impact.shortfalls import Shortfall
+from core.analysis.incidents.impact import Records, Write, measure
+from core.analysis.incidents.impact.first_detection import Detection
+from core.analysis.incidents.impact.serialization import report_of
+from core.analysis.incidents.impact.shortfalls import Shortfall
 from core.journal.events import ComponentTurned, Intervened, RequestAnswered, RoleChanged
 from core.journal.reading import Entry
-from core.kube.objects import Key, Obj, key_of
+from core.lib.kube.objects import Key, Obj, key_of
 from tests.builders import make_pod
 
 CONTROLLER = "system:serviceaccount:kube-system:node-controller"

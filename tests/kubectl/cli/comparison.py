@@ -12,15 +12,15 @@ from pathlib import Path
 from django.conf import settings
 from django.test import override_settings
 
-from core.apiserver.http.application import KubernetesApplication
-from core.apiserver.http.serve import door, listen, tls_context
-from core.engine.clock import wall_time
-from core.engine.lifecycle.servers import server_by_name
-from core.kubectl.cli.main import kubectl
-from core.kubectl.client import Client
-from core.kubectl.threads import in_thread
+from core.kubernetes.apiserver.http.application import KubernetesApplication
+from core.kubernetes.apiserver.http.serve import door, listen, tls_context
 from core.models import Cluster
-from core.processes.web import prepare_certificate
+from core.simulator.engine.clock import wall_time
+from core.simulator.engine.lifecycle.servers import server_by_name
+from core.simulator.processes.web import prepare_certificate
+from core.terminal.kubectl.cli.main import kubectl
+from core.terminal.kubectl.client import Client
+from core.terminal.kubectl.threads import in_thread
 from tests.kinds import examples, row_of
 from tests.kubectl.process import FakeProcess
 from tests.world import World, played_once

@@ -54,7 +54,7 @@ def record(paths: list[Path]) -> None:
     import django
 
     django.setup()
-    from core.engine.creation.demo import deployment, service
+    from core.simulator.engine.creation.demo import deployment, service
     from tests.machine import Machine
     from tests.scenarios import transcript
 

@@ -6,7 +6,7 @@ import os
 import pytest
 import uvloop
 
-from core.kubectl.cli.child_process import ChildProcess
+from core.terminal.kubectl.cli.child_process import ChildProcess
 
 
 @pytest.mark.parametrize("run", [asyncio.run, uvloop.run], ids=["asyncio", "uvloop"])

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kubectl.cli.allowlist import FORMATS, NO_PROGRAMS, PARTS, VERBS
-from core.kubectl.cli.grammar import BAD_FORMAT, flags_of, parse_command
-from core.kubectl.cli.line import NO_SHELL, OPEN_QUOTE, Refused, read
+from core.terminal.kubectl.cli.allowlist import FORMATS, NO_PROGRAMS, PARTS, VERBS
+from core.terminal.kubectl.cli.grammar import BAD_FORMAT, flags_of, parse_command
+from core.terminal.kubectl.cli.line import NO_SHELL, OPEN_QUOTE, Refused, read
 
 SAID = {
     "get po -Aw -o=yaml": ("get", "po", "--all-namespaces=true", "--watch=true", "--output=yaml"),

@@ -4,10 +4,10 @@ import shlex
 
 import pytest
 
-from core.kubectl.cli.arguments import Command
-from core.kubectl.cli.grammar import parse_command
-from core.kubectl.cli.main import resolve
 from core.models import Cluster
+from core.terminal.kubectl.cli.arguments import Command
+from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.main import resolve
 from tests.kubectl.process import HOME, FakeProcess
 from tests.kubectl.programs import Recorder, run
 

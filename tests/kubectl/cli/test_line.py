@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubectl.cli.line import NO_SHELL, Refused, read
+from core.terminal.kubectl.cli.line import NO_SHELL, Refused, read
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from core.apiserver.http import directory
-from core.kubectl.cli import main, sandbox
+from core.kubernetes.apiserver.http import directory
+from core.terminal.kubectl.cli import main, sandbox
 from tests.kubectl.process import FakeProcess
 from tests.kubectl.programs import PROGRAMS, run
 from tests.world import World

@@ -13,12 +13,12 @@ from pathlib import Path
 
 import pytest
 
-from core.dashboard.inspect.registry import PANELS
-from core.kubectl.cli.allowlist import VERBS, WHY_NOT
-from core.kubectl.cli.grammar import parse_command
-from core.kubectl.cli.line import Refused
-from core.kubectl.cli.verbs.table import HELP_ONLY, check_supported, verbs
-from core.readmodel.cluster_view import NothingThere
+from core.analysis.readmodel.cluster_view import NothingThere
+from core.terminal.kubectl.cli.allowlist import VERBS, WHY_NOT
+from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.line import Refused
+from core.terminal.kubectl.cli.verbs.table import HELP_ONLY, check_supported, verbs
+from core.web.dashboard.inspect.registry import PANELS
 from tests.dashboard.demo import moment_of, working_world
 from tests.kubectl.virtual import run_kubectl
 from tests.structure.code import ROOT
@@ -26,10 +26,10 @@ from tests.structure.code import ROOT
 pytestmark = pytest.mark.long
 
 SOURCES = {
-    "lessons and hints": "core/labs/catalogue/*/lesson.md",
-    "demos": "core/labs/demos/shipped/*.txt",
-    "cards": "core/dashboard/gallery/starts/*.yaml",
-    "panels": "core/dashboard/inspect/**/*.py",
+    "lessons and hints": "core/teaching/catalog/labs/*/lesson.md",
+    "demos": "core/teaching/catalog/demos/*.txt",
+    "cards": "core/web/dashboard/gallery/starts/*.yaml",
+    "panels": "core/web/dashboard/inspect/**/*.py",
     "templates": "templates/**/*.html",
 }
 COMMAND = re.compile(

@@ -5,12 +5,12 @@ import shlex
 
 import pytest
 
-from core.kube.resources import TABLE
-from core.kubeadm import pki
-from core.kubectl.cli.grammar import Command, flags_of, parse_command
-from core.kubectl.cli.tables import Printer
-from core.kubectl.cli.verbs.table import BUILT_IN, HELP_ONLY, check_supported, perform, verbs
-from core.kubectl.cli.verbs.usage import texts
+from core.lib.kube.resources import TABLE
+from core.lib.kubeadm import pki
+from core.terminal.kubectl.cli.grammar import Command, flags_of, parse_command
+from core.terminal.kubectl.cli.tables import Printer
+from core.terminal.kubectl.cli.verbs.table import BUILT_IN, HELP_ONLY, check_supported, perform, verbs
+from core.terminal.kubectl.cli.verbs.usage import texts
 from tests.dashboard.demo import working_world
 from tests.dashboard.hand import kubectl
 from tests.kubectl.process import HOME

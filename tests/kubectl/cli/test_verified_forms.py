@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 import pytest
 
-from core.apiserver.access.kubeconfig import issue_token
-from core.engine.clock import wall_time
-from core.faults import act
-from core.kubectl.cli.verified_forms import FORMS, VALUES, Form
-from core.kubectl.threads import in_thread
+from core.kubernetes.apiserver.access.kubeconfig import issue_token
+from core.simulator.engine.clock import wall_time
+from core.simulator.faults import act
+from core.terminal.kubectl.cli.verified_forms import FORMS, VALUES, Form
+from core.terminal.kubectl.threads import in_thread
 from tests.kubectl.cli.comparison import comparing, varied_world
 
 pytestmark = [pytest.mark.slow, pytest.mark.system]

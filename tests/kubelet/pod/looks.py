@@ -4,14 +4,14 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from core.kube.objects import Obj
-from core.kubelet.pod.actions import Action, Tell, Wait
-from core.kubelet.pod.look import Look, look_at
-from core.kubelet.pod.plan import plan
-from core.runtime.cri import Runtime
-from core.runtime.disk import Disk
-from core.runtime.records import Config, Container, Said, Sandbox
-from core.runtime.volumes import Content
+from core.kubernetes.kubelet.pod.actions import Action, Tell, Wait
+from core.kubernetes.kubelet.pod.look import Look, look_at
+from core.kubernetes.kubelet.pod.plan import plan
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.records import Config, Container, Said, Sandbox
+from core.kubernetes.runtime.volumes import Content
+from core.lib.kube.objects import Obj
 from tests.kubelet.pods import make_pod
 
 NOW = 1000.0

@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kubelet.pod.config import config_of
-from core.kubelet.pod.refusals import Refused
-from core.runtime.records import Config
+from core.kubernetes.kubelet.pod.config import config_of
+from core.kubernetes.kubelet.pod.refusals import Refused
+from core.kubernetes.runtime.records import Config
 from tests.kubelet.pod.looks import look, pod, sandbox
 
 CONFIG_MAP = {"volumes": [{"name": "v", "configMap": {"name": "m"}}, {"name": "e", "emptyDir": {}}]}

@@ -2,11 +2,11 @@
 
 import pytest
 
-from core.kubelet.pod.actions import StopContainer
-from core.kubelet.pod.look import Look
-from core.kubelet.pod.plan import plan
-from core.kubelet.pod.rules.end import end_of
-from core.runtime.records import Container, Said
+from core.kubernetes.kubelet.pod.actions import StopContainer
+from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.plan import plan
+from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.runtime.records import Container, Said
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
 DELETED = {"deletionTimestamp": "1970-01-01T00:16:40Z", "deletionGracePeriodSeconds": 30}

@@ -4,10 +4,10 @@ import base64
 
 import pytest
 
-from core.kernel.inodes import DIRECTORY, FILE, Inode
-from core.kube.objects import Obj
-from core.kubelet.pod.given import Files, files_in, files_of, laid_out, written_for
-from core.runtime.trees import real_path
+from core.kubernetes.kubelet.pod.given import Files, files_in, files_of, laid_out, written_for
+from core.kubernetes.runtime.trees import real_path
+from core.lib.kube.objects import Obj
+from core.linux.kernel.inodes import DIRECTORY, FILE, Inode
 
 CONFIG = {"data": {"color": "blue\n", "size": "9"}, "binaryData": {"logo": base64.b64encode(b"\xff\xfe").decode()}}
 SECRET = {"data": {"password": base64.b64encode(b"s3cret").decode()}}

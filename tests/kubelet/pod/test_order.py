@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kubelet.pod.look import Look
-from core.kubelet.pod.rules.order import whose_turn
-from core.runtime.records import Container
+from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.rules.order import whose_turn
+from core.kubernetes.runtime.records import Container
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox
 
 IMAGE = "nginx:1.27"

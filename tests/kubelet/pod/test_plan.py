@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.kubelet.pod.look import Look
-from core.kubelet.pod.plan import next_of
-from core.runtime.records import Pull, Said
+from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.plan import next_of
+from core.kubernetes.runtime.records import Pull, Said
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
 HERE = sandbox()

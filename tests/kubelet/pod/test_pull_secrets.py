@@ -5,8 +5,8 @@ import json
 
 import pytest
 
-from core.kubelet.pod.pull_secrets import logins_for, missing_secrets
-from core.runtime.images import PullError, pull
+from core.kubernetes.kubelet.pod.pull_secrets import logins_for, missing_secrets
+from core.kubernetes.runtime.images import PullError, pull
 
 IMAGE = "registry.example.com/team/shop:v1"
 POD = {"spec": {"imagePullSecrets": [{"name": "gone"}, {}, {"name": "login"}]}}

@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.kernel.state import TaskState
-from core.kubelet.pod.look import Look
-from core.kubelet.pod.plan import plan
-from core.runtime.records import Container, Said
+from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.plan import plan
+from core.kubernetes.runtime.records import Container, Said
+from core.linux.kernel.state import TaskState
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
 HOOK = {"postStart": {"exec": {"command": ["sh", "-c", "exit 1"]}}}

@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.kube.objects import Obj
-from core.kubelet.pod.actions import Wait
-from core.kubelet.pod.conditions import CONDITIONS
-from core.kubelet.pod.look import Look
-from core.kubelet.pod.rules.end import end_of
-from core.kubelet.pod.status import pod_status
-from core.runtime.records import Container
+from core.kubernetes.kubelet.pod.actions import Wait
+from core.kubernetes.kubelet.pod.conditions import CONDITIONS
+from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.kubelet.pod.status import pod_status
+from core.kubernetes.runtime.records import Container
+from core.lib.kube.objects import Obj
 from tests.kubelet.pod.looks import NOW, container, look, pod, sandbox
 
 MAIN, OTHER = {"name": "c", "image": "nginx:1.27"}, {"name": "a", "image": "nginx:1.27"}

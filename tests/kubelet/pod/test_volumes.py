@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubelet.pod.rules.volumes import missing_volume
+from core.kubernetes.kubelet.pod.rules.volumes import missing_volume
 
 
 @pytest.mark.parametrize(

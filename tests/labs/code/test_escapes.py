@@ -8,8 +8,8 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from core.labs.code.budget import Stopped
-from core.labs.code.interpreter import KNOWN
+from core.teaching.labs.code.budget import Stopped
+from core.teaching.labs.code.interpreter import KNOWN
 from tests.labs.code.programs import printed
 from tests.work import costing_less_than
 

@@ -5,8 +5,8 @@ import io
 
 import pytest
 
-from core.labs.code.budget import Budget, Stopped
-from core.labs.code.interpreter import Interpreter, read
+from core.teaching.labs.code.budget import Budget, Stopped
+from core.teaching.labs.code.interpreter import Interpreter, read
 from tests.labs.code.programs import printed
 
 SAME = {

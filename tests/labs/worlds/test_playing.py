@@ -2,9 +2,9 @@
 
 import pytest
 
-from core.labs.loading.loader import read_lab
-from core.labs.model.step import StepResult
-from core.labs.steps.build import Build, judged
+from core.teaching.labs.loading.loader import read_lab
+from core.teaching.labs.model.step import StepResult
+from core.teaching.labs.steps.build import Build, judged
 from tests.labs.test_catalogue import CATALOGUE
 from tests.work import counting_calls
 

@@ -1,13 +1,13 @@
 """A node with a name server, a web server and a client, without a cluster."""
 
-from core.engine.nodes.network_servers import BuiltinServers
-from core.kernel.errors import Errno
-from core.kernel.interfaces import NO_INTERNET, Route
-from core.network import pod_files
-from core.network.addresses import CLUSTER_DNS
-from core.network.objects import ListedObjects
-from core.network.servers import DNS
-from core.programs import http
+from core.linux.kernel.errors import Errno
+from core.linux.kernel.interfaces import NO_INTERNET, Route
+from core.linux.network import pod_files
+from core.linux.network.addresses import CLUSTER_DNS
+from core.linux.network.objects import ListedObjects
+from core.linux.network.servers import DNS
+from core.linux.programs import http
+from core.simulator.engine.nodes.network_servers import BuiltinServers
 from tests.builders import make_pod, make_service
 from tests.kernel.node import FlatNetwork, Node
 

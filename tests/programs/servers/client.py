@@ -1,9 +1,9 @@
 """A client outside the cluster, so that the tests of servers need no shell and no wget."""
 
-from core.kernel import outside
-from core.kernel.interfaces import TCP, Route
-from core.kernel.processes import send_signal
-from core.programs.http import Request, parse_response
+from core.linux.kernel import outside
+from core.linux.kernel.interfaces import TCP, Route
+from core.linux.kernel.processes import send_signal
+from core.linux.programs.http import Request, parse_response
 
 CLIENT = "10.244.0.1"
 

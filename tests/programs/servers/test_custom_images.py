@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.runtime.images import PullError, find_description, pull
+from core.kubernetes.runtime.images import PullError, find_description, pull
 from tests.kernel.node import Node
 from tests.programs.servers.client import get, status
 

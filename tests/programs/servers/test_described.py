@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from core.kernel.errors import Signal, SystemCallError
-from core.programs.http import Request, parse_response
-from core.programs.servers.web import GRPC_HEALTH
-from core.runtime.accounts import user_of
-from core.runtime.descriptions.keys import IMAGE, RESPONSE
-from core.runtime.descriptions.parser import parse
-from core.runtime.images import image_of
+from core.kubernetes.runtime.accounts import user_of
+from core.kubernetes.runtime.descriptions.keys import IMAGE, RESPONSE
+from core.kubernetes.runtime.descriptions.parser import parse
+from core.kubernetes.runtime.images import image_of
+from core.linux.kernel.errors import Signal, SystemCallError
+from core.linux.programs.http import Request, parse_response
+from core.linux.programs.servers.web import GRPC_HEALTH
 from tests.kernel.node import Node
 from tests.programs.servers.client import connect, get, ports, receive, signal, status
 

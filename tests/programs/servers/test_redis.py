@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kernel.errors import Signal
-from core.kernel.processes import send_signal
+from core.linux.kernel.errors import Signal
+from core.linux.kernel.processes import send_signal
 from tests.kernel.node import Node
 from tests.programs.servers.client import exchange, ports, signal, status
 

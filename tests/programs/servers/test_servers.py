@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.kernel.errors import Signal
-from core.runtime.records import User
+from core.kubernetes.runtime.records import User
+from core.linux.kernel.errors import Signal
 from tests.kernel.node import Node, run
 from tests.programs.servers.client import exchange, get, ports, signal, status
 

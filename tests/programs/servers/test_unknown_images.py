@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core.runtime.images import PullError, pull
+from core.kubernetes.runtime.images import PullError, pull
 from tests.kernel.node import Node
 from tests.programs.servers.client import get, status
 

@@ -11,7 +11,7 @@ import tempfile
 from contextlib import contextmanager
 from pathlib import Path
 
-from core.kernel.encoding import from_bytes
+from core.linux.kernel.encoding import from_bytes
 from tests.kernel.node import Node, Result
 
 NOT_AS_ROOT = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"] if os.geteuid() == 0 else []

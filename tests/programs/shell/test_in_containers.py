@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.kernel.errors import Signal
-from core.kernel.outside import signal_session
-from core.kernel.terminal import Terminal as Driver
-from core.runtime.records import User
+from core.kubernetes.runtime.records import User
+from core.linux.kernel.errors import Signal
+from core.linux.kernel.outside import signal_session
+from core.linux.kernel.terminal import Terminal as Driver
 from tests.kernel.node import START, Node, run
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kernel.limits import CPU_PER_UNIT, UNITS_PER_SECOND
+from core.linux.kernel.limits import CPU_PER_UNIT, UNITS_PER_SECOND
 from tests.kernel.node import Node
 
 BIG = "x=a; for i in {1..21}; do x=$x$x; done; "
@@ -48,7 +48,7 @@ def test_a_pattern_with_many_stars_does_not_backtrack():
 
 
 def test_a_fork_bomb_stops_at_the_pid_limit(monkeypatch):
-    monkeypatch.setattr("core.kernel.processes.PIDS_MAX", 60)
+    monkeypatch.setattr("core.linux.kernel.processes.PIDS_MAX", 60)
     node = Node(strict=False)
     box = node.start("busybox", "sh", "-c", "f() { f | f & sleep 1000; }; f")
     node.run(20)
@@ -57,7 +57,7 @@ def test_a_fork_bomb_stops_at_the_pid_limit(monkeypatch):
 
 
 def test_fork_bombs_that_start_together_share_one_burst(monkeypatch):
-    monkeypatch.setattr("core.kernel.calls.replay.MANY_PROCESSES", 8)
+    monkeypatch.setattr("core.linux.kernel.calls.replay.MANY_PROCESSES", 8)
     node, burst = Node(strict=False), 3000
     boxes = [node.start("busybox", "sh", "-c", "sleep 1; f() { f | f & }; f; sleep 1000") for _ in range(6)]
     for box in boxes:
@@ -67,7 +67,7 @@ def test_fork_bombs_that_start_together_share_one_burst(monkeypatch):
 
 
 def test_the_processes_of_a_fork_bomb_share_one_budget(monkeypatch):
-    monkeypatch.setattr("core.kernel.processes.BURST_UNITS", 2000)
+    monkeypatch.setattr("core.linux.kernel.processes.BURST_UNITS", 2000)
     node = Node(strict=False)
     box = node.start("debian", "bash", "-c", ":(){ :|:& };:; sleep 1000")
     node.run(2)
@@ -77,7 +77,7 @@ def test_the_processes_of_a_fork_bomb_share_one_budget(monkeypatch):
 
 
 def test_an_endless_loop_that_changes_something_gets_a_fixed_budget(monkeypatch):
-    monkeypatch.setattr("core.kernel.processes.BURST_UNITS", 100)
+    monkeypatch.setattr("core.linux.kernel.processes.BURST_UNITS", 100)
     node = Node(strict=False)
     box = node.start("busybox", "sh", "-c", "while [ $((i += 1)) -gt 0 ]; do :; done")
     node.run(10)

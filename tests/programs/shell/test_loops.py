@@ -4,10 +4,10 @@ import random
 
 import pytest
 
-from core.kernel.errors import Signal
-from core.kernel.limits import LOG_LINES
-from core.kernel.outside import signal_session
-from core.kernel.usage import declared_millis
+from core.linux.kernel.errors import Signal
+from core.linux.kernel.limits import LOG_LINES
+from core.linux.kernel.outside import signal_session
+from core.linux.kernel.usage import declared_millis
 from tests.kernel.node import START, Node
 
 WEEK = 7 * 86400
@@ -44,7 +44,7 @@ def test_a_lazy_loop_ends_in_the_same_state_however_it_is_observed(seed, monkeyp
                 node.restart()
                 node.kernel.keep_lines = 20
         results.append((box.log().split("\n")[-21:], variables(box), box.task.state.log.total))
-    monkeypatch.setattr("core.programs.shell.loops.pacing._only_reaches_log", lambda *_: False)
+    monkeypatch.setattr("core.linux.programs.shell.loops.pacing._only_reaches_log", lambda *_: False)
     node, box = start(LAZY[seed])
     node.run(200.25)
     assert node.kernel.next_due() is not None

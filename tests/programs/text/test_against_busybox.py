@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from core.kernel.encoding import from_bytes, to_bytes
+from core.linux.kernel.encoding import from_bytes, to_bytes
 from tests.kernel.node import Node
 
 FILES = {

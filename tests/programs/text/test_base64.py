@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from core.kernel.encoding import from_bytes
+from core.linux.kernel.encoding import from_bytes
 from tests.kernel.node import Node
 
 

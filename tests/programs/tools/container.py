@@ -1,6 +1,6 @@
 """A container with every file and process tool, in the flavor of its image."""
 
-from core.kernel.inodes import EXECUTABLE
+from core.linux.kernel.inodes import EXECUTABLE
 from tests.kernel.node import Node
 
 BUSYBOX, GNU = "busybox", "debian"

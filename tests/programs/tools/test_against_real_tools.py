@@ -12,9 +12,9 @@ import subprocess
 
 import pytest
 
-from core.kernel.encoding import from_bytes, to_bytes
-from core.kernel.inodes import DIRECTORY, FILE, SYMLINK, Inode
-from core.runtime.records import User
+from core.kubernetes.runtime.records import User
+from core.linux.kernel.encoding import from_bytes, to_bytes
+from core.linux.kernel.inodes import DIRECTORY, FILE, SYMLINK, Inode
 from tests.kernel.node import Node
 from tests.programs.tools.container import BUSYBOX, GNU
 

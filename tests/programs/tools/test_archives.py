@@ -7,9 +7,9 @@ import tarfile
 
 import pytest
 
-from core.kernel.encoding import from_bytes, to_bytes
-from core.kernel.limits import CONTENT_MAX
-from core.programs.files import tar_format
+from core.linux.kernel.encoding import from_bytes, to_bytes
+from core.linux.kernel.limits import CONTENT_MAX
+from core.linux.programs.files import tar_format
 from tests.kernel.node import START, Node
 from tests.programs.tools.container import BUSYBOX, GNU
 

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from core.kernel.inodes import DIRECTORY, FILE, Inode
-from core.runtime.records import User
-from core.runtime.volume_mounts import DISK, VolumeMount
+from core.kubernetes.runtime.records import User
+from core.kubernetes.runtime.volume_mounts import DISK, VolumeMount
+from core.linux.kernel.inodes import DIRECTORY, FILE, Inode
 from tests.kernel.node import START, Node
 from tests.programs.tools.container import BUSYBOX, GNU, container
 

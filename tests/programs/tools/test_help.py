@@ -2,10 +2,10 @@
 
 import pytest
 
-from core.kernel.inodes import EXECUTABLE
-from core.programs.manual import pages
-from core.programs.manual.man import BUILTINS
-from core.programs.registry import PROGRAMS
+from core.linux.kernel.inodes import EXECUTABLE
+from core.linux.programs.manual import pages
+from core.linux.programs.manual.man import BUILTINS
+from core.linux.programs.registry import PROGRAMS
 from tests.programs.tools.container import BUSYBOX, GNU, container
 
 

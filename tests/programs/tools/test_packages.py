@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from core.programs.packages.database import APK, APT, installable, packages_of
-from core.programs.registry import PROGRAMS
-from core.runtime.records import User
+from core.kubernetes.runtime.records import User
+from core.linux.programs.packages.database import APK, APT, installable, packages_of
+from core.linux.programs.registry import PROGRAMS
 from tests.kernel.node import Node
 
 INSTALL = "apt-get update -qq && apt-get install -y --no-install-recommends"

@@ -2,13 +2,13 @@
 
 import pytest
 
-from core.kernel import usage
-from core.kernel.errors import Signal
-from core.kernel.inodes import EXECUTABLE
-from core.kernel.processes import send_signal
-from core.kernel.version import KERNEL_VERSION
-from core.runtime.records import User
-from core.runtime.volume_mounts import EMPTY_DIR, VolumeMount, key_of
+from core.kubernetes.runtime.records import User
+from core.kubernetes.runtime.volume_mounts import EMPTY_DIR, VolumeMount, key_of
+from core.linux.kernel import usage
+from core.linux.kernel.errors import Signal
+from core.linux.kernel.inodes import EXECUTABLE
+from core.linux.kernel.processes import send_signal
+from core.linux.kernel.version import KERNEL_VERSION
 from tests.kernel.node import START, Node
 from tests.programs.tools.container import BUSYBOX, GNU, container
 

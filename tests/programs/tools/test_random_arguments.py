@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from core.kernel.inodes import EXECUTABLE
-from core.programs import files, processes
+from core.linux.kernel.inodes import EXECUTABLE
+from core.linux.programs import files, processes
 from tests.kernel.node import Node
 from tests.programs.tools.container import BUSYBOX, GNU
 from tests.soak import cases

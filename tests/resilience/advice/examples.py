@@ -2,10 +2,10 @@
 
 import yaml
 
-from core.resilience.advice.candidates import candidates
-from core.resilience.faults.registry import FAULTS
-from core.resilience.manifests import Document
-from core.resilience.results import Row, Verdict
+from core.analysis.resilience.advice.candidates import candidates
+from core.analysis.resilience.faults.registry import FAULTS
+from core.analysis.resilience.manifests import Document
+from core.analysis.resilience.results import Row, Verdict
 from tests.machine import ROOT
 
 WEB = (ROOT / "docs/examples/web/web.yaml").read_text()

@@ -8,12 +8,12 @@ import subprocess
 import pytest
 import yaml
 
-from core.apimachinery.patches import strategic
-from core.kube.resources import find_by_kind
-from core.resilience.advice.patches import patch_of, with_changes
-from core.resilience.advice.remedies import REMEDIES
-from core.resilience.manifests import read_files
-from core.resilience.redaction import Redactor
+from core.analysis.resilience.advice.patches import patch_of, with_changes
+from core.analysis.resilience.advice.remedies import REMEDIES
+from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.redaction import Redactor
+from core.lib.apimachinery.patches import strategic
+from core.lib.kube.resources import find_by_kind
 from tests.resilience.advice.examples import WEB, all_candidates, budget, web
 
 SCRIPT = {"args": ["echo ü 🙂\n# no comment\n"]}

@@ -2,8 +2,8 @@
 
 import pytest
 
-from core.resilience.advice.candidates import candidates
-from core.resilience.results import Row, Verdict
+from core.analysis.resilience.advice.candidates import candidates
+from core.analysis.resilience.results import Row, Verdict
 from tests.resilience.advice.examples import all_candidates, budget, named_web, web
 
 CLAIM = {"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "web"}}]}

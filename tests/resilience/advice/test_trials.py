@@ -5,11 +5,11 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from core.resilience.advice import trials
-from core.resilience.analysis import analyze
-from core.resilience.baseline import Baseline, deploy
-from core.resilience.manifests import read_files
-from core.resilience.results import Figures, Incident, Options, Row, Verdict
+from core.analysis.resilience.advice import trials
+from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.baseline import Baseline, deploy
+from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.results import Figures, Incident, Options, Row, Verdict
 from tests.resilience.advice.examples import budget, web
 
 WORKLOADS = ("Deployment/default/web",)

@@ -2,9 +2,9 @@
 
 import yaml
 
-from core.resilience.baseline import deploy
-from core.resilience.manifests import read_files
-from core.resilience.results import Options
+from core.analysis.resilience.baseline import deploy
+from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.results import Options
 
 PASSWORD = "correct-horse-battery"
 

@@ -2,16 +2,16 @@
 
 import pytest
 
-from core.engine.analysis.runner import Runner
-from core.engine.clock import ManualClock
-from core.engine.creation import clusters
-from core.faults.active import faults_in
+from core.analysis.resilience.baseline import from_checkpoint
+from core.analysis.resilience.baseline.applying import apply_all
+from core.analysis.resilience.baseline.deployment import START
+from core.analysis.resilience.manifests import BadInput
+from core.analysis.resilience.results import Options
 from core.models import Cluster
-from core.resilience.baseline import from_checkpoint
-from core.resilience.baseline.applying import apply_all
-from core.resilience.baseline.deployment import START
-from core.resilience.manifests import BadInput
-from core.resilience.results import Options
+from core.simulator.engine.analysis.runner import Runner
+from core.simulator.engine.clock import ManualClock
+from core.simulator.engine.creation import clusters
+from core.simulator.faults.active import faults_in
 from tests.resilience.inputs.samples import lines_with, read, web
 
 pytestmark = pytest.mark.django_db

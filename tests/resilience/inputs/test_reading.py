@@ -6,8 +6,8 @@ import json
 import pytest
 import yaml
 
-from core.kubectl.cli.files import BYTES_MAX
-from core.resilience.manifests import STDIN, BadInput, read_paths
+from core.analysis.resilience.manifests import STDIN, BadInput, read_paths
+from core.terminal.kubectl.cli.files import BYTES_MAX
 from tests.resilience.inputs.samples import PASSWORD, lines_with, manifest, read, web
 
 OBJECTS = list(yaml.safe_load_all(web()))

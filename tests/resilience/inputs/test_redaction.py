@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.resilience.redaction import Redactor
+from core.analysis.resilience.redaction import Redactor
 
 
 @pytest.mark.parametrize("value", ["admin", "kubernetes", "kubernetes-admin-7"])

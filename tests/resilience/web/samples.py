@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from core.resilience.results import Experiment, Figures, Options, Report, Row, Verdict
+from core.analysis.resilience.results import Experiment, Figures, Options, Report, Row, Verdict
 
 PASSWORD = "correct-horse-battery"
 MANIFEST = f"""\

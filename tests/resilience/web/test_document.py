@@ -6,13 +6,23 @@ from html import unescape
 
 import pytest
 
-from core.labs.loading.registry import lab_named
-from core.language import speaking
-from core.resilience import comparison, presentation
-from core.resilience.faults.registry import FAULTS
-from core.resilience.results import Advice, Assumption, Figures, Incident, Options, Report, Row, TimelineEntry, Verdict
-from core.resilience.web.document import html
-from core.resilience.web.table import LABS
+from core.analysis.resilience import comparison, presentation
+from core.analysis.resilience.faults.registry import FAULTS
+from core.analysis.resilience.results import (
+    Advice,
+    Assumption,
+    Figures,
+    Incident,
+    Options,
+    Report,
+    Row,
+    TimelineEntry,
+    Verdict,
+)
+from core.lib.language import speaking
+from core.teaching.labs.loading.registry import lab_named
+from core.web.reports.document import html
+from core.web.reports.table import LABS
 from tests.resilience.web.samples import NODE, ONE_REPLICA, QUORUM, SPIKE, THREE_REPLICAS
 
 

@@ -7,14 +7,14 @@ import pytest
 from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from core.classroom import courses, retention
+from core.analysis.resilience.results import Assumption, Options, Progress
 from core.models import Programme, ResilienceRun, Student
-from core.processes.cpu_shares import SHARE, CpuShares
-from core.processes.fork_client import NoResult
-from core.resilience.results import Assumption, Options, Progress
-from core.resilience.web import client as job_client
-from core.resilience.web import forms, jobs, runs
-from core.resilience.web.stored_baseline import StoredBaseline
+from core.simulator.processes.cpu_shares import SHARE, CpuShares
+from core.simulator.processes.fork_client import NoResult
+from core.teaching.classroom import courses, retention
+from core.web.reports import client as job_client
+from core.web.reports import forms, jobs, runs
+from core.web.reports.stored_baseline import StoredBaseline
 from tests.classroom.people import gather
 from tests.classroom.test_doors import is_refused
 from tests.resilience.web.samples import NODE, ONE_REPLICA, THREE_REPLICAS

@@ -7,11 +7,11 @@ from base64 import b64decode, b64encode
 
 import pytest
 
-from core.language import speaking
-from core.resilience.results import Options
-from core.resilience.web import work
-from core.resilience.web.document import html
-from core.resilience.web.stored_baseline import StoredBaseline
+from core.analysis.resilience.results import Options
+from core.lib.language import speaking
+from core.web.reports import work
+from core.web.reports.document import html
+from core.web.reports.stored_baseline import StoredBaseline
 from tests.language.english import english_in
 from tests.resilience.web.samples import MANIFEST, PASSWORD
 

@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
-from core.apimachinery import formats
-from core.apimachinery.validation.pods import changes as messages
-from core.apimachinery.validation.pods.scheduling import REQUIRED
-from core.kube.objects import Obj
-from core.kube.wellknown import MIRROR
+from core.lib.apimachinery import formats
+from core.lib.apimachinery.validation.pods import changes as messages
+from core.lib.apimachinery.validation.pods.scheduling import REQUIRED
+from core.lib.kube.objects import Obj
+from core.lib.kube.wellknown import MIRROR
 from tests.apimachinery.validation.table import GONE, Table, changed, container, pod, rows, updated
 
 C = "spec.containers[0]"

@@ -1,5 +1,5 @@
 // @ts-check
-// A recording stores some parts of the diagram at some times (core/dashboard/recording/parts.py).
+// A recording stores some parts of the diagram at some times (core/web/dashboard/recording/parts.py).
 import { html, timeText } from '../../../history/markup.js';
 import { tr } from '../../../language.js';
 import { recording } from '../../content.js';

@@ -1,1 +1,0 @@
-"""The database backend for the embedded SQLite file."""

@@ -1,0 +1,234 @@
+"""Follows the explanation of a problem to the change that began it."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import cached_property
+from math import inf
+from typing import NamedTuple
+
+from core.analysis.incidents import evidence, service_inputs
+from core.analysis.incidents.candidates import Candidate, best, joined
+from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
+from core.analysis.incidents.component_inputs import needed_component, of_component
+from core.analysis.incidents.explanations import Step, steps_of
+from core.analysis.incidents.inputs import Faults, Weight, missing, text_of
+from core.analysis.incidents.objects import pod_warn_at, warnings
+from core.analysis.incidents.onsets import Outages, outages
+from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.requests import SERVICE
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.references import used_by
+from core.analysis.why.answer import Answer
+from core.analysis.why.request_paths import calls_of, pods_of
+from core.analysis.why.slow_service import AUTOSCALERS
+from core.analysis.why.subjects import Thing, thing_at
+from core.journal.traffic import is_troubled
+from core.lib.impairments import ETCD
+from core.lib.kube.objects import condition, is_true, key_of
+from core.lib.kube.pods import containers_of, node_of
+from core.simulator.engine.history.past import Forgotten
+
+STOPPING_ACTIONS = (Action.FAULT, Action.FILE, Action.REMOVE, Action.STOP)
+INCIDENTS_MAX, EXAMINED_MAX = 100, 500  # separate causes and subjects, after which no more problems are examined
+ALIKE_MAX = 10  # problems with the same signature; if these have one cause, the rest are not examined
+LOOKBACKS_MAX = 4  # faults and repairs before which the cluster is read again
+
+
+class Finding(NamedTuple):
+    """`root` is the subject at which an explanation ends, and `since` the start of its symptom, if that is known."""
+
+    root: str
+    candidate: Candidate | None = None
+    since: float | None = None
+    is_examined: bool = True
+
+    @property
+    def cause(self) -> Change | None:
+        """The change that began the problem, if one fits."""
+        return self.candidate.change if self.candidate else None
+
+    @property
+    def is_firm(self) -> bool:
+        """Whether the cause is more than an indirect one."""
+        return self.candidate is not None and self.candidate.weight > Weight.INDIRECT
+
+
+class CauseFinder:
+    """Finds causes in one view, and examines each subject once."""
+
+    def __init__(self, view: ClusterView) -> None:
+        self.view = view
+        self.log = ChangeLog(view)
+        self._findings: dict[str, Finding] = {}
+        self._steps: dict[str, list[Step]] = {}
+        self._alike: dict[str, list[Finding]] = {}
+        self._roots: set[Change | str] = set()
+        self._earlier: dict[float, CauseFinder] = {}
+
+    @cached_property
+    def _warnings(self) -> dict[str, Problem]:
+        return {problem.subject: problem for problem in warnings(self.view.objects, self.view.now)}
+
+    @cached_property
+    def outages(self) -> Outages:
+        """The latest period of slow or failing requests of each Service."""
+        return outages(self.view) if any(map(is_troubled, self.view.recent_traffic.edges)) else {}
+
+    def steps(self, subject: str) -> list[Step]:
+        """Return the steps of a subject's explanation."""
+        if subject not in self._steps:
+            self._steps[subject] = steps_of(self.view, subject)
+        return self._steps[subject]
+
+    def find(self, problem: Problem) -> Finding:
+        """Return the root and the cause of a problem."""
+        if problem.fault:
+            return Finding(problem.subject, best(self.log, [Faults(problem.target, (problem.fault,))], None))
+        if problem.target and problem.source != Source.CONTROL_PLANE:
+            root = problem.subject.replace("component/runtime/", "node/")  # the node reports that its runtime is down
+            return Finding(root, self._of_component(problem.target))
+        alike = self._alike.setdefault(_signature(self.view, problem), [])
+        if len(alike) == ALIKE_MAX and len({each.cause or each.root for each in alike}) == 1:
+            return alike[0]
+        if len(self._roots) >= INCIDENTS_MAX or len(self._findings) > EXAMINED_MAX:
+            return Finding(_signature(self.view, problem), is_examined=False)
+        finding = self._of_problem(problem)
+        if finding.cause is None:
+            finding = self._before_repair(finding.root) or self._before_repair(problem.subject) or finding
+        self._roots.add(finding.cause or finding.root)
+        alike.append(self._before_fault(problem, finding.cause) or finding)
+        return alike[-1]
+
+    def _of_component(self, target: str) -> Candidate | None:
+        own = best(self.log, of_component(self.view, target), None)
+        needed = needed_component(self.view, target)
+        if needed and (own is None or (own.change.edit and own.weight < Weight.CITED)):
+            return self._of_component(needed) or own
+        return own
+
+    def _with_missing_members(self, candidate: Candidate) -> Candidate:
+        """etcd loses its quorum only when several members are missing, so all their causes count."""
+        found = (best(self.log, [each], None) for each in of_component(self.view, ETCD))
+        return joined(candidate, (each.change for each in found if each and _disables_member(each)))
+
+    def _before_fault(self, problem: Problem, cause: Change | None) -> Finding | None:
+        """An explanation ends at a stopped component, even if its subject was already failing for another reason."""
+        if problem.source != Source.OBJECT or cause is None or cause.action not in STOPPING_ACTIONS:
+            return None
+        finder = self._finder_at(cause.time - SLACK)
+        if finder is None or finder.view.now >= self.view.now or problem.subject not in finder._warnings:
+            return None
+        finding = finder.find(finder._warnings[problem.subject])
+        candidate = finding.candidate
+        return finding if candidate and candidate.undone == inf and candidate.change.time < cause.time else None
+
+    def _before_repair(self, subject: str) -> Finding | None:
+        """A Service can still be overloaded when its dependency has recovered, and has left the explanation."""
+        outage = self.outages.get(SERVICE + subject.removeprefix("service/"))
+        if outage is None:
+            return None
+        later = [time for time in self.log.times if outage.onset.time < time < self.view.now]
+        finder = self._finder_at(min(later) - SLACK) if later else None
+        finding = finder._of_subject(subject) if finder else None
+        return finding if finding and finding.candidate and finding.candidate.undone < inf else None
+
+    def _finder_at(self, time: float) -> "CauseFinder | None":
+        """The earlier finder shares the log, so it knows which changes have been undone since."""
+        if time not in self._earlier and len(self._earlier) < LOOKBACKS_MAX:
+            with suppress(Forgotten):
+                finder = self._earlier[time] = CauseFinder(ClusterView.at(self.view.cluster, time))
+                finder.log, finder._earlier = self.log, self._earlier
+        return self._earlier.get(time)
+
+    def _of_problem(self, problem: Problem) -> Finding:
+        finding = self._of_subject(problem.subject)
+        if problem.target == ETCD and not self.view.status["etcd"]["quorum"]:
+            candidate = finding.candidate or self._of_component(ETCD)
+            return finding._replace(candidate=candidate and self._with_missing_members(candidate))
+        if not finding.is_firm and problem.source == Source.OBJECT and problem.affected:
+            return _first_firm([finding, self._of_subject(problem.affected[0])])
+        return finding
+
+    def _of_subject(self, subject: str) -> Finding:
+        """Start at the root of the explanation, and go back toward the symptom until a change fits."""
+        findings = []
+        for thing, answer in reversed(self.steps(subject)):
+            if thing.address == subject or not self._is_bystander(thing):
+                findings.append(self._of_step(thing, answer))
+                if findings[-1].is_firm:
+                    break
+        return _first_firm(findings) if findings else self._of_absent(subject)
+
+    def _is_bystander(self, thing: Thing) -> bool:
+        """A Pod that is starting normally, or an autoscaler at its maximum, does not begin an incident."""
+        if thing.kind == "pods":
+            return (pod_warn_at(thing.obj, self.view.now) or 0.0) > self.view.now
+        return thing.kind == AUTOSCALERS
+
+    def _of_absent(self, subject: str) -> Finding:
+        word, *key = subject.split("/")
+        inputs = missing(["services"], *key) if word == "service" else ()
+        return Finding(subject, best(self.log, inputs, None))
+
+    def _of_step(self, thing: Thing, answer: Answer) -> Finding:
+        if thing.address not in self._findings:
+            self._findings[thing.address] = Finding(thing.address)  # Services can call each other in a circle
+            self._findings[thing.address] = self._examine(thing, answer)
+        return self._findings[thing.address]
+
+    def _examine(self, thing: Thing, answer: Answer) -> Finding:
+        view, root = self.view, thing
+        if underlying := evidence.underlying_subject(view, thing):
+            return self._of_subject(underlying)
+        if (target := evidence.target_of(view, thing)) and needed_component(view, target):
+            return Finding(thing.address, self._of_component(target))
+        inputs = list(evidence.inputs_of(view, thing, answer))
+        for subject in evidence.overloaded_services(view, thing)[:1]:
+            root = thing_at(view, subject)
+            inputs += service_inputs.of_service(view, root, None)
+            inputs += service_inputs.of_capacity(view, root.obj, Weight.USED)
+        onset = evidence.onset_of(view, root, self.outages) or evidence.onset_of(view, thing, self.outages)
+        own = Finding(root.address, best(self.log, inputs, onset), min(onset.time, onset.first) if onset else None)
+        return self._with_dependencies(own, self._dependencies(root, answer))
+
+    def _dependencies(self, thing: Thing, answer: Answer) -> Iterator[str]:
+        """Yield the failing Services that a Service calls or that a Pod needs."""
+        if thing.kind == "services":
+            calls = filter(is_troubled, calls_of(self.view, pods_of(self.view, thing.obj)))
+            yield from (f"service/{edge.target.removeprefix(SERVICE)}" for edge in calls)
+        elif thing.kind == "pods":
+            text = text_of(answer)
+            for service in service_inputs.needed_services(self.view, thing.obj, text):
+                pods = service_inputs.needed_pods(self.view, thing.obj, text, service)
+                yield from filter(self.steps, (f"service/{key_of(service)}", *(f"pod/{key}" for key in pods)))
+
+    def _with_dependencies(self, own: Finding, dependencies: Iterator[str]) -> Finding:
+        """A failing dependency can overload or crash its caller, where the explanation then ends."""
+        others = map(self._of_subject, dependencies)
+        if own.candidate and own.candidate.weight >= Weight.CITED:
+            return own
+        after = own.cause.time if own.cause and own.is_firm else 0.0
+        closer = [each for each in others if each.cause and after < each.cause.time <= (own.since or self.view.now)]
+        return _first_firm([*closer, own])
+
+
+def _signature(view: ClusterView, problem: Problem) -> str:
+    """Return a text that is equal for workloads and Pods that run the same programs and fail in the same way."""
+    word, *key = (*problem.affected, problem.subject)[0].split("/")
+    pod = view.objects.get("pods", *key) if word == "pod" and problem.source == Source.OBJECT else None
+    if pod is None:
+        return problem.subject
+    node = view.objects.get("nodes", "", node_of(pod))
+    if node and not is_true(node, "Ready"):
+        return node_of(pod)
+    programs = [[each.get(name) for name in ("image", "command", "args")] for each in containers_of(pod["spec"])]
+    scheduling = (condition(pod, "PodScheduled") or {}).get("message")
+    return repr((key[0], problem.symptom, programs, sorted(used_by(pod)), scheduling))
+
+
+def _disables_member(candidate: Candidate) -> bool:
+    return candidate.weight >= (Weight.USED if candidate.change.edit else Weight.CITED)
+
+
+def _first_firm(findings: list[Finding]) -> Finding:
+    return max(findings, key=lambda finding: (finding.is_firm, finding.cause is not None))

@@ -1,0 +1,118 @@
+"""When an object that is not ready becomes a problem.
+
+Each function returns a cluster time, NOW for a failure that needs no patience, or None for an object that is fine. An
+object is only "progressing" until that time, so a normal start or rollout raises no warning. The times come from the
+object alone: they are the same in the past, and show nothing that `kubectl get -o yaml` does not.
+"""
+
+from core.analysis.readmodel.pod_states import queue_of, tone_of
+from core.kubernetes.scheduler.queue import Where
+from core.lib.kube.nodes import pressures, readiness
+from core.lib.kube.objects import Obj, condition, controller_of, is_deleting, is_true
+from core.lib.kube.pods import containers_of, is_finished, is_ready
+from core.lib.kube.podsummary import Summary
+from core.lib.kube.times import parse_timestamp
+
+NOW, NEVER = 0.0, 1e12
+START_SECONDS = 60
+"""For pulling images and attaching volumes. The delays of a Pod's own probes are added."""
+DEFAULT_PERIOD = 10  # seconds between two probes, which START_SECONDS includes
+SETTLE_SECONDS = 10
+"""For objects that are applied together to find each other, such as a Pod and its volume."""
+
+
+def pod_deadline(pod: Obj, summary: Summary) -> float | None:
+    """A Pod that has failed counts only if no controller replaces it, or if it belongs to a Job."""
+    owner = controller_of(pod)
+    if is_ready(pod) or is_deleting(pod) or (is_finished(pod) and owner and owner["kind"] != "Job"):
+        return None
+    if tone_of(summary.word) == "bad" or pod.get("status", {}).get("phase") == "Failed":
+        return NOW
+    if is_finished(pod):
+        return None
+    if summary.restarts or _was_ready(pod):
+        return NOW
+    if queue_of(pod) == Where.UNSCHEDULABLE:
+        return created(pod) + SETTLE_SECONDS
+    return max(created(pod), _time(pod.get("status", {}).get("startTime"))) + _start_seconds(pod["spec"])
+
+
+def workload_deadline(workload: Obj, *, is_lacking: bool) -> float | None:
+    """A workload that has Pods is judged by them: it does not record when a controller last changed it."""
+    progress = condition(workload, "Progressing") or {}
+    if is_deleting(workload) or not is_lacking:
+        return None
+    if is_true(workload, "ReplicaFailure") or progress.get("reason") == "ProgressDeadlineExceeded":
+        return NOW
+    status = workload.get("status", {})
+    if status.get("replicas") or status.get("currentNumberScheduled"):
+        return NEVER
+    return _last_change(workload) + START_SECONDS
+
+
+def replica_counts(workload: Obj) -> tuple[int, int, int]:
+    """Return how many Pods of a workload are desired, exist and are ready. Not for Jobs and CronJobs."""
+    status = workload.get("status", {})
+    if "desiredNumberScheduled" in status or workload.get("kind") == "DaemonSet":
+        desired = status.get("desiredNumberScheduled", 0)
+        return desired, status.get("currentNumberScheduled", 0), status.get("numberReady", 0)
+    return workload.get("spec", {}).get("replicas", 1), status.get("replicas", 0), status.get("readyReplicas", 0)
+
+
+def lacks_pods(workload: Obj) -> bool:
+    """Return whether too few of a workload's Pods are ready, or have the template that it is rolling out."""
+    desired, _, ready = replica_counts(workload)
+    is_rolling = workload.get("kind") == "Deployment" and not workload.get("spec", {}).get("paused")
+    return ready < desired or (is_rolling and workload.get("status", {}).get("updatedReplicas", 0) < desired)
+
+
+def is_paused_rollout(workload: Obj) -> bool:
+    """Return whether a pause keeps old Pods running. Kubernetes suspends the progress deadline, so that is no failure."""
+    status = workload.get("status", {})
+    return bool(workload.get("spec", {}).get("paused") and status.get("updatedReplicas", 0) < status.get("replicas", 0))
+
+
+def node_deadline(node: Obj) -> float | None:
+    """A node that has just registered needs a moment to become ready."""
+    if readiness(node) == "True" and not pressures(node):
+        return None
+    return NOW if readiness(node) == "Unknown" else created(node) + SETTLE_SECONDS
+
+
+def link_deadline(obj: Obj) -> float:
+    """The time by which a Service should have endpoints, or the Services of an Ingress should exist."""
+    return created(obj) + SETTLE_SECONDS
+
+
+def created(obj: Obj) -> float:
+    """Return the cluster time at which an object was created."""
+    return _time(obj["metadata"].get("creationTimestamp"))
+
+
+def _last_change(obj: Obj) -> float:
+    writes = (entry.get("time") for entry in obj["metadata"].get("managedFields") or ())
+    updates = (entry.get("lastUpdateTime") for entry in obj.get("status", {}).get("conditions") or ())
+    return max([created(obj), *map(_time, writes), *map(_time, updates)])
+
+
+def _was_ready(pod: Obj) -> bool:
+    """Whether the Ready condition became false after the containers had started."""
+    states = [status.get("state") or {} for status in pod.get("status", {}).get("containerStatuses") or ()]
+    starts = [_time(state["running"].get("startedAt")) for state in states if "running" in state]
+    changed = _time((condition(pod, "Ready") or {}).get("lastTransitionTime"))
+    return bool(starts) and changed > max(starts) + 1  # timestamps have whole seconds
+
+
+def _start_seconds(pod_spec: Obj) -> int:
+    return START_SECONDS + max(map(_probe_seconds, containers_of(pod_spec)), default=0)
+
+
+def _probe_seconds(container: Obj) -> int:
+    startup, ready = container.get("startupProbe") or {}, container.get("readinessProbe") or {}
+    attempts = startup.get("failureThreshold", 0) * startup.get("periodSeconds", 0)
+    first_check = ready.get("initialDelaySeconds", 0) + max(ready.get("periodSeconds", 0) - DEFAULT_PERIOD, 0)
+    return int(startup.get("initialDelaySeconds", 0) + attempts + first_check)
+
+
+def _time(stamp: str | None) -> float:
+    return parse_timestamp(stamp) if stamp else 0.0

@@ -1,0 +1,154 @@
+"""Finds the incidents that have ended, by reading the cluster at earlier times.
+
+Nothing records incidents, so a cluster that has none pays nothing for this. Each process caches what it has read.
+"""
+
+from bisect import bisect_left
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from math import ceil, inf
+from typing import NamedTuple
+
+from core.analysis.incidents.changes import ChangeLog
+from core.analysis.incidents.detection import failing, with_cached_reads
+from core.analysis.incidents.failures import Failures, failures_of
+from core.analysis.incidents.grouping import Incident, incidents, is_noticed_first
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.events import Continued
+from core.journal.reading import newest
+from core.lib.language import language
+from core.models import Cluster
+from core.simulator.engine.history.past import Forgotten
+
+TIMES_MIN, TIMES_MAX = 2, 24  # at which a cluster is read
+WORK_MAX = 2000  # times × Pods
+DELAYS = (5.0, 20.0, 75.0, 300.0)  # seconds after a change, for an incident that ends by itself
+JUST_BEFORE = 0.01  # seconds
+REPORTS_MAX, SERVICES_MAX = 3, 10
+CACHED = 1024
+
+
+class Ended(NamedTuple):
+    """An incident with all the problems that were seen, and the failed requests of its Services by subject."""
+
+    incident: Incident
+    start: float
+    end: float
+    failures: dict[str, Failures]
+
+
+class _History(NamedTuple):
+    """A cache key. A reset replaces a cluster's past, and the set-up of an exercise hides the causes in it."""
+
+    cluster: Cluster
+    version: str
+
+
+@dataclass(frozen=True)
+class _Period:
+    """An incident was seen at the times `first` and `last`, and was gone at `gone`."""
+
+    incident: Incident
+    first: float
+    last: float
+    gone: float = field(default=inf, compare=False)  # often the present, which would defeat the cache
+
+
+def likely_times(view: ClusterView, since: float = 0.0) -> list[float]:
+    """Return the times after `since` at which to look for incidents: after each change, and just before the next."""
+    changes = ChangeLog(view).times
+    times = []
+    for time, following in zip(changes, [*changes[1:], inf], strict=False):
+        times += [time + delay for delay in DELAYS if time + delay < following]
+        if following - time >= 1:
+            times.append(following - JUST_BEFORE)
+    return [time for time in times if since < time < view.now]
+
+
+def earlier_incidents(view: ClusterView, times: Iterable[float]) -> dict[float, list[Incident]]:
+    """Return the incidents at the newest of these times, oldest first. Empty while an exercise hides anything."""
+    earlier = sorted({time for time in times if time < view.now})
+    if view.hidden or not earlier:
+        return {}
+    most = max(TIMES_MIN, min(TIMES_MAX, WORK_MAX // (len(view.objects.all("pods")) + 1)))
+    history = _history_of(view.cluster)
+    return {time: _incidents_at(history, time) for time in earlier[-most:]}
+
+
+def ended_incidents(view: ClusterView, times: Iterable[float], current: Sequence[Incident]) -> list[Ended]:
+    """Return the incidents that existed at one of `times` and are not among the `current` ones, newest first."""
+    lasting: list[_Period] = []
+    ended: list[_Period] = []
+    for time, found in (*earlier_incidents(view, times).items(), (view.now, current)):
+        for period in list(lasting):
+            if not any(_is_related(period.incident, incident) for incident in found):
+                lasting.remove(period)
+                ended.append(replace(period, gone=time))
+        for incident in found:
+            _extend(lasting, incident, time)
+    current_causes = {incident.cause for incident in current if incident.cause}
+    ended = [period for period in reversed(ended) if period.incident.cause not in current_causes]
+    return list(filter(None, (_measure(_history_of(view.cluster), period) for period in ended[:REPORTS_MAX])))
+
+
+def _subjects(incident: Incident) -> set[str]:
+    return {problem.subject for problem in incident.problems}
+
+
+def _is_related(one: Incident, other: Incident) -> bool:
+    return bool((one.cause and one.cause == other.cause) or _subjects(one) & _subjects(other))
+
+
+def _extend(lasting: list[_Period], incident: Incident, time: float) -> None:
+    """Add an incident to the period that it continues, or begin one. During a recovery, its cause can be unknown."""
+    for index, period in enumerate(lasting):
+        known = period.incident
+        if _is_related(known, incident) and len({known.cause, incident.cause} - {None}) < 2:
+            subjects = _subjects(known)
+            added = tuple(problem for problem in incident.problems if problem.subject not in subjects)
+            joined = replace(known if known.cause else incident, problems=known.problems + added, since=known.since)
+            lasting[index] = _Period(joined, period.first, time)
+            return
+        if (
+            _is_related(known, incident)
+            and incident.cause
+            and abs(incident.cause.time - period.first) < JUST_BEFORE / 2
+        ):
+            lasting[index] = _Period(incident, period.first, time)  # it was seen before this cause had taken effect
+            return
+    lasting.append(_Period(incident, time, time))
+
+
+def _history_of(cluster: Cluster) -> _History:
+    return _History(cluster, repr((cluster.created_at, newest(cluster.pk, [Continued], 1), language())))
+
+
+@lru_cache(CACHED)
+def _incidents_at(history: _History, time: float) -> list[Incident]:
+    try:
+        return incidents(with_cached_reads(ClusterView.at(history.cluster, time)))
+    except Forgotten:
+        return []
+
+
+@lru_cache(CACHED)
+def _measure(history: _History, period: _Period) -> Ended | None:
+    """Find the first second without the incident's problems, and count the failures up to it."""
+    incident, subjects = period.incident, _subjects(period.incident)
+
+    def is_over(time: float) -> bool:
+        return subjects.isdisjoint(problem.subject for problem in failing(ClusterView.at(history.cluster, time)))
+
+    seconds = range(ceil(period.last), ceil(period.gone))
+    try:
+        end = min(period.gone, seconds.start + bisect_left(seconds, True, key=is_over))
+        view = ClusterView.at(history.cluster, end)
+    except Forgotten:
+        return None
+    start = incident.since or period.first
+    services = [each.subject for each in incident.problems if each.subject.startswith("service/")][:SERVICES_MAX]
+    counted = {subject: failures_of(view, subject.removeprefix("service/"), start) for subject in services}
+    failures = {subject: each for subject, each in counted.items() if each}
+    problems = sorted(incident.problems, key=lambda each: not is_noticed_first(view, each))
+    return Ended(replace(incident, problems=tuple(problems)), start, end, failures)

@@ -1,0 +1,191 @@
+"""Turns one step of an explanation into its inputs and the time at which its symptom began."""
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+
+from core.analysis.incidents import pod_inputs, service_inputs
+from core.analysis.incidents.component_inputs import of_component
+from core.analysis.incidents.deadlines import lacks_pods
+from core.analysis.incidents.flood_inputs import of_flood
+from core.analysis.incidents.inputs import (
+    NO_CREATION,
+    NO_FIELD,
+    Faults,
+    Fields,
+    Input,
+    Weight,
+    fields,
+    missing,
+    named,
+    text_of,
+)
+from core.analysis.incidents.objects import JOBS, OWNER_RESOURCES, selects, workload_of
+from core.analysis.incidents.onsets import Onset, Outages, has_addresses, is_complete, unhealthy_since
+from core.analysis.incidents.requests import SERVICE, incoming
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why import dns, floods, saturation
+from core.analysis.why.answer import Answer
+from core.analysis.why.endpoints import NO_ENDPOINT
+from core.analysis.why.ingress import lacks_class, missing_backend
+from core.analysis.why.request_paths import pods_of
+from core.analysis.why.rollout import LOOPS
+from core.analysis.why.silence import acting
+from core.analysis.why.slow_service import AUTOSCALERS
+from core.analysis.why.subjects import MEMBER, Thing, UnknownSubject, address_of, part_at, thing_at
+from core.analysis.why.target_port import REFUSES
+from core.analysis.why.webhooks import without_lease
+from core.journal.events import LeaseLost, QuorumChanged
+from core.journal.traffic import is_troubled
+from core.lib.impairments import ETCD, IMPAIRMENTS
+from core.lib.kube import ingresses
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting, is_true, key_of
+from core.lib.kube.pods import is_mirror, is_ready, node_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.storage import CLAIMS, CLASSES, VOLUMES, class_of
+from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
+from core.lib.kube.wellknown import IS_DEFAULT_CLASS
+
+
+def inputs_of(view: ClusterView, thing: Thing, answer: Answer | None) -> Iterator[Input]:
+    """Yield what the state of one subject depends on."""
+    if thing.obj and answer and answer.symptom is floods.OVERLOADED:
+        yield from of_flood(view, thing)
+        return
+    if target := target_of(view, thing):
+        yield from of_component(view, target)
+    elif thing.obj and is_deleting(thing.obj):
+        yield fields(thing.kind, thing.obj, NO_FIELD, Weight.CITED)._replace(actions=NO_CREATION)
+        yield from missing(["namespaces"], "", thing.key.namespace)
+    elif thing.kind == "pods" and answer:
+        yield from pod_inputs.of_pod(view, thing.obj, answer)
+        yield from service_inputs.of_client(view, thing.obj, text_of(answer))
+    elif thing.kind == "services":
+        yield from service_inputs.of_service(view, thing, answer)
+    elif thing.kind in WORKLOADS:
+        yield from pod_inputs.of_workload(view, thing.kind, thing.obj, answer)
+    elif thing.obj:
+        yield from _references(view, thing)
+    if answer:
+        yield from _cited(view, thing, answer)
+
+
+def target_of(view: ClusterView, thing: Thing) -> str:
+    """Return the name of a node or a component as a fault's target, or an empty string for any other subject."""
+    if thing.kind in (ETCD, MEMBER):
+        return thing.address.partition("/")[2] or ETCD
+    if thing.obj:
+        return thing.address if thing.kind == "nodes" else ""
+    part = part_at(view, thing.address)
+    return acting(view, part).target if part else ""
+
+
+def underlying_subject(view: ClusterView, thing: Thing) -> str:
+    """Return the unready node of a Pod, or the workload that fails to create any Pod for a Service."""
+    if thing.kind == "pods" and not is_mirror(thing.obj):
+        node = view.objects.get("nodes", "", node_of(thing.obj))
+        return f"node/{key_of(node)}" if node and not is_true(node, "Ready") else ""
+    for resource in LOOPS if thing.kind == "services" and not pods_of(view, thing.obj) else ():
+        for workload in view.objects.all(resource, thing.key.namespace):
+            if selects(thing.obj, workload) and lacks_pods(workload):
+                return address_of(resource, key_of(workload))
+    return ""
+
+
+def overloaded_services(view: ClusterView, thing: Thing) -> list[str]:
+    """Return the Services of a Pod that fails its probes because their requests have overloaded it."""
+    if thing.kind != "pods" or not node_of(thing.obj) or not any(saturation.probe_clauses(view, thing.obj)):
+        return []
+    services = view.objects.all("services", thing.key.namespace)
+    return [f"service/{key_of(service)}" for service in services if selects(service, thing.obj)]
+
+
+def _cited(view: ClusterView, thing: Thing, answer: Answer) -> Iterator[Input]:
+    """Yield what the proofs of the clauses point at."""
+    for subject, what, _ in (clause.proof for clause in answer.clauses):
+        word, _, rest = subject.partition("/")
+        if word == "impair":
+            yield Faults(rest, tuple(IMPAIRMENTS), Weight.USED)
+        elif what == dns.PROOF:
+            yield from service_inputs.of_dns(view, [thing.obj] if thing.kind == "pods" else pods_of(view, thing.obj))
+        elif what == "webhooks" and not thing.obj:
+            configuration = thing_at(view, subject)
+            yield fields(configuration.kind, configuration.obj, "^webhooks", Weight.INDIRECT)
+        elif thing.kind != "services":
+            continue
+        elif word == "node":
+            yield Faults(subject, weight=Weight.USED)
+        elif subject == thing.address and what.startswith("spec."):
+            cited = fields(thing.kind, thing.obj, f"^{re.escape(what)}", Weight.CITED)
+            # A port that was right when the Service was created is closed if its program moves to another.
+            yield cited._replace(actions=NO_CREATION) if answer.symptom is REFUSES else cited
+        elif word == "pod" and answer.symptom not in (NO_ENDPOINT, REFUSES):
+            with suppress(UnknownSubject):
+                neighbor = thing_at(view, subject).obj
+                if not selects(thing.obj, neighbor):
+                    yield fields(*pod_inputs.source_of(view, neighbor), r"^spec\.")._replace(is_obstacle=True)
+
+
+def _references(view: ClusterView, thing: Thing) -> Iterator[Input]:
+    namespace, spec = thing.key.namespace, thing.obj.get("spec") or {}
+    yield fields(thing.kind, thing.obj, r"ackend\." if thing.kind == INGRESSES else r"^spec\.")
+    if thing.kind == INGRESSES and (backend := missing_backend(view.objects, thing.obj)):
+        yield Fields("services", namespace, named(backend[0]), r"^spec\.ports.*\.(port|name)$", actions=NO_CREATION)
+    elif thing.kind == INGRESSES and lacks_class(view.objects, thing.obj):
+        yield fields(thing.kind, thing.obj, r"ingressClassName|ingress\.class", Weight.CITED)
+        yield from missing([ingresses.INGRESS_CLASSES], "", ingresses.class_of(thing.obj))
+    elif thing.kind in WEBHOOK_CONFIGURATIONS:
+        yield fields(thing.kind, thing.obj, r"clientConfig\.service|failurePolicy")
+        for service in filter(None, (each["clientConfig"].get("service") for each in thing.obj["webhooks"])):
+            yield from missing(["services"], service["namespace"], service["name"])
+    elif thing.kind == CLAIMS:
+        yield from missing([CLASSES], "", class_of(thing.obj))
+        if "storageClassName" not in spec:
+            yield Fields(CLASSES, "", _is_default_class, re.escape(IS_DEFAULT_CLASS), actions=NO_CREATION)
+        yield from missing([VOLUMES], "", spec.get("volumeName", ""))
+    elif thing.kind == AUTOSCALERS and (resource := OWNER_RESOURCES.get(spec["scaleTargetRef"]["kind"])):
+        yield Fields(resource, namespace, named(spec["scaleTargetRef"]["name"]), r"\.resources", actions=NO_CREATION)
+
+
+def _is_default_class(storage_class: Obj) -> bool:
+    return annotations_of(storage_class).get(IS_DEFAULT_CLASS) == "true"
+
+
+def onset_of(view: ClusterView, thing: Thing, outages: Outages) -> Onset | None:
+    """Return when the symptom of a subject began, or None if nothing records that."""
+    if thing.kind == "services" and any(map(is_troubled, incoming(view, str(thing.key)))):
+        outage = outages.get(f"{SERVICE}{thing.key}")
+        return outage.onset if outage else None
+    endpoints = view.objects.get("endpoints", *thing.key) if thing.kind == "services" else None
+    if endpoints and not has_addresses(endpoints):
+        return unhealthy_since(view, "endpoints", endpoints, has_addresses)
+    if thing.obj and is_deleting(thing.obj):
+        return None
+    if thing.kind == "pods" or thing.kind in LOOPS:
+        return _workload_onset(view, thing)
+    if thing.kind == JOBS and _has_succeeded_before(view, thing):
+        return Onset(view.now)
+    if thing.kind == "nodes" and not is_true(thing.obj, "Ready"):
+        age = view.age((condition(thing.obj, "Ready") or {}).get("lastTransitionTime"))
+        return None if age is None else Onset(view.now - age + 1)  # timestamps have whole seconds
+    if not thing.obj and (part := part_at(view, thing.address)) and without_lease(view, part.kind):
+        return Onset(view.now - view.journal(LeaseLost, most=1)[0].age, has_worked=False)
+    if thing.kind in (ETCD, MEMBER) and not view.status["etcd"]["quorum"]:
+        return next((Onset(view.now - past.age) for past in view.journal(QuorumChanged, most=1, has=False)), None)
+    return None
+
+
+def _workload_onset(view: ClusterView, thing: Thing) -> Onset:
+    own = unhealthy_since(view, "pods", thing.obj, is_ready) if thing.kind == "pods" else Onset(view.now)
+    resource, owner = workload_of(view.objects, thing.kind, thing.obj)
+    if resource not in LOOPS:
+        return own._replace(has_worked=own.has_worked or _has_succeeded_before(view, thing))
+    whole = unhealthy_since(view, resource, owner, is_complete)
+    return Onset(own.time, whole.has_worked, whole.time)
+
+
+def _has_succeeded_before(view: ClusterView, thing: Thing) -> bool:
+    """Return whether a Pod or a Job belongs to a CronJob that has had a successful run."""
+    _, owner = workload_of(view.objects, thing.kind, thing.obj, ("pods", JOBS))
+    return "lastSuccessfulTime" in owner.get("status", {})

@@ -1,0 +1,70 @@
+"""Asks `core.analysis.why` about one subject, or about everything in the cluster that waits or fails."""
+
+from collections.abc import Iterator
+
+from core.analysis.incidents.detection import detect
+from core.analysis.incidents.problem import Problem
+from core.analysis.readmodel import packets
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.analysis.readmodel.secrecy import CLOSED, EXPLANATIONS
+from core.analysis.why.answer import Answer, Chain, Verdict, fails, waits, worst
+from core.analysis.why.asking import answers, ask, chain_of
+from core.analysis.why.silence import outage
+from core.analysis.why.slow_service import AUTOSCALERS
+from core.analysis.why.subjects import PACKET, Thing, UnknownSubject, address_of, thing_at
+from core.lib.kube.objects import controller_of, key_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.storage import CLAIMS
+from core.lib.language import tr
+
+OBJECTS_MAX = 200  # of each resource
+
+Step = tuple[Thing, Answer]
+
+
+def explain(moment: ClusterView, address: str) -> Chain | None:
+    """Explain why a subject waits or fails, or return None if it does neither. `address` is that of its panel.
+
+    Raises UnknownSubject, and NothingThere if the sender or receiver of a packet does not exist, or during a drill.
+    """
+    if EXPLANATIONS in moment.hidden:
+        raise NothingThere(CLOSED)
+    kind, _, subject = address.partition("/")
+    walk = packets.read(moment, *packets.parts_of(subject)).walk if kind == PACKET else None
+    return ask(moment, address, walk)
+
+
+def problems(moment: ClusterView) -> Iterator[tuple[str, Chain]]:
+    """Yield each subject that waits or fails, with its explanation, most urgent first. Yield nothing during a drill."""
+    detected = detect(moment)
+    for problem in detected:
+        yield problem.subject, explanation_of(moment, problem)
+    if EXPLANATIONS in moment.hidden or outage(moment) is not None:
+        return
+    listed = {problem.subject for problem in detected}
+    for subject in subjects(moment):
+        if subject not in listed and (chain := ask(moment, subject)) and worst(chain.clauses) != Verdict.HOLDS:
+            yield subject, chain
+
+
+def subjects(moment: ClusterView) -> Iterator[str]:
+    """Yield the objects that can wait without having a problem, such as a running Job or an unused claim."""
+    for resource in (*WORKLOADS, "pods", CLAIMS, "services", AUTOSCALERS):
+        for obj in moment.objects.all(resource)[:OBJECTS_MAX]:
+            if controller_of(obj) is None:
+                yield address_of(resource, key_of(obj))
+
+
+def steps_of(view: ClusterView, subject: str) -> list[Step]:
+    """Return each subject that the explanation passes through, with what it says there. The root comes last."""
+    try:
+        return list(answers(view, thing_at(view, subject)))
+    except UnknownSubject:
+        return []
+
+
+def explanation_of(view: ClusterView, problem: Problem) -> Chain:
+    """Explain a problem. If no question covers it, the explanation repeats the symptom."""
+    symptom = (fails if problem.warn_at <= view.now else waits)(problem.text, problem.subject)
+    chain = chain_of(steps_of(view, problem.subject))
+    return chain if chain and chain.clauses else Chain(tr("What is wrong?"), (symptom,), ())

@@ -1,0 +1,214 @@
+"""The problems that Kubernetes objects report, and that kubectl therefore shows too."""
+
+from collections.abc import Iterator
+
+from core.analysis.incidents import deadlines
+from core.analysis.incidents.deadlines import NEVER, NOW, SETTLE_SECONDS, START_SECONDS, created
+from core.analysis.incidents.problem import Problem
+from core.analysis.incidents.selection import selects as selects
+from core.analysis.incidents.selection import template_of as template_of
+from core.analysis.readmodel.cluster_view import ClusterView, Objects
+from core.analysis.readmodel.pod_states import queue_of
+from core.analysis.why.asking import ask
+from core.analysis.why.containers import reported
+from core.analysis.why.cronjob import CRONJOBS
+from core.analysis.why.ingress import lacks_class, missing_backend
+from core.analysis.why.rollout import LOOPS, SETS
+from core.analysis.why.slow_service import AUTOSCALERS
+from core.analysis.why.subjects import address_of
+from core.kubernetes.cloud.service import wants_load_balancer
+from core.kubernetes.controllers.batch.job.ends import is_finished
+from core.kubernetes.scheduler.queue import Where
+from core.lib.kube.events import failed_creation
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.nodes import pressures, readiness, word_of
+from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deleting, is_true, key_of, labels_of
+from core.lib.kube.pods import is_ready
+from core.lib.kube.podsummary import summary
+from core.lib.kube.resources import CHATTER, REGISTRY, WORKLOADS
+from core.lib.kube.storage import CLAIMS, is_bound
+from core.lib.kube.times import parse_timestamp
+from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
+from core.lib.kube.wellknown import SERVICE_NAME
+from core.lib.language import tr
+from core.linux.network.objects import SLICES
+
+JOBS = "jobs.batch"
+OWNER_RESOURCES = {REGISTRY[resource].kind: resource for resource in WORKLOADS}
+CLAIMS_MAX = 200  # unbound claims that are examined
+CRONJOBS_MAX = 50  # that are examined; each reads the Events of its namespace
+RESTARTS_MIN = 2  # of a container that runs again, for its last exit to count
+
+
+def warnings(objects: Objects, now: float) -> list[Problem]:
+    """Return the nodes, workloads, Pods, Services and Ingresses that are failing at the cluster time `now`."""
+    return [problem for problem in object_problems(objects, now) if problem.warn_at <= now]
+
+
+def object_problems(objects: Objects, now: float) -> list[Problem]:
+    """Return the same as `warnings`, and the objects that are still progressing."""
+    workloads = list(_workloads(objects, now))
+    starting = [obj for obj, problem in workloads if problem.warn_at > now and not obj["spec"].get("paused")]
+    others = [*(problem for _, problem in workloads), *_services(objects, starting), *_ingresses(objects)]
+    return [*_nodes(objects), *sorted(others, key=lambda problem: problem.name)]
+
+
+def workload_of(
+    objects: Objects, resource: str, obj: Obj, through: tuple[str, ...] = ("pods", SETS)
+) -> tuple[str, Obj]:
+    """Follow the controllers of an object for as long as it is one of the resources in `through`."""
+    for child in through:
+        reference = controller_of(obj) if resource == child else None
+        if reference and reference["kind"] in OWNER_RESOURCES:
+            parent = OWNER_RESOURCES[reference["kind"]]
+            if owner := objects.get(parent, key_of(obj).namespace, reference["name"]):
+                resource, obj = parent, owner
+    return resource, obj
+
+
+def pod_warn_at(pod: Obj, now: float) -> float | None:
+    """Return a Pod's deadline. A Pod that keeps restarting also fails while it runs between two exits."""
+    if not is_ready(pod):
+        return deadlines.pod_deadline(pod, summary(pod))
+    statuses = pod["status"].get("containerStatuses") or ()
+    if is_deleting(pod) or all(status.get("restartCount", 0) < RESTARTS_MIN for status in statuses):
+        return None
+    exits = filter(None, (container.last_end.get("finishedAt") for container in reported(pod)))
+    return NOW if any(now - parse_timestamp(stamp) < START_SECONDS for stamp in exits) else None
+
+
+def _problem(resource: str, obj: Obj, symptom: str, warn_at: float) -> Problem:
+    kind = REGISTRY[resource].kind if resource in REGISTRY else obj["kind"]
+    return Problem(address_of(resource, key_of(obj)), f"{kind} {key_of(obj)}", symptom, warn_at)
+
+
+def _nodes(objects: Objects) -> Iterator[Problem]:
+    for node in objects.all("nodes"):
+        if (warn_at := deadlines.node_deadline(node)) is not None:
+            symptom = ", ".join(pressures(node)) if readiness(node) == "True" else word_of(node)
+            yield _problem("nodes", node, symptom, warn_at)
+
+
+def _workloads(objects: Objects, now: float) -> Iterator[tuple[Obj, Problem]]:
+    """One problem for each workload, with the reason of its first failing Pod, and one for each standalone Pod."""
+    groups: dict[tuple[str, Key], tuple[Obj, list[tuple[float, Obj]]]] = {}
+    for resource in (*LOOPS, JOBS, "pods"):
+        for obj in objects.all(resource):
+            warn_at = NOW if _has_rejected_pods(objects, resource, obj) else _warn_at(resource, obj, now)
+            if warn_at is None:
+                continue
+            top, owner = workload_of(objects, resource, obj)
+            if resource == "pods" or owner is obj:
+                groups.setdefault((top, key_of(owner)), (owner, []))[1].append((warn_at, obj))
+    for (resource, _), (owner, members) in groups.items():
+        warn_at = min(time for time, _ in members)
+        if resource == JOBS and (warn_at > now or is_true(owner, "Complete")):
+            continue
+        pods = [obj for time, obj in members if time <= now and obj is not owner]
+        problem = _problem(resource, owner, _symptom(resource, owner, pods), warn_at)
+        yield owner, problem._replace(affected=tuple(f"pod/{key_of(pod)}" for pod in pods))
+
+
+def _has_rejected_pods(objects: Objects, resource: str, obj: Obj) -> bool:
+    """A Job, a StatefulSet and a DaemonSet have no ReplicaFailure condition, so only an Event reports this."""
+    if resource == JOBS:
+        lacks_pods = not (obj.get("status", {}).get("active") or obj["spec"].get("suspend") or is_finished(obj))
+    elif resource in ("statefulsets.apps", "daemonsets.apps"):
+        desired, existing, _ = deadlines.replica_counts(obj)
+        lacks_pods = existing < desired
+    else:
+        return False
+    return lacks_pods and bool(failed_creation(objects.all("events", key_of(obj).namespace), obj))
+
+
+def _warn_at(resource: str, obj: Obj, now: float) -> float | None:
+    if resource == "pods":
+        return pod_warn_at(obj, now)
+    if resource == JOBS:
+        return NOW if is_true(obj, "Failed") else None
+    if deadlines.is_paused_rollout(obj) and not deadlines.lacks_pods(obj):
+        return NEVER
+    return deadlines.workload_deadline(obj, is_lacking=deadlines.lacks_pods(obj))
+
+
+def _symptom(resource: str, owner: Obj, failing_pods: list[Obj]) -> str:
+    if resource == "pods":
+        return _reason(owner) or tr("not ready")
+    reason = _reason(failing_pods[0]) if failing_pods else ""
+    if resource == JOBS:
+        return "Failed" if is_true(owner, "Failed") else reason or (tr("not ready") if failing_pods else "FailedCreate")
+    desired, existing, ready = deadlines.replica_counts(owner)
+    if deadlines.is_paused_rollout(owner) and ready >= existing:
+        return tr("rollout paused")
+    tally = tr("{ready} of {total} Pods ready", ready=ready, total=max(desired, existing))
+    return f"{tally} ({reason})" if reason else tally
+
+
+def _reason(pod: Obj) -> str:
+    if queue_of(pod) == Where.UNSCHEDULABLE:
+        return "Unschedulable"
+    if is_ready(pod):
+        return tr("keeps restarting")
+    return summary(pod).word.removeprefix("Running")
+
+
+def _services(objects: Objects, starting: list[Obj]) -> Iterator[Problem]:
+    served = {
+        (key_of(each).namespace, labels_of(each).get(SERVICE_NAME))
+        for each in objects.all(SLICES)
+        if any((end.get("conditions") or {}).get("ready") is not False for end in each.get("endpoints") or ())
+    }
+    for service in objects.all("services"):
+        if service["spec"].get("type") != "ExternalName" and key_of(service) not in served:
+            is_waiting = any(selects(service, workload) for workload in starting)
+            warn_at = NEVER if is_waiting else deadlines.link_deadline(service)
+            yield _problem("services", service, tr("no ready endpoints"), warn_at)
+
+
+def _ingresses(objects: Objects) -> Iterator[Problem]:
+    for ingress in objects.all(INGRESSES):
+        if missing := missing_backend(objects, ingress):
+            yield _problem(INGRESSES, ingress, missing[1], deadlines.link_deadline(ingress))
+
+
+def stuck_objects(view: ClusterView) -> Iterator[Problem]:
+    """Yield the claims, load balancers, webhooks, Ingresses, CronJobs, autoscalers and deletions that make no progress."""
+    for claim in [each for each in view.objects.all(CLAIMS) if not is_bound(each)][:CLAIMS_MAX]:
+        yield from _if_blocked(view, CLAIMS, claim, tr("not bound"))
+    for service in filter(wants_load_balancer, view.objects.all("services")):
+        if not (service.get("status", {}).get("loadBalancer") or {}).get("ingress"):
+            yield from _if_blocked(view, "services", service, tr("no external IP"))
+    for resource in WEBHOOK_CONFIGURATIONS:
+        for configuration in view.objects.all(resource):
+            yield from _if_blocked(view, resource, configuration, tr("writes are blocked"), START_SECONDS)
+    for ingress in view.objects.all(INGRESSES):
+        if lacks_class(view.objects, ingress):
+            yield _problem(INGRESSES, ingress, tr("no controller"), deadlines.link_deadline(ingress))
+    for cronjob in view.objects.all(CRONJOBS)[:CRONJOBS_MAX]:
+        if not is_deleting(cronjob):
+            yield from _if_blocked(view, CRONJOBS, cronjob, "FailedCreate")
+    yield from _autoscalers(view.objects)
+    for resource in view.registry.by_name:
+        for obj in filter(is_deleting, () if resource in CHATTER else view.objects.all(resource)):
+            if resource != "pods" or obj["metadata"].get("finalizers"):  # otherwise its node is the problem
+                warn_at = parse_timestamp(obj["metadata"]["deletionTimestamp"]) + START_SECONDS
+                yield _problem(resource, obj, "Terminating", warn_at)
+
+
+def _if_blocked(
+    view: ClusterView, resource: str, obj: Obj, symptom: str, grace: int = SETTLE_SECONDS
+) -> Iterator[Problem]:
+    """An object can wait without a fault, as a claim does for its first Pod."""
+    problem = _problem(resource, obj, symptom, created(obj) + grace)
+    if (chain := ask(view, problem.subject)) and chain.is_wrong:
+        yield problem
+
+
+def _autoscalers(objects: Objects) -> Iterator[Problem]:
+    """New Pods have no metrics at first, and scaling a workload to zero turns its autoscaler off on purpose."""
+    for scaler in objects.all(AUTOSCALERS):
+        for found in filter(None, (condition(scaler, kind) for kind in ("AbleToScale", "ScalingActive"))):
+            if found["status"] == "False" and found.get("reason") != "ScalingDisabled":
+                stamp = found.get("lastTransitionTime")
+                since = parse_timestamp(stamp) if stamp else created(scaler)
+                yield _problem(AUTOSCALERS, scaler, found.get("reason", ""), since + START_SECONDS)

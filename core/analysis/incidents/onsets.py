@@ -1,0 +1,149 @@
+"""When a symptom began."""
+
+from collections import Counter
+from collections.abc import Callable
+from math import inf
+from typing import Any, NamedTuple
+
+from core.analysis.incidents.deadlines import created, lacks_pods, replica_counts
+from core.analysis.incidents.requests import BRIEF_SECONDS, SERVICE
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.rollout import LOOPS
+from core.journal.events import Outcome, RequestsCounted
+from core.journal.traffic import edges_of, is_troubled, newest_rows
+from core.lib.kube.objects import Obj, key_of
+from core.models.fields import load_json
+
+QUIET_SECONDS = 15.0  # without slow or failing requests, after which an outage is over
+SUCCESSES_MIN = 5  # in a row; fewer can have missed a failing Pod by chance
+IDLE_SECONDS = 90.0  # after which an outage is over even without those
+ROLLOUT_SECONDS = 600.0  # the default progress deadline
+CLUSTERS_MAX = 256
+PAGE = 10  # journal entries that are read at a time
+
+
+class Onset(NamedTuple):
+    """A symptom began no later than `time`. `has_worked` says whether the subject was healthy before.
+
+    A later rollout replaces failing Pods with others that fail too. `first` is the start of the first such rollout.
+    `reach` is the number of seconds that a write can take to cause this symptom.
+    """
+
+    time: float
+    has_worked: bool = True
+    first: float = inf
+    reach: float = inf
+
+
+class Outage(NamedTuple):
+    """A period of slow or failing requests to one target. `last` is the end of its newest count."""
+
+    onset: Onset
+    start: float
+    last: float
+    successes: int = 0  # healthy requests after `last`
+
+
+Outages = dict[str, Outage | None]
+"""By the target of an edge. None for a target that has only had healthy requests."""
+
+_newest: dict[int, tuple[Any, Outages]] = {}
+"""Each cluster's last result and the entry that it ends with, so that a long outage is not read again and again."""
+
+
+def outages(view: ClusterView) -> Outages:
+    """Return the latest outage of each target, going back to the last time when all requests were healthy."""
+    cluster = view.cluster
+    known_row, known = _newest.get(cluster.pk, (None, {}))
+    found: Outages = {}
+    entries, newest_row, troubled_at = [], None, None
+    needed: Counter[str] = Counter()  # by target, the earlier successes that would show where its outage began
+    for row in newest_rows(cluster.pk, cluster.journal_seq, PAGE):
+        newest_row = newest_row or row
+        if row == known_row:
+            found = dict(known)
+            break
+        entry = RequestsCounted.from_wire(load_json(row[1]))
+        entries.append(entry)
+        edges = edges_of(entry)
+        troubled = Counter({edge.target: SUCCESSES_MIN for edge in edges if is_troubled(edge)})
+        for edge in edges:
+            needed[edge.target] -= edge.requests
+        needed |= troubled  # also drops the counts that are not positive
+        if troubled_at is None or troubled:
+            troubled_at = entry.start
+        elif troubled_at - entry.end > (IDLE_SECONDS if needed else QUIET_SECONDS):
+            break
+    for entry in reversed(entries):
+        _add(found, entry)
+    if len(_newest) >= CLUSTERS_MAX:
+        _newest.clear()
+    _newest[cluster.pk] = newest_row, found
+    return found
+
+
+def _add(found: Outages, entry: RequestsCounted) -> None:
+    edges = edges_of(entry)
+    for edge in filter(is_troubled, edges):
+        outage = found.get(edge.target)
+        if outage is None or _is_over(outage, entry.start):
+            outage = Outage(
+                Onset(entry.end, edge.target in found, reach=ROLLOUT_SECONDS),
+                _first_failure(entry, edge.target),
+                entry.end,
+            )
+        found[edge.target] = outage._replace(last=entry.end, successes=0)
+    for edge in edges:
+        outage = found.setdefault(edge.target, None)
+        if outage and outage.last < entry.end:
+            found[edge.target] = outage._replace(successes=outage.successes + edge.requests)
+
+
+def _first_failure(entry: RequestsCounted, target: str) -> float:
+    failed = (each for each in entry.counts if SERVICE + each.service == target and each.outcome != Outcome.SUCCESS)
+    return min((count.second for count in failed), default=entry.start)
+
+
+def _is_over(outage: Outage, time: float) -> bool:
+    """The few requests that a rollout drops are not the start of an outage that follows."""
+    if outage.successes < (SUCCESSES_MIN if outage.onset.has_worked else 1):
+        return time - outage.last > IDLE_SECONDS
+    is_brief = outage.last - outage.start <= BRIEF_SECONDS
+    return time - outage.last > (1.0 if is_brief else QUIET_SECONDS)
+
+
+def unhealthy_since(view: ClusterView, resource: str, obj: Obj, is_healthy: Callable[[Obj], bool]) -> Onset:
+    """Return the end of an object's last healthy period. A crashing Pod is ready too briefly to count."""
+    since, has_worked, has_failed = view.now, False, False
+    versions = view.versions(resource, *key_of(obj))
+    for version in versions:
+        state, time = version.obj, view.now - version.age
+        if state is None:
+            break
+        if not is_healthy(state):
+            since, has_failed = time, True
+        elif has_failed and since - time >= BRIEF_SECONDS:
+            return Onset(since)
+    else:
+        has_worked = bool(versions) and versions[-1].version > 1  # the older versions are unknown
+    return Onset(max(since, created(obj)), has_worked)
+
+
+def was_rolled_out(view: ClusterView, resource: str, workload: Obj, time: float) -> bool:
+    """Return whether this generation of a workload had all its Pods ready for a while before `time`."""
+    for version in view.versions(resource, *key_of(workload)) if resource in LOOPS else ():
+        if version.obj and view.now - version.age <= time - 2 * BRIEF_SECONDS:
+            observed = version.obj.get("status", {}).get("observedGeneration", 0)
+            return observed >= workload["metadata"]["generation"] and is_complete(version.obj)
+    return False
+
+
+def is_complete(workload: Obj) -> bool:
+    """Return whether a workload has all its Pods, and no others."""
+    desired, existing, _ = replica_counts(workload)
+    return not lacks_pods(workload) and existing <= desired
+
+
+def has_addresses(endpoints: Obj) -> bool:
+    """Return whether the Endpoints of a Service have a ready address."""
+    return any(subset.get("addresses") for subset in endpoints.get("subsets") or ())

@@ -1,0 +1,42 @@
+"""A problem is one symptom of one subject."""
+
+from enum import IntEnum, auto
+from typing import NamedTuple
+
+from core.analysis.incidents.deadlines import NOW
+
+
+class Source(IntEnum):
+    """Where a problem was found, most urgent first. Every other timer depends on the control plane."""
+
+    CONTROL_PLANE = auto()
+    SILENT_NODE = auto()
+    OBJECT = auto()
+    REQUESTS = auto()
+    COMPONENT = auto()
+    MEMBER = auto()
+    FAULT = auto()
+
+
+class Problem(NamedTuple):
+    """Until the cluster time `warn_at`, the subject is only progressing.
+
+    subject    the address of its panel
+    affected   the subjects that fail with it, such as a workload's Pods
+    target     the name of a component as the target of a fault
+    fault      the kind of the injected fault, if that is the symptom
+    """
+
+    subject: str
+    name: str
+    symptom: str
+    warn_at: float = NOW
+    source: Source = Source.OBJECT
+    affected: tuple[str, ...] = ()
+    target: str = ""
+    fault: str = ""
+
+    @property
+    def text(self) -> str:
+        """The name and the symptom, such as `Service default/web: no ready endpoints`."""
+        return f"{self.name}: {self.symptom}"

@@ -1,0 +1,83 @@
+"""What a repair must keep. Deleting or stopping whatever fails also ends its problems, but repairs nothing."""
+
+from collections.abc import Collection, Iterator
+
+from core.analysis.incidents.changes import Action, Change
+from core.analysis.incidents.deadlines import replica_counts
+from core.analysis.incidents.objects import JOBS
+from core.analysis.incidents.selection import selects
+from core.analysis.readmodel.cluster_view import ClusterView, Objects
+from core.analysis.why.subjects import OBJECT, RESOURCES
+from core.lib.kube.ingresses import INGRESSES, service_backends
+from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, key_of
+from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
+
+WITH_PODS = (*WORKLOADS, "pods")
+
+Protected = dict[tuple[str, Key], Obj]
+
+
+def protected_objects(view: ClusterView, subjects: Collection[str]) -> Protected:
+    """Return the failing objects, their backends, and the owners and namespaces of them all."""
+    protected: Protected = {}
+    pending = list(_failing_objects(subjects))
+    while pending:
+        resource, key = pending.pop()
+        if (resource, key) not in protected and (obj := view.objects.get(resource, *key)):
+            protected[resource, key] = obj
+            pending += _needed_by(view, resource, obj)
+    return protected
+
+
+def removes_protected(change: Change, protected: Protected) -> bool:
+    """Return whether undoing a change would delete a protected object, or leave it without Pods."""
+    if (change.resource, Key(change.namespace, change.name)) not in protected:
+        return False
+    if change.action == Action.UPDATE and change.resource in WORKLOADS:
+        return _is_active(change.after) and not _is_active(change.before)
+    return change.action == Action.CREATE
+
+
+def stopped_workloads(objects: Objects, protected: Protected) -> Iterator[str]:
+    """Yield the kind and name of each protected workload that has since been deleted or stopped."""
+    for (resource, key), before in protected.items():
+        owner = controller_of(before)
+        is_replaceable = owner is not None and owner["kind"] != "Node"  # a node owns its static Pods
+        if resource not in WITH_PODS or is_replaceable or not _is_active(before):
+            continue
+        current = objects.get(resource, *key)
+        is_kept = _is_active(current) if current else resource == JOBS  # a finished Job can expire
+        if not is_kept:
+            yield f"{before['kind']} {key}"
+
+
+def _failing_objects(subjects: Collection[str]) -> Iterator[tuple[str, Key]]:
+    """A webhook is a problem because it blocks other objects, so deleting it is a repair."""
+    for subject in subjects:
+        word, _, path = subject.removeprefix(f"{OBJECT}/").partition("/")
+        resource = word if subject.startswith(f"{OBJECT}/") else RESOURCES.get(word)
+        namespace, _, name = path.rpartition("/")
+        if resource and resource not in WEBHOOK_CONFIGURATIONS:
+            yield resource, Key(namespace, name)
+
+
+def _needed_by(view: ClusterView, resource: str, obj: Obj) -> Iterator[tuple[str, Key]]:
+    namespace = key_of(obj).namespace
+    yield "namespaces", Key("", namespace)
+    for owner in obj["metadata"].get("ownerReferences") or ():
+        for name, definition in view.registry.by_name.items():
+            if definition.kind == owner["kind"]:
+                yield name, Key(namespace if definition.namespaced else "", owner["name"])
+    if resource == INGRESSES:
+        yield from (("services", Key(namespace, backend["name"])) for _, backend in service_backends(obj))
+    if resource == "services":
+        for name in WITH_PODS:
+            yield from ((name, key_of(each)) for each in view.objects.all(name, namespace) if selects(obj, each))
+
+
+def _is_active(workload: Obj) -> bool:
+    """Return whether a workload asks for at least one Pod."""
+    desired, _, _ = replica_counts(workload)
+    spec = workload["spec"]
+    return spec.get("parallelism", desired) > 0 and not spec.get("suspend") and not is_deleting(workload)

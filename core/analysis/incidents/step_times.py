@@ -1,0 +1,56 @@
+"""When each step of an explanation became true, as far as the cluster has recorded that."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from functools import cache
+
+from core.analysis.incidents.evidence import onset_of
+from core.analysis.incidents.grouping import Incident
+from core.analysis.incidents.onsets import outages
+from core.analysis.incidents.requests import SERVICE, incoming
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.answer import Clause, Proof, Verdict
+from core.analysis.why.saturation import SAMPLES_BACK, Server
+from core.analysis.why.silence import panel_of
+from core.analysis.why.subjects import UnknownSubject, thing_at
+from core.journal.events import UsageSampled
+from core.journal.traffic import is_troubled
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import is_ready, node_of
+from core.lib.language import trc
+
+
+def step_times(view: ClusterView, incident: Incident, clauses: Sequence[Clause]) -> list[float | None]:
+    """Return a cluster time for each clause: that of its proof, or else since when its subject has been failing."""
+    since = cache(lambda proof: _failing_since(view, proof))
+    earliest = incident.cause.time if incident.cause else 0.0
+    times = (each.proof.at or (None if each.verdict == Verdict.HOLDS else since(each.proof)) for each in clauses)
+    return [max(time, earliest) if time and earliest - 1 < time < view.now else None for time in times]
+
+
+def _failing_since(view: ClusterView, proof: Proof) -> float | None:
+    subject = proof.subject
+    for part in view.parts.values():
+        if not part.runs and panel_of(part.target) == subject:
+            return view.now - part.age
+    with suppress(UnknownSubject):
+        thing = thing_at(view, subject)
+        if thing.kind == "pods" and proof.what == trc("a proof", "its usage"):
+            return _overloaded_since(view, thing.obj)
+        if thing.kind == "services" and any(map(is_troubled, incoming(view, str(thing.key)))):
+            outage = outages(view).get(f"{SERVICE}{thing.key}")
+            return outage.start if outage else None
+        if thing.kind == "pods" and is_ready(thing.obj):
+            return None
+        if onset := onset_of(view, thing, {}):
+            return onset.time
+    return None
+
+
+def _overloaded_since(view: ClusterView, pod: Obj) -> float | None:
+    key, since = str(key_of(pod)), None
+    for past in view.journal(UsageSampled, most=SAMPLES_BACK, node=node_of(pod)):
+        if not any(row.pod == key and Server(row, past.event).is_overloaded for row in past.event.pods):
+            return since
+        since = view.now - past.age
+    return None

@@ -1,0 +1,343 @@
+"""`ClusterView`: a read-only view of one cluster at one point in time, and the only input of panels.
+
+`ClusterView.of(cluster)` reads the present and `ClusterView.at(cluster, time)` reads the past, so code that uses only a
+view works for both. Data that was not recorded for the past raises `NotKept` and is never filled in from the present.
+
+All fields are plain values or callables, so a test can build its own view (`tests/dashboard/scene.py`).
+"""
+
+from collections import UserDict
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache, cached_property, partial
+from typing import Any, Generic, Protocol, TypeVar, cast
+
+from core.analysis.readmodel.fault_records import FaultRecords
+from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
+from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
+from core.journal.events import RequestsCounted, UsageSampled
+from core.journal.happening import Happening
+from core.journal.reading import Entry, newest
+from core.journal.terms import term
+from core.journal.traffic import LATE_MAX, WINDOW, RecentTraffic, counted_between, recent_in
+from core.journal.usage import usage_between
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.apiserver.store.retained import RetainedObjects
+from core.kubernetes.apiserver.store.watch import Watch
+from core.kubernetes.apiserver.store.watchcache import Event
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.volumes import Volumes, volumes_of
+from core.lib.apimachinery.clienttime import to_client_time
+from core.lib.kube.objects import Key, Obj
+from core.lib.kube.registry import BUILT_IN, Registry
+from core.lib.kube.resources import CRDS, Resource
+from core.lib.kube.times import parse_timestamp
+from core.lib.language import marked, tr
+from core.models import PARTITION, Cluster, ProxyMode, Revision, RoleState, State
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history.past import Then, cluster_then, moment_at, revision_at, status_then
+from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.engine.lifecycle.status import Status, cluster_status
+from core.simulator.engine.nodes.disks import load_disk
+from core.simulator.engine.nodes.volume_contents import volumes_beside
+
+
+class NothingThere(LookupError):
+    """The requested subject does not exist. The message is shown to the user."""
+
+
+class NotKept(NothingThere):
+    """The requested data was not recorded for this point in time."""
+
+
+def resource_named(name: str, registry: Registry = BUILT_IN) -> Resource:
+    """Return the resource with this name. Raises NothingThere."""
+    row = registry.find(name)
+    if row is None:
+        raise NothingThere(tr("unknown resource type {name!r}", name=name))
+    return row
+
+
+class Objects(Protocol):
+    """Where the cluster's objects are found; the watch cache is one. They are shared: read only."""
+
+    def get(self, resource: str, namespace: str, name: str) -> Obj | None:
+        """One object, if it is there."""
+
+    def all(self, resource: str, namespace: str = "") -> list[Obj]:
+        """Every object of `resource`, of one namespace if given, ordered by key."""
+
+
+EventT = TypeVar("EventT", bound=Happening)
+
+
+@dataclass(frozen=True, slots=True)
+class Past(Generic[EventT]):
+    """A journal event with its sequence number and its age in seconds."""
+
+    seq: int
+    age: float
+    event: EventT
+
+
+class Journal(Protocol):
+    """A query on the cluster's journal."""
+
+    def __call__(self, *kinds: type[EventT], most: int, **fields: Any) -> list[Past[EventT]]:
+        """Return up to `most` events of these kinds whose fields have these values, newest first."""
+
+
+VERSIONS_MAX = 60
+HIDDEN = marked("hidden")
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """A process or machine, by its fault target name. It has been in its state for `age` seconds.
+
+    mode   the proxy mode, for a kube-proxy
+    fog    the reason why it is hidden; empty if it is visible
+    """
+
+    target: str
+    kind: str
+    node: str
+    state: str
+    age: float
+    mode: str = ProxyMode.IPTABLES
+    fog: str = ""
+
+    @property
+    def word(self) -> str:
+        """Its translated state, or "hidden"."""
+        return tr(HIDDEN) if self.fog else term(self.state)
+
+    @property
+    def runs(self) -> bool:
+        """Whether it is running: neither stopped nor paused."""
+        return self.state == State.RUNNING
+
+
+Written = tuple[str, str, str, float, str | None]
+
+
+@dataclass(frozen=True, slots=True)
+class WatchState:
+    """The state of the cluster's watches.
+
+    changes       all changes after the revision `start`, oldest first
+    clients       the client watches that are open in this process
+    seen          role → the last revision that its worker recorded as processed
+    revision_at   the newest revision at a cluster time
+    written       resource, key, actor, time and value of the write at a revision; None if it is no longer stored
+    """
+
+    changes: Sequence[Event] = ()
+    start: int = 0
+    clients: Sequence[Watch] = ()
+    seen: Mapping[str, int] = field(default_factory=dict)
+    revision_at: Callable[[float], int] = int
+    written: Callable[[int], Written | None] = lambda revision: None
+
+
+@dataclass(frozen=True)
+class ClusterView:
+    """A cluster's status, objects and journal at the cluster time `now`.
+
+    It also gives access to node disks, watches, fault records, volume contents, object history, and the request counts
+    and resource usage since a given time (`traffic`, `usage`). A view of the past has no disks and no watches.
+    `hidden` is what an exercise hides.
+    """
+
+    cluster: Cluster
+    now: float
+    status: Status
+    objects: Objects
+    journal: Journal
+    disk: Callable[[str], Disk]
+    watching: Callable[[], WatchState] = WatchState
+    trials: Callable[[], FaultRecords] = FaultRecords
+    volumes: Callable[[Disk], Volumes] = volumes_of
+    history: History = NO_HISTORY
+    is_past: bool = False
+    clock_offset: int = 0
+    traffic: Callable[[float], Sequence[RequestsCounted]] = lambda since: ()
+    hidden: Mapping[str, str] = field(default_factory=dict)
+    usage: Callable[[float, str], Sequence[Entry[UsageSampled]]] = lambda since, node: ()
+
+    @classmethod
+    def at(cls, cluster: Cluster, time: float) -> "ClusterView":
+        """Return the view at a past cluster time. Raises core.simulator.engine.history.past.Forgotten."""
+        return cls.then(cluster, moment_at(cluster, time))
+
+    @classmethod
+    def then(cls, cluster: Cluster, then: Then) -> "ClusterView":
+        """Return the view at an exact journal position, which can lie between two events with the same time."""
+        server = server_of(cluster.pk)
+        server.cache.catch_up()
+        row, hidden = cluster_then(cluster, then), hidden_in(cluster.pk)
+        return cls(
+            row,
+            then.time,
+            as_shown(status_then(cluster, then), hidden),
+            RetainedObjects(server.cache, then.revision),
+            _journal_of(row, then.time, hidden, until=then.seq),
+            _no_disk,
+            history=History.of(row, server, then.time),
+            is_past=True,
+            traffic=partial(counted_between, cluster.pk, until=then.time),
+            usage=lambda since, node: usage_between(cluster.pk, since, then.time, node),
+            clock_offset=WallClock().offset(cluster),
+            hidden=hidden,
+        )
+
+    @classmethod
+    def of(cls, cluster: Cluster) -> "ClusterView":
+        """Return the current view, with hidden components shown as running."""
+        return cls._now(cluster, hidden_in(cluster.pk))
+
+    @classmethod
+    def bare(cls, cluster: Cluster) -> "ClusterView":
+        """Return the current view with the true state of hidden components. Use it for checks, never for display."""
+        return cls._now(cluster, {})
+
+    @classmethod
+    def for_judging(cls, cluster: Cluster) -> "ClusterView":
+        """Return the same view as `bare`, but read its status on first use. Most lab steps never use it."""
+        cluster.reread()
+        return cls._now(cluster, {}, cast("Status", _LazyStatus(cluster)))
+
+    @classmethod
+    def _now(cls, cluster: Cluster, hidden: Mapping[str, str], status: Status | None = None) -> "ClusterView":
+        server = server_of(cluster.pk)
+        server.cache.catch_up()
+        now = WallClock().now(cluster)
+        return cls(
+            cluster,
+            now,
+            as_shown(cluster_status(cluster, nodes=False), hidden) if status is None else status,
+            server.cache,
+            _journal_of(cluster, now, hidden),
+            partial(load_disk, cluster.pk),
+            partial(_watching, cluster, server),
+            partial(FaultRecords.of, cluster, now),
+            partial(volumes_beside, cluster.pk),
+            History.of(cluster, server, now),
+            traffic=partial(counted_between, cluster.pk, until=now),
+            usage=lambda since, node: usage_between(cluster.pk, since, now, node),
+            clock_offset=WallClock().offset(cluster),
+            hidden=hidden,
+        )
+
+    @cached_property
+    def registry(self) -> Registry:
+        """The built-in and custom resources of the cluster."""
+        return Registry(self.objects.all(CRDS))
+
+    @cached_property
+    def parts(self) -> Mapping[str, Part]:
+        """Every process and machine, by its target."""
+        return {
+            row["name"]: Part(
+                row["name"],
+                row["kind"],
+                row["node"],
+                row["state"],
+                self.now - row["since"],
+                row.get("mode", ProxyMode.IPTABLES),
+                row.get("fog", ""),
+            )
+            for row in self.status["components"]
+        }
+
+    @cached_property
+    def recent_traffic(self) -> RecentTraffic:
+        """The requests of the last seconds. In the past, an entry that ends later would add future failures."""
+        for since in (self.now - WINDOW - 2, self.now - LATE_MAX):  # the counts usually lag by less than two seconds
+            entries = [entry for entry in self.traffic(since) if not self.is_past or entry.end <= self.now]
+            if entries and entries[-1].end - WINDOW >= since:
+                break
+        return recent_in(entries)
+
+    @cached_property
+    def cuts(self) -> Mapping[frozenset[str], float]:
+        """The two ends of each partitioned link, and the age of the partition in seconds."""
+        return {
+            frozenset((row["target"], row["peer"])): self.now - row["since"]
+            for row in self.status["faults"]
+            if row["kind"] == PARTITION
+        }
+
+    def part(self, target: str) -> Part:
+        """Return the process or machine with this target name. Raises NothingThere."""
+        if target not in self.parts:
+            raise NothingThere(tr("unknown component {target}", target=target))
+        return self.parts[target]
+
+    def find(self, resource: str, namespace: str, name: str) -> Obj:
+        """Return one object. Raises NothingThere."""
+        found = self.objects.get(resource, namespace, name)
+        if found is None:
+            raise NothingThere(
+                tr(
+                    "{resource} {key} was not found; if it was deleted, the event log shows what happened",
+                    resource=resource,
+                    key=Key(namespace, name),
+                )
+            )
+        return found
+
+    def versions(self, resource: str, namespace: str, name: str) -> Sequence[Version]:
+        """Return the recent versions of an object, newest first."""
+        return self.history.versions(path_of(resource, namespace, name), VERSIONS_MAX)
+
+    def served(self, obj: Obj) -> Obj:
+        """Return a stored object with the timestamps that the API serves for it now. Use it for display only."""
+        return to_client_time(obj, self.clock_offset)
+
+    def age(self, stamp: str | None) -> float | None:
+        """Return the seconds since an API timestamp, or None if there is no timestamp."""
+        return self.now - parse_timestamp(stamp) if stamp else None
+
+
+Moment = ClusterView
+"""The earlier name, kept for panels that were written against it."""
+
+
+class _LazyStatus(UserDict[str, Any]):
+    def __init__(self, cluster: Cluster) -> None:
+        self._cluster = cluster
+
+    @cached_property
+    def data(self) -> Status:  # type: ignore[override]
+        return cluster_status(self._cluster, nodes=False)
+
+
+def _watching(cluster: Cluster, server: ApiServer) -> WatchState:
+    seen = RoleState.objects.filter(cluster=cluster).values_list("role", "seen_revision")
+    rows = Revision.objects.filter(cluster=cluster).values_list("resource", "key", "actor", "time", "value")
+    return WatchState(
+        *server.cache.remembered(),
+        tuple(server.watches),
+        dict(seen),
+        cache(partial(revision_at, cluster)),
+        lambda revision: rows.filter(revision=revision).first(),
+    )
+
+
+def _no_disk(node: str) -> Disk:
+    raise NotKept(
+        tr(
+            "past disk contents of {node} are not recorded: containers, logs and iptables rules are available "
+            "only in the live view",
+            node=node,
+        )
+    )
+
+
+def _journal_of(cluster: Cluster, now: float, hidden: Collection[str], until: int | None = None) -> Journal:
+    def read(*kinds: type[EventT], most: int, **fields: Any) -> list[Past[EventT]]:
+        found = newest(cluster.pk, kinds, most, until=until, **fields)
+        return [Past(entry.seq, now - entry.time, entry.event) for entry in found if is_told(entry.event, hidden)]
+
+    return read

@@ -1,0 +1,104 @@
+"""Earlier versions of objects: all stored versions of one key, or all objects at one revision.
+
+This includes versions that etcd has compacted. A caller that shows what an etcd client would see must filter them out.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+import orjson
+
+from core.analysis.why.view import Objects
+from core.journal.events import Written
+from core.journal.sentences import DID
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.apiserver.store.retained import RetainedObjects
+from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY, stored_resource
+from core.models import Cluster, Revision
+from core.simulator.engine.history.past import Forgotten
+
+ROOT = "/registry/"
+
+
+@dataclass(frozen=True, slots=True)
+class Version:
+    """One revision of a key. `version` counts the changes since it was created; `actor` wrote it `age` seconds ago."""
+
+    revision: int
+    created: int
+    version: int
+    actor: str
+    age: float
+    value: str | None
+
+    @property
+    def obj(self) -> Obj | None:
+        """The object; None for a deletion."""
+        found: Obj | None = None if self.value is None else orjson.loads(self.value)
+        return found
+
+
+def path_of(resource: str, namespace: str, name: str) -> str:
+    """Of an object's key below /registry/, where a node is a minion."""
+    return stored_resource(resource, namespaced=bool(namespace)).storage_key(namespace, name).removeprefix(ROOT)
+
+
+def nothing(path: str, most: int | None = None) -> Sequence[Version]:
+    """Where nothing was written down."""
+    return ()
+
+
+def forgotten(revision: int) -> Objects:
+    """Where nobody knows of earlier objects. Raises Forgotten."""
+    raise Forgotten(0.0)
+
+
+@dataclass(frozen=True, slots=True)
+class History:
+    """
+    versions      of a key by its path below /registry/, the newest first; all that are kept, or so many
+    objects       all there were at a revision. Raises Forgotten
+    """
+
+    versions: Callable[..., Sequence[Version]] = nothing
+    objects: Callable[[int], Objects] = forgotten
+
+    @classmethod
+    def of(cls, cluster: Cluster, server: ApiServer, now: float) -> "History":
+        """That of a real cluster, up to the revision of its row, which was `now`."""
+        return cls(partial(_versions, cluster, now), partial(_objects, cluster, server))
+
+
+NO_HISTORY = History()
+"""Of a scene that was set by hand."""
+
+
+def _versions(cluster: Cluster, now: float, path: str, most: int | None = None) -> Sequence[Version]:
+    rows = Revision.objects.filter(cluster=cluster, key=ROOT + path, revision__lte=cluster.revision)
+    columns = ("revision", "create_revision", "version", "actor", "time", "value")
+    return tuple(
+        Version(revision or 0, created, version, actor, now - time, value)
+        for revision, created, version, actor, time, value in rows.order_by("-revision").values_list(*columns)[:most]
+    )
+
+
+def _objects(cluster: Cluster, server: ApiServer, revision: int) -> Objects:
+    if revision < cluster.forgotten:
+        raise Forgotten(cluster.started)
+    return RetainedObjects(server.cache, revision)
+
+
+def name_of(path: str, resource: str) -> str:
+    """`default/web-1` of the etcd key `/registry/pods/default/web-1`."""
+    row = REGISTRY.get(resource)
+    is_namespaced = row.namespaced if row is not None else path.removeprefix(ROOT).count("/") == 3  # group/plural/…
+    return "/".join(path.rsplit("/", 2 if is_namespaced else 1)[1:])
+
+
+def written(actor: str, resource: str, path: str, version: int, is_marked: bool) -> Written:
+    """A write of a person from its row; a tombstone is no version, and a key's first is its creation."""
+    row = REGISTRY.get(resource)
+    did = DID[0] if is_marked else DID.get(version, "changed")
+    return Written(actor, did, row.kind if row else resource, resource, name_of(path, resource))

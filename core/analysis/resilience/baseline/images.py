@@ -1,0 +1,77 @@
+"""Finds out what the simulator knows of an image, and assumes that a plausible one can be pulled."""
+
+import re
+
+from core.analysis.resilience.baseline.plan import Template
+from core.kubernetes.runtime.descriptions.configmaps import SHARED_NAMESPACE
+from core.kubernetes.runtime.images import (
+    Image,
+    PullError,
+    find_description,
+    image_of,
+    is_misspelled_official,
+    is_stand_in,
+)
+from core.kubernetes.runtime.references import BadReference, parse_reference
+from core.kubernetes.runtime.unknown_images import may_have_tag
+from core.lib.kube.objects import Obj
+from core.linux.programs.assumptions import is_deliberately_wrong
+from core.simulator.engine.analysis.runner import Runner
+
+REGISTRY = "stand-in.local"
+VARIABLE = re.compile(r"[$<{%]|^ko://|[A-Z_]{3}")  # that a build or a script replaces
+VERSION = re.compile(r"v?(?!99)\d\d?(?:\.(?!99)\d\d?)*(?:-.+)?")
+
+
+def description_of(runner: Runner, namespace: str, reference: str) -> str:
+    """Return the description that applies to an image, if any."""
+    cache = runner.host.server.cache
+    try:
+        return find_description(
+            reference,
+            lambda resource, name: cache.get(resource, namespace, name),
+            lambda resource, name: cache.get(resource, SHARED_NAMESPACE, name),
+        )
+    except PullError:
+        return ""
+
+
+def image_in(runner: Runner, namespace: str, container: Obj) -> Image | None:
+    """Return the image of a container, unless its name is invalid."""
+    reference = container.get("image", "")
+    try:
+        return image_of(reference, description_of(runner, namespace, reference))
+    except PullError:
+        return None
+
+
+def stand_ins_of(runner: Runner, template: Template) -> list[Obj]:
+    """Return the containers whose own program is neither simulated nor described."""
+    namespace = template.document.namespace
+    found = []
+    for container in template.spec.get("containers", ()):
+        image = image_in(runner, namespace, container)
+        if image is None or (is_stand_in(image) and not description_of(runner, namespace, container["image"])):
+            found.append(container)
+    return found
+
+
+def may_be_pulled(reference: str) -> bool:
+    """Return whether an image that the simulated registries lack can exist: a local, private or newer one."""
+    try:
+        parsed = parse_reference(reference)
+    except BadReference:
+        return VARIABLE.search(reference) is not None
+    if is_deliberately_wrong(reference) or not may_have_tag(parsed.tag) or is_misspelled_official(parsed):
+        return False
+    return not (parsed.is_official and image_of(reference, "").known) or VERSION.fullmatch(parsed.tag) is not None
+
+
+def stand_in_for(container: Obj) -> str:
+    """Return an unknown image with the same last part of the name, so that a description can apply to it."""
+    try:
+        parsed = parse_reference(container["image"])
+    except BadReference:
+        return f"{REGISTRY}/{container['name']}:1"
+    name = parsed.repository.rpartition("/")[2].replace("private", "own")  # such a name would need a pull Secret
+    return f"{REGISTRY}/{name}:{parsed.tag or 1}"

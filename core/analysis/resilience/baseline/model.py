@@ -1,0 +1,34 @@
+"""A running application, from which the run of each fault starts."""
+
+from dataclasses import dataclass, field
+
+from core.analysis.resilience.manifests.model import Document
+from core.analysis.resilience.redaction import Redactor
+from core.analysis.resilience.results import Assumption, Incident
+from core.lib.kube.objects import Obj
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+
+
+@dataclass(frozen=True, slots=True)
+class Baseline:
+    """A settled cluster, in which users already send requests to `services`.
+
+    services   `namespace/name` of each Service whose users get no errors
+    workloads  `Kind/namespace/name` of each workload that keeps running, including Pods without a controller
+    objects    those workloads, and the application's Services, PodDisruptionBudgets, autoscalers and claims
+    nodes      the number of worker nodes, which can exceed the option
+    rates      the requests per second of the Services that had no users of their own
+    """
+
+    checkpoint: Checkpoint
+    services: tuple[str, ...] = ()
+    workloads: tuple[str, ...] = ()
+    objects: tuple[Obj, ...] = ()
+    assumptions: tuple[Assumption, ...] = ()
+    untested: tuple[Assumption, ...] = ()
+    start_incident: Incident | None = None
+    chaos: tuple[Document, ...] = ()
+    nodes: int = 0
+    zones: int = 0
+    redact: Redactor = field(default_factory=Redactor)
+    rates: dict[str, int] = field(default_factory=dict)

@@ -1,0 +1,227 @@
+"""Sends users to each Service that is exposed, or that no simulated server calls.
+
+The calls of an unknown image are unknown, so the Services behind it get users of their own.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from core.analysis.incidents.objects import selects
+from core.analysis.resilience.baseline.applying import patch, stored
+from core.analysis.resilience.baseline.replicas import AUTOSCALERS
+from core.analysis.resilience.baseline.startup import Startup
+from core.analysis.resilience.manifests.model import Document, bad_input
+from core.analysis.resilience.results import Assumption, Options
+from core.journal.events import Outcome
+from core.journal.traffic import counted_between
+from core.lib.kube.ingresses import INGRESSES, service_backends
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import is_ready
+from core.lib.kube.rates import RATE_MAX
+from core.lib.kube.services import has_virtual_ip
+from core.lib.kube.times import parse_timestamp
+from core.lib.kube.users import GROUP, USERS, users_of
+from core.lib.language import noted
+from core.models import LOAD, Fault
+from core.simulator.engine.injection.user_arrival import DELAY_MIN
+from core.terminal.kubectl.cli.kustomize.items import maps_at
+
+TRIAL_RATE = 2
+TRIAL_SECONDS = 6
+LAG = 3  # seconds until the requests of an earlier trial have ended
+SCALING_SECONDS = 90
+QUEUE_SECONDS = 30  # until the queues of an overload are empty
+
+BAD_RATE = noted("the rate must be from 1 to {most} requests per second")
+UNKNOWN = noted("the application has no Service {name}; choose from: {names}")
+NO_PODS = noted("{object} selects no running Pod.")
+EXTERNAL = noted("{object} leads out of the cluster. The report assumes that its target never fails.")
+NO_ADDRESS = noted(
+    "{object} gets no users, because it is headless or its first port is not TCP. It is judged by its ready Pods."
+)
+NO_ANSWER = noted(
+    "{object} gets no users, because their requests fail even without a fault. It is judged by its ready Pods."
+)
+REFUSES = noted("{object} refuses connections even without a fault. Check its targetPort.")
+OTHER_PATH = noted("The users of {object} request {path}, because / fails.")
+LOWERED = noted("At its estimated capacity, {object} cannot serve {requested} requests per second. It gets {rate}.")
+OWN_USERS = noted("{object} keeps the users that it already has.")
+SENT = noted("Users send requests to the first port of these Services, wait one second and never retry: {verbatim}.")
+
+
+@dataclass(slots=True)
+class Service:
+    """A Service with its ready Pods, and the requests that the report sends to it."""
+
+    document: Document
+    obj: Obj
+    pods: list[Obj]
+    path: str = "/"
+    rate: int = 0
+
+    @property
+    def name(self) -> str:
+        """`namespace/name`."""
+        return str(key_of(self.obj))
+
+
+class Users:
+    """`broken` has a message for each Service that cannot work as it is defined."""
+
+    def __init__(self, startup: Startup, options: Options) -> None:
+        runner, plan = startup.runner, startup.plan
+        self.startup = startup
+        self.runner = runner
+        self.plan = plan
+        self.options = options
+        self.broken: list[Assumption] = []
+        self._called: set[str] = set()
+        ready = sorted(filter(is_ready, runner.all("pods")), key=key_of)
+        self._services = [
+            Service(document, obj, [pod for pod in ready if selects(obj, pod)])
+            for document in sorted(plan.of_kind("Service"), key=lambda each: each.key)
+            if (obj := stored(runner, document))
+        ]
+
+    def start(self) -> list[str]:
+        """Start the requests, and return the Services that get them. Raises BadInput, ApiError."""
+        if not 1 <= self.options.rate <= RATE_MAX:
+            raise bad_input(BAD_RATE.format(most=RATE_MAX))
+        named = self._named()
+        usable = [each for each in named or self._services if self._is_usable(each)]
+        kept = [] if named else list(filter(self._has_users, usable))
+        for each in kept:
+            self.plan.assume(each.document, "", OWN_USERS)
+        chosen = self._answering(usable if named else self._distinct(usable, kept))
+        self._raise_rates(chosen)
+        chosen = [each for each in chosen if each.rate]
+        if chosen:
+            rates = ", ".join(f"{each.name.removeprefix('default/')} ({each.rate}/s)" for each in chosen)
+            self.plan.assumptions.append(Assumption(SENT.format(verbatim=rates)))
+        return sorted(each.name for each in (*kept, *chosen))
+
+    def rates(self) -> dict[str, int]:
+        """Return the requests per second that `start` has chosen for each Service."""
+        return {each.name: each.rate for each in self._services if each.rate}
+
+    def _named(self) -> list[Service]:
+        known = {name for each in self._services for name in (each.name, each.document.name)}
+        for name in self.options.services:
+            if name not in known:
+                raise bad_input(UNKNOWN.format(name=name, names=", ".join(each.name for each in self._services) or "-"))
+        return [each for each in self._services if {each.name, each.document.name} & set(self.options.services)]
+
+    def _is_usable(self, service: Service) -> bool:
+        spec, document = service.obj["spec"], service.document
+        if not spec.get("selector") or spec["type"] == "ExternalName":
+            self.plan.assume(document, "", EXTERNAL)
+        elif not service.pods:
+            self.broken.append(document.note(NO_PODS.format(object=document.title), "spec.selector"))
+        elif not has_virtual_ip(service.obj) or spec["ports"][0]["protocol"] != "TCP":
+            self.plan.assume(document, "", NO_ADDRESS)
+        else:
+            return True
+        return False
+
+    def _ingresses_of(self, service: Service) -> list[Obj]:
+        namespace, name = key_of(service.obj)
+        ingresses = self.runner.all(INGRESSES, namespace)
+        return [each for each in ingresses if any(backend.get("name") == name for _, backend in service_backends(each))]
+
+    def _is_exposed(self, service: Service) -> bool:
+        return service.obj["spec"]["type"] != "ClusterIP" or bool(self._ingresses_of(service))
+
+    def _has_users(self, service: Service) -> bool:
+        loads = Fault.open(self.runner.cluster.pk).filter(kind=LOAD, target=f"service/{service.name}")
+        return any(map(users_of, (service.obj, *self._ingresses_of(service)))) or loads.exists()
+
+    def _distinct(self, services: list[Service], kept: list[Service]) -> list[Service]:
+        """Of the Services with the same Pods and port, only one gets users."""
+        found: dict[tuple[object, ...], Service] = {}
+        for each in (*kept, *filter(self._is_exposed, services), *services):
+            found.setdefault((each.obj["spec"]["ports"][0]["targetPort"], *map(key_of, each.pods)), each)
+        return [each for each in found.values() if each not in kept]
+
+    def _answering(self, services: list[Service]) -> list[Service]:
+        """Try a few requests, and return the Services that need users and answer them."""
+        created = [parse_timestamp(each.obj["metadata"]["creationTimestamp"]) for each in self._services]
+        self.runner.run(max(max(created, default=0) + DELAY_MIN - self.runner.now(), 0))
+        self._send(services, TRIAL_RATE)
+        failures = self._trial()
+        if retried := [each for each in services if each.name in failures and _probe_path(each) != "/"]:
+            for each in retried:
+                each.path = _probe_path(each)
+            self._send(retried, TRIAL_RATE)
+            failures = self._trial()
+        if not self.options.services and any(each.name not in self._called for each in self._services if each.pods):
+            self._send([each for each in services if each.name in self._called and not self._is_exposed(each)], 0)
+        for each in services:
+            if each.rate and each.name in failures:
+                self._give_up(each, failures[each.name])
+            elif each.rate and each.path != "/":
+                self.plan.assume(each.document, "", OTHER_PATH, path=each.path)
+        return [each for each in services if each.rate]
+
+    def _give_up(self, service: Service, outcomes: set[str]) -> None:
+        self._send([service], 0)
+        document = service.document
+        if outcomes == {Outcome.REFUSED}:
+            self.broken.append(document.note(REFUSES.format(object=document.title), "spec.ports[0].targetPort"))
+        elif Outcome.ERROR in outcomes:
+            self.plan.untested.append(document.note(NO_ANSWER.format(object=document.title)))
+        else:  # another protocol, or a NetworkPolicy
+            self.plan.assume(document, "", NO_ANSWER)
+
+    def _raise_rates(self, services: list[Service]) -> None:
+        """Send the full rate, and lower it where it overloads the application even without a fault."""
+        for each in services:
+            self._send([each], self.options.rates.get(each.name, self.options.rate))
+        while services:
+            self._wait_for_autoscalers()
+            failures = self._trial()
+            if not (overloaded := [(each, each.rate) for each in services if each.rate and each.name in failures]):
+                break
+            self._send([each for each, _ in overloaded], 0)
+            self.runner.run(QUEUE_SECONDS)
+            self.startup.wait()
+            for each, rate in overloaded:
+                self._send([each], rate // 4)
+        is_requested = self.options.services or self.options.rate != Options().rate
+        for each in services:
+            if each.rate < self.options.rate:
+                text = LOWERED.format(object=each.document.title, requested=self.options.rate, rate=each.rate)
+                notes = self.plan.untested if is_requested else self.plan.assumptions
+                notes.append(each.document.note(text))
+
+    def _wait_for_autoscalers(self) -> None:
+        rules = (next(maps_at(each, "spec.behavior.scaleUp"), {}) for each in self.runner.all(AUTOSCALERS))
+        if any(rule.get("selectPolicy") != "Disabled" for rule in rules):
+            self.runner.run(SCALING_SECONDS)
+
+    def _send(self, services: Iterable[Service], rate: int) -> None:
+        for each in services:
+            each.rate = rate
+            annotations = {USERS: f"{rate} {each.path}" if rate else None}
+            patch(self.runner, "services", each.obj, {"metadata": {"annotations": annotations}})
+
+    def _trial(self) -> dict[str, set[str]]:
+        """Return how the users' requests fail, by Service, and note which Services the servers call."""
+        since = self.runner.now() + LAG
+        self.runner.run(LAG + TRIAL_SECONDS)
+        self.runner.save()
+        servers = {str(key_of(pod)) for each in self._services for pod in each.pods}
+        failures = defaultdict(set)
+        for entry in counted_between(self.runner.cluster.pk, since, self.runner.now()):
+            for path in entry.paths:
+                if path.client in servers:
+                    self._called.add(path.service)
+                elif not path.client and path.outcome != Outcome.SUCCESS:
+                    failures[path.service].add(path.outcome)
+        return failures
+
+
+def _probe_path(service: Service) -> str:
+    probes = (f"spec.containers.{name}.httpGet" for name in ("readinessProbe", "livenessProbe"))
+    paths = (request["path"] for probe in probes for request in maps_at(service.pods[0], probe))
+    return next((path for path in paths if GROUP.fullmatch(f"1 {path}") and ";" not in path), "/")

@@ -1,0 +1,166 @@
+"""Builds a kustomization with the built-in Kustomize, which reads only the given files and never the network."""
+
+import json
+import posixpath
+import re
+from collections.abc import Callable, Iterator
+from contextvars import Context
+from dataclasses import dataclass, replace
+from typing import cast
+
+from core.analysis.resilience.manifests import sources
+from core.analysis.resilience.manifests.model import BadInput, Document, bad_input
+from core.analysis.resilience.manifests.parsing import Parser
+from core.analysis.resilience.redaction import Redactor
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.language import noted
+from core.simulator.engine.files import decode_text
+from core.terminal.kubectl.cli.files import Files
+from core.terminal.kubectl.cli.invocation import Failed
+from core.terminal.kubectl.cli.kustomize.building import build_objects
+from core.terminal.kubectl.cli.kustomize.fields import FIELDS, REAL_ONLY
+from core.terminal.kubectl.cli.kustomize.loading import (
+    FILE_NAMES,
+    OUTSIDE,
+    Kustomization,
+    Source,
+    is_below,
+    load,
+    parse_yaml,
+)
+from core.terminal.kubectl.cli.line import Refused
+from core.terminal.kubectl.downloads import Downloads
+from core.terminal.kubectl.manifest.positions import Position, positions_of
+from core.terminal.kubectl.process import Process
+from core.terminal.kubectl.threads import IS_INLINE
+
+ORIGIN = "cluster-viz.dev/origin"  # a field that follows an object through the build
+LOGIN = re.compile(r"(?<=://)[^/@]*@")
+
+REMOTE = noted("cluster-viz does not download {url}; pass the output of kubectl kustomize instead")
+UNSUPPORTED = noted("the built-in Kustomize lacks the field {field}; pass the output of kubectl kustomize instead")
+
+
+class NoDownloads(Downloads):
+    """Without a kit and a browser, every URL is refused."""
+
+    def refusal(self, url: str) -> Refused:
+        """Return the error for a URL."""
+        return Refused(REMOTE.format(url=LOGIN.sub("", url)))
+
+
+@dataclass(slots=True)
+class Inputs:
+    """The part of a client's `Process` that Kustomize uses. `files` records what it has read."""
+
+    source: sources.Source
+    read: Callable[[str], bytes]
+    files: dict[str, bytes]
+    cwd = "/"
+    downloads = NoDownloads()
+
+    async def read_file(self, path: str) -> bytes:
+        """Return the content of a file. Raises OSError, BadInput, Failed."""
+        self._check_links(path)
+        content = self.files[path] = self.read(path)
+        if is_kustomization(path):
+            self._check_fields(self.source.label(path), decode_text(content))
+        return content
+
+    async def list_directory(self, path: str) -> list[str]:
+        """Return the names in a folder. Raises OSError."""
+        return self.source.names(path)
+
+    def _check_links(self, path: str) -> None:
+        """The built-in Kustomize compares only the paths as they are written, so a link could lead to any file."""
+        if (target := self.source.resolve(path)) == path:
+            return
+        folders = [posixpath.dirname(each) for each in (*self.files, path) if is_kustomization(each)]
+        parents = [folder for folder in folders if is_below(path, folder)]
+        if not any(is_below(target, self.source.resolve(folder)) for folder in parents):
+            raise Failed(OUTSIDE.format(path=target, directory=parents[0]))
+
+    def _check_fields(self, file: str, text: str) -> None:
+        fields = parse_yaml(file, text)
+        for name in fields if isinstance(fields, dict) else ():
+            if name not in FIELDS or name in REAL_ONLY:
+                raise bad_input(UNSUPPORTED.format(field=name), file, positions_of(text).line_of(name))
+
+
+class Build:
+    """Loads the kustomization file `path`, and everything that it names. Raises BadInput."""
+
+    def __init__(self, path: str, source: sources.Source, read: Callable[[str], bytes]) -> None:
+        self.path = path
+        self.files: dict[str, bytes] = {}
+        self._label = source.label
+        loading = load(Files(cast("Process", Inputs(source, read, self.files))), posixpath.dirname(path))
+        context = Context()
+        context.run(IS_INLINE.set, True)
+        try:
+            context.run(loading.send, None)
+        except StopIteration as ended:
+            self.root: Kustomization = ended.value
+        except BadInput:
+            raise
+        except (Failed, ValueError) as error:
+            raise self._located(str(error)) from None
+
+    def documents(self, parser: Parser) -> list[Document]:
+        """Return the built objects, each with the location of its source. Raises BadInput."""
+        origins = [Document({}, self._label(self.path), Position(1))]
+        for each in _included(self.root):
+            for name in ("resources", "bases"):
+                each.fields[name] = [self._marked(entry, parser, origins) for entry in each.fields.get(name, ())]
+        try:
+            built = build_objects(self.root)
+        except (Failed, Refused, ApiError) as error:
+            redact = Redactor.of([*(origin.obj for origin in origins[1:]), *_generator_inputs(self.root)])
+            raise self._located(redact(str(error))) from None
+        numbered = {str(number): origin for number, origin in enumerate(origins)}
+        return [
+            replace(numbered.get(str(obj.pop(ORIGIN, 0)), origins[0]), obj={"apiVersion": "", **obj}, is_generated=True)
+            for obj in built
+        ]
+
+    def _marked(self, entry: Source | Kustomization, parser: Parser, origins: list[Document]) -> Source | Kustomization:
+        """Add the objects of a file to `origins`, and return the file with each object's index."""
+        if isinstance(entry, Kustomization):
+            return entry
+        documents = parser.parse(self._label(entry.path), entry.content.decode())
+        items = [each.obj | {ORIGIN: number} for number, each in enumerate(documents, len(origins))]
+        origins += documents
+        return Source(entry.path, json.dumps({"kind": "List", "items": items}).encode())
+
+    def _located(self, message: str) -> BadInput:
+        """Point to the list item whose path the message names, if there is one."""
+        message = message.removeprefix("error: ")
+        for path in reversed(list(filter(is_kustomization, self.files))):
+            for number, line in enumerate(self.files[path].decode(errors="replace").splitlines(), 1):
+                entry = line.strip().removeprefix("- ").removeprefix("path: ").strip("\"'").strip("./")
+                if entry and (f"/{entry}:" in message or f" {entry};" in message):
+                    return bad_input(message, self._label(path), number)
+        return bad_input(message, self._label(self.path), 1)
+
+
+def is_kustomization(path: str) -> bool:
+    """Return whether a file has the name of a kustomization."""
+    return posixpath.basename(path) in FILE_NAMES
+
+
+def _included(kustomization: Kustomization) -> Iterator[Kustomization]:
+    yield kustomization
+    for name in ("resources", "bases", "components"):
+        for entry in kustomization.fields.get(name, ()):
+            if isinstance(entry, Kustomization):
+                yield from _included(entry)
+
+
+def _generator_inputs(root: Kustomization) -> Iterator[Obj]:
+    """Yield the literals and variables of each secretGenerator as a Secret. An error can quote them."""
+    for each in _included(root):
+        for generator in each.fields.get("secretGenerator", ()):
+            lines = [line for file in generator["envs"] for line in file.content.decode().splitlines()]
+            parts = [part for line in (*lines, *generator.get("literals", ())) for part in line.split("=", 1)]
+            yield {"kind": "Secret", "stringData": dict(enumerate(parts))}

@@ -1,0 +1,42 @@
+"""Whether a Pod's spec keeps requests away from its server while it starts and stops. Pure.
+
+A run cannot always show this: a stand-in starts at once, and some Services get no requests.
+"""
+
+import re
+
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import serving_containers
+
+ALWAYS_PASSES = re.compile(r"(?:\S*sh -\w*c )?(?:\S*/)?(?:true|ls|exit 0|echo\b[^|;&>]*)\s*")
+
+
+def is_probed(service: Obj, pod: Obj) -> bool:
+    """Return whether the Pod becomes ready only when the Service's server in it has started."""
+    servers = _servers(service, pod)
+    ports = {port for each in servers for port in _ports(each)}
+    for container in serving_containers(pod["spec"]):
+        for probe in filter(None, map(container.get, ("startupProbe", "readinessProbe"))):
+            if ALWAYS_PASSES.fullmatch(" ".join(probe.get("exec", {}).get("command", ()))):
+                continue
+            request = probe.get("httpGet") or probe.get("tcpSocket") or probe.get("grpc") or {}
+            if container in servers or request.get("port") in ports:
+                return True
+    return False
+
+
+def has_pre_stop(service: Obj, pod: Obj) -> bool:
+    """Return whether a hook delays the shutdown of the Service's server in the Pod."""
+    return any(each.get("lifecycle", {}).get("preStop") for each in _servers(service, pod))
+
+
+def _servers(service: Obj, pod: Obj) -> list[Obj]:
+    """Return the containers that may listen on the Service's first target port."""
+    containers = serving_containers(pod["spec"])
+    target = next((port["targetPort"] for port in service["spec"].get("ports") or ()), None)
+    declaring = [each for each in containers if target in _ports(each)]
+    return declaring or [each for each in containers if not _ports(each)] or containers
+
+
+def _ports(container: Obj) -> set[int | str]:
+    return {port[key] for port in container.get("ports") or () for key in ("containerPort", "name") if key in port}

@@ -1,0 +1,173 @@
+"""Runs a copy without a fault, to learn what the users' requests reach and what they cannot show."""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator
+
+from core.analysis.incidents.objects import selects
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.resilience.measuring.application import RESOURCES, Application, name_of
+from core.analysis.resilience.measuring.availability import Sample, sandboxes_of
+from core.analysis.resilience.measuring.copies import temporary_copy
+from core.analysis.resilience.measuring.requests import RequestCounter
+from core.kubernetes.runtime.references import DOCKER_HUB
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.pods import is_finished, node_of, workload_of
+from core.lib.kube.storage import CLAIMS
+from core.linux.kernel.task import Task
+from core.linux.programs.assumptions import is_unknown_image
+from core.linux.programs.omitted_files import STAND_INS
+from core.models import LOAD, Fault
+from core.simulator.engine.analysis.runner import Runner
+from core.simulator.engine.injection.chaos import field_of
+from core.simulator.engine.injection.traffic import NOT_HTTP
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+
+SECONDS = 20
+RATE_MIN = 5  # requests per second that a Service needs for a short outage to show
+DNS, INGRESS_CONTROLLER = "kube-dns", "ingress-nginx-controller"
+BINDINGS = ("rolebindings.rbac.authorization.k8s.io", "clusterrolebindings.rbac.authorization.k8s.io")
+
+
+def survey(state: Checkpoint, workloads: Collection[str]) -> Application:
+    """Describe the application that consists of `workloads`."""
+    with temporary_copy(state) as runner:
+        return _survey(runner, workloads)
+
+
+def _survey(runner: Runner, names: Collection[str]) -> Application:
+    pods = sorted(filter(_is_running, runner.all("pods")), key=key_of)
+    tasks = _tasks_by_workload(runner, pods)
+    generators = {name for name in names if tasks.get(name) and all(map(_is_generator, tasks[name]))}
+    listening = {name for name in tasks if any(task.state.listeners for task in tasks[name])}
+    workloads = dict(_workloads(runner, sorted(set(names) - generators)))
+    own = [pod for pod in pods if workload_of(pod) in workloads]
+    all_services = sorted(runner.all("services"), key=key_of)
+    services = {name_of(each): each for each in all_services if any(selects(each, pod) for pod in own)}
+    stand_ins = {name: list(filter(_is_stand_in, tasks.get(name, ()))) for name in workloads}
+    callers = _images(task for each in stand_ins.values() for task in each if not _is_database(task))
+    api_clients = {workload_of(pod) for pod in own if _has_role(runner, pod)}
+
+    counter = RequestCounter(runner, generators)
+    runner.run(SECONDS)
+    covered = _covered(counter, services, own, follow_calls=not callers)
+    watched = dict(_uncovered(covered, services, workloads, own))
+    watched |= _cluster_services(runner, pods, needs_dns=bool(callers))
+    sample = Sample(runner, listening)
+    unhealthy = [f"Service/{name}" for name, series in counter.services.items() if series.failed]
+    unhealthy += [name for name, obj in watched.items() if not sample.is_available(name, obj)]
+    loads = Fault.open(runner.cluster.pk).filter(kind=LOAD).order_by("target")
+    quorum = ClusterView.of(runner.cluster).status["etcd"]["needed"]
+    return Application(
+        workloads=workloads,
+        services=services,
+        pods=pods,
+        nodes=sorted(runner.all("nodes"), key=key_of),
+        claims={name_of(claim): claim for claim in runner.all(CLAIMS)},
+        etcd_majority=list(field_of(runner.cluster).members)[:quorum],
+        is_kubeadm=runner.cluster.is_kubeadm,
+        busy_pods=counter.busy_pods,
+        rates={name: requests / SECONDS for name, requests in counter.outside.items()},
+        loads={each.target.removeprefix("service/"): each.peer for each in loads},
+        generators=generators,
+        called={service for _, service in counter.calls if service in services},
+        watched={name: obj for name, obj in watched.items() if name not in unhealthy},
+        listening=listening,
+        stand_ins={name: _images(found) for name, found in stand_ins.items()},
+        unknown_callers=callers,
+        api_clients=_images(task for name in api_clients for task in stand_ins[name]),
+        unhealthy=tuple(sorted(set(unhealthy))),
+    )
+
+
+def _is_running(pod: Obj) -> bool:
+    return bool(node_of(pod)) and not is_finished(pod) and not is_deleting(pod)
+
+
+def _workloads(runner: Runner, names: Iterable[str]) -> Iterator[tuple[str, Obj]]:
+    """Leave out Jobs, finished Pods, and workloads that want no Pods."""
+    for name in names:
+        kind, *key = name.split("/")
+        obj = runner.host.server.cache.get(RESOURCES[kind], *key) if kind in RESOURCES else None
+        if obj is None or is_finished(obj):
+            continue
+        if obj["spec"].get("replicas", obj["status"].get("desiredNumberScheduled", 1)):
+            yield name, obj
+
+
+def _tasks_by_workload(runner: Runner, pods: list[Obj]) -> dict[str, list[Task]]:
+    sandboxes = sandboxes_of(runner)
+    tasks: dict[str, list[Task]] = {}
+    for pod in pods:
+        if sandbox := sandboxes.get(name_of(pod)):
+            tasks.setdefault(workload_of(pod), []).extend(sandbox.tasks.values())
+    return tasks
+
+
+def _is_generator(task: Task) -> bool:
+    return bool(task.spec.application.get("load")) and not task.state.listeners
+
+
+def _is_stand_in(task: Task) -> bool:
+    if "responses" in task.spec.application:
+        return False
+    has_stand_in = any(process.program in STAND_INS for process in task.processes.values())
+    has_stand_in_port = any(listener.handler.startswith("stand-in/") for listener in task.state.listeners)
+    return is_unknown_image(task.spec) or has_stand_in or has_stand_in_port
+
+
+def _is_database(task: Task) -> bool:
+    """A database from the catalog calls no other Service."""
+    return not is_unknown_image(task.spec) and any(listener.port in NOT_HTTP for listener in task.state.listeners)
+
+
+def _images(tasks: Iterable[Task]) -> tuple[str, ...]:
+    return tuple(sorted({task.spec.image.removeprefix(f"{DOCKER_HUB}/").removeprefix("library/") for task in tasks}))
+
+
+def _has_role(runner: Runner, pod: Obj) -> bool:
+    account = "ServiceAccount", key_of(pod).namespace, pod["spec"].get("serviceAccountName")
+    return any(
+        (subject["kind"], subject.get("namespace") or key_of(binding).namespace, subject["name"]) == account
+        for resource in BINDINGS
+        for binding in runner.all(resource)
+        for subject in binding.get("subjects") or ()
+    )
+
+
+def _selected(service: Obj, pods: list[Obj]) -> set[str]:
+    return {name_of(pod) for pod in pods if selects(service, pod)}
+
+
+def _covered(counter: RequestCounter, services: dict[str, Obj], pods: list[Obj], *, follow_calls: bool) -> set[str]:
+    """Return the Services that users reach often enough, directly or through calls."""
+    covered: set[str] = set()
+    requests = Counter(counter.outside)
+    while added := {name for name in services if requests[name] >= RATE_MIN * SECONDS} - covered:
+        covered |= added
+        callers = {pod for name in covered for pod in _selected(services[name], pods)}
+        requests = Counter()
+        for (client, service), count in counter.calls.items():
+            if follow_calls and client in callers:
+                requests[service] += count
+    return covered
+
+
+def _uncovered(
+    covered: set[str], services: dict[str, Obj], workloads: dict[str, Obj], pods: list[Obj]
+) -> Iterator[tuple[str, Obj]]:
+    """Yield each Service whose Pods differ from those of every covered one, and each workload without a Service."""
+    selections = {name: _selected(service, pods) for name, service in services.items()}
+    for name, service in services.items():
+        if all(selections[name] != selections[other] for other in covered):
+            yield f"Service/{name}", service
+    exposed = {workload_of(pod) for pod in pods if any(name_of(pod) in each for each in selections.values())}
+    yield from ((name, obj) for name, obj in workloads.items() if name not in exposed)
+
+
+def _cluster_services(runner: Runner, pods: list[Obj], *, needs_dns: bool) -> Iterator[tuple[str, Obj]]:
+    """Yield CoreDNS and the ingress controller, if they run in Pods and the application may depend on them."""
+    is_needed = {DNS: needs_dns, INGRESS_CONTROLLER: bool(runner.all(INGRESSES))}
+    for service in runner.all("services"):
+        if is_needed.get(key_of(service).name) and _selected(service, pods):
+            yield f"Service/{name_of(service)}", service

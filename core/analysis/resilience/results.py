@@ -1,0 +1,243 @@
+"""The options and results of a resilience report, as immutable values.
+
+Sentences are stored in English (`noted`), and translated when they are shown (`retold`). A Service is written as
+`namespace/name`, and a workload as `Kind/namespace/name`. Times are virtual seconds since the start of the fault.
+"""
+
+from dataclasses import asdict, dataclass, field
+from enum import StrEnum
+from typing import Any, Self
+
+from core.analysis.resilience.serialization import decoded
+
+VERSION = 1
+
+
+class Verdict(StrEnum):
+    """The result of a fault. Only `SURVIVED` says that the application tolerates it."""
+
+    SURVIVED = "survived"
+    FAILED = "failed"
+    BLOCKED = "blocked"
+    NOT_JUDGED = "not-judged"
+    NOT_APPLICABLE = "not-applicable"
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """`done` of `total` steps are finished, and `text` describes the current one."""
+
+    done: int
+    total: int
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Assumption:
+    """A sentence about the input, with its location if it has one."""
+
+    text: str
+    file: str = ""
+    line: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Figures:
+    """What a fault cost.
+
+    `outage_s` counts the seconds with a failure, and `outage_share` is the share of requests that failed in them.
+    In `uncounted_s` of them, no request failed, but a Service or workload that users do not reach was unavailable.
+    `recovery_s` is when nothing failed and all Pods were back, or None. If `is_ongoing`, the outage outlasted the run.
+    """
+
+    requests: int = 0
+    failed: int = 0
+    outage_s: int = 0
+    recovery_s: int | None = 0
+    outage_share: float = 0.0
+    uncounted_s: int = 0
+    is_ongoing: bool = False
+
+    def estimated_failures(self, rate: float) -> float:
+        """Return the failed requests if each uncounted second costs `rate` more."""
+        return self.failed + rate * self.uncounted_s
+
+
+@dataclass(frozen=True, slots=True)
+class TimelineEntry:
+    """One step of an incident."""
+
+    at_s: int
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Incident:
+    """What users noticed, the change that caused it, and the explanation from the symptom to its root."""
+
+    title: str
+    cause: str = ""
+    explanation: tuple[str, ...] = ()
+    timeline: tuple[TimelineEntry, ...] = ()
+    translations: dict[str, dict[str, str]] = field(default_factory=dict)  # by language, of text that is not `noted`
+
+
+@dataclass(frozen=True, slots=True)
+class Patch:
+    """A strategic merge patch for one object."""
+
+    resource: str
+    namespace: str
+    name: str
+    body: dict[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Experiment:
+    """Reproduces a row on a copy of the baseline. `core.analysis.resilience.injection.start` starts it.
+
+    `text` is a chaos experiment or a Chaos Mesh object. The measured run took `seconds`.
+    The kubelets of `crash_nodes` pause for the first second, as in the `crash` fault.
+    `users_factor` multiplies the rates of all users. A patch would quote their paths, which can hold a Secret's value.
+    """
+
+    text: str = ""
+    patches: tuple[Patch, ...] = ()
+    seconds: int = 0
+    crash_nodes: tuple[str, ...] = ()
+    users_factor: int = 1
+
+
+@dataclass(frozen=True, slots=True)
+class Advice:
+    """A remedy that improved a row on a copy. `remedy` is its key, and `also` has the titles of its other parts.
+
+    `form` says what `diff` is: a unified `diff`, entries for `kustomize`, or `kubectl` commands. `notes` say how to use
+    it, and what a copy cannot check.
+    """
+
+    remedy: str
+    title: str
+    file: str
+    line: int
+    diff: str
+    before: Figures
+    after: Figures
+    form: str = "diff"
+    also: tuple[str, ...] = ()
+    notes: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """The result of one fault for its worst `target`, out of all `targets` that were tried.
+
+    `title` names the fault, and `target_title` names it with its target. `reason` explains a verdict that the figures
+    do not explain. `images` need a description before the row can be judged. `blockers` prevent a drain or a
+    rollout. `workloads` had a part in an outage or a block, for any target.
+    """
+
+    fault: str
+    title: str
+    verdict: Verdict
+    target: str = ""
+    target_title: str = ""
+    reason: str = ""
+    images: tuple[str, ...] = ()
+    blockers: tuple[str, ...] = ()
+    figures: Figures = Figures()
+    services: dict[str, Figures] = field(default_factory=dict)
+    targets: dict[str, Figures] = field(default_factory=dict)
+    incident: Incident | None = None
+    experiment: Experiment | None = None
+    advice: tuple[Advice, ...] = ()
+    unjudged: tuple[str, ...] = ()  # why some targets were not judged, or could do worse than their figures
+    workloads: tuple[str, ...] = ()
+
+    @property
+    def is_judged(self) -> bool:
+        """Whether the row counts toward the score."""
+        return self.verdict not in (Verdict.NOT_JUDGED, Verdict.NOT_APPLICABLE)
+
+
+@dataclass(frozen=True, slots=True)
+class Objective:
+    """Limits for every row. An entry of `faults` replaces them for that fault. A row with a limit must be judged."""
+
+    max_outage_s: float | None = None
+    max_failed: int | None = None
+    max_failed_share: float | None = None
+    faults: dict[str, "Objective"] = field(default_factory=dict)
+
+    def missed(self, report: "Report") -> list[Row]:
+        """Return the rows that miss the objective."""
+        return [row for row in report.rows if self._is_missed_by(row, report.options.rate)]
+
+    def is_met(self, report: "Report") -> bool:
+        """Return whether the report has a judged row and no untested workload, and no row misses the objective."""
+        return any(row.is_judged for row in report.rows) and not report.untested and not self.missed(report)
+
+    def _is_missed_by(self, row: Row, rate: int) -> bool:
+        limits = self.faults.get(row.fault, self)
+        if row.verdict in (Verdict.BLOCKED, Verdict.NOT_JUDGED) or row.unjudged:
+            return (limits.max_outage_s, limits.max_failed, limits.max_failed_share) != (None, None, None)
+        return any(limits.is_exceeded_by(figures, rate) for figures in (row.figures, *row.targets.values()))
+
+    def is_exceeded_by(self, figures: Figures, rate: int) -> bool:
+        """Return whether one run exceeds a limit. An outage that does not end exceeds every limit."""
+        failed = figures.estimated_failures(rate)
+        pairs = (
+            (figures.outage_s, self.max_outage_s),
+            (failed, self.max_failed),
+            (failed / max(figures.requests, 1), self.max_failed_share),
+        )
+        return any(limit is not None and (figures.is_ongoing or value > limit) for value, limit in pairs)
+
+
+@dataclass(frozen=True, slots=True)
+class Options:
+    """`rate` is the number of requests per second for each Service. Empty `services` or `faults` select the default.
+
+    `rates` replaces it for some Services, so that the trial of a remedy gets the same load as the original.
+    """
+
+    seed: int = 1
+    rate: int = 50
+    nodes: int = 3
+    zones: int = 3
+    services: tuple[str, ...] = ()
+    faults: tuple[str, ...] = ()
+    advice: bool = True
+    objective: Objective | None = None
+    rates: dict[str, int] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """An application that does not start has a `start_incident` and no rows.
+
+    `digest` maps each object to some of its fields and their values, for comparing two runs. It has no Secret values.
+    """
+
+    options: Options
+    services: tuple[str, ...] = ()
+    rows: tuple[Row, ...] = ()
+    assumptions: tuple[Assumption, ...] = ()
+    untested: tuple[Assumption, ...] = ()
+    start_incident: Incident | None = None
+    digest: dict[str, dict[str, str]] = field(default_factory=dict)
+
+    def to_json(self) -> dict[str, Any]:
+        """Return the report as a value that can be written as JSON."""
+        return {"version": VERSION, **asdict(self)}
+
+    @classmethod
+    def from_json(cls, data: Any) -> Self:
+        """Read the result of `to_json`. Raises ValueError."""
+        if not isinstance(data, dict) or data.get("version") != VERSION:
+            raise ValueError(f"not a resilience report of version {VERSION}")
+        try:
+            report: Self = decoded({name: value for name, value in data.items() if name != "version"}, cls)
+        except (TypeError, RecursionError) as error:
+            raise ValueError(f"not a resilience report: {error}") from None
+        return report

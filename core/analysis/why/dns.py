@@ -1,0 +1,71 @@
+"""Why the DNS lookups of a Pod fail: no name server is ready or keeps up, or a NetworkPolicy drops the queries."""
+
+import re
+from collections.abc import Callable
+from dataclasses import replace
+from functools import wraps
+
+from core.analysis.why import floods, saturation
+from core.analysis.why.answer import Answer, Clause, fails
+from core.analysis.why.request_paths import pods_of
+from core.analysis.why.subjects import Thing
+from core.analysis.why.view import View
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import is_ready
+from core.lib.language import tr
+from core.linux.network.objects import POLICIES, ListedObjects
+from core.linux.network.policy import EGRESS, INGRESS, Peer, decide
+from core.linux.network.servers import DNS
+
+LOOKUP_PHRASES = ("resol[vu]", "bad address", "not known", "host not found", "no such host", "command timed out")
+LOOKUP_ERROR = "(?i)" + "|".join(LOOKUP_PHRASES)
+SERVICE = "service/kube-system/kube-dns"
+PROOF = "DNS"
+
+Why = Callable[[View, Thing], Answer | None]
+
+
+def with_lookups(why: Why) -> Why:
+    """Continue a question about a Pod that reports a failed lookup, or that is overloaded without lacking CPU."""
+
+    @wraps(why)
+    def continued(view: View, pod: Thing) -> Answer | None:
+        found = why(view, pod)
+        if found is None or found.because or (longer := with_obstacle(view, pod.obj, found)) is found:
+            return found
+        has_error = any(re.search(LOOKUP_ERROR, clause.text) for clause in found.clauses)
+        return longer if has_error or len(list(saturation.probe_clauses(view, pod.obj))) == 1 else found
+
+    return continued
+
+
+def with_obstacle(view: View, pod: Obj, found: Answer) -> Answer:
+    """Add to an explanation what keeps a Pod's queries from the cluster's DNS, if anything does."""
+    uses_cluster_dns = pod["spec"].get("dnsPolicy") not in ("Default", "None") and not pod["spec"].get("hostNetwork")
+    if not uses_cluster_dns or not pod.get("status", {}).get("podIP") or (clause := _obstacle(view, pod)) is None:
+        return found
+    return replace(found, clauses=(*found.clauses, clause), because=SERVICE if clause.proof.subject == SERVICE else "")
+
+
+def _obstacle(view: View, pod: Obj) -> Clause | None:
+    server = DNS.peer
+    if view.status.get("layout") == "kubeadm":
+        if (service := view.objects.get("services", "kube-system", "kube-dns")) is None:
+            text = tr("Pods send their DNS queries to the Service kube-dns, which does not exist")
+            return fails(text, f"pod/{key_of(pod)}", PROOF)
+        if (ready := next(filter(is_ready, pods_of(view, service)), None)) is None:
+            return fails(tr("No DNS server responds: the Service kube-dns has no ready Pod"), SERVICE, PROOF)
+        if floods.dns_symptoms(view):
+            return fails(tr("The cluster's DNS is overloaded"), SERVICE, PROOF)
+        server = Peer(ready["status"].get("podIP", ""), ready)
+    objects, client = ListedObjects(view.objects.all), Peer(pod["status"]["podIP"], pod)
+    for direction in (EGRESS, INGRESS):
+        decision = decide(objects, direction, client, server, "udp", 53)
+        if not decision.is_allowed:
+            text = tr(
+                "The NetworkPolicy {name} blocks the DNS queries of {pod}: no rule allows UDP port 53 of CoreDNS",
+                name=decision.policies[0],
+                pod=key_of(pod).name,
+            )
+            return fails(text, f"object/{POLICIES}/{decision.policies[0]}", PROOF)
+    return None

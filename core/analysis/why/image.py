@@ -1,0 +1,88 @@
+"""Image not pulled: the kubelet cannot pull the image of a container."""
+
+from collections.abc import Iterator
+
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
+from core.analysis.why.containers import Reported, reported
+from core.analysis.why.kubelets import look_of, then, wait_for
+from core.analysis.why.subjects import Thing
+from core.analysis.why.symptoms import in_status
+from core.analysis.why.view import View
+from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.rules.images import latest_pull
+from core.kubernetes.runtime.images import ASSUMED, ERR_IMAGE_PULL, INVALID_IMAGE_NAME, ONLY_KNOWN
+from core.kubernetes.runtime.references import BadReference, parse_reference
+from core.lib.kube.pods import node_of
+from core.lib.kube.podsummary import summary
+from core.lib.language import tr, trc, trn
+
+NEVER = "ErrImageNeverPull"
+REASONS = frozenset({ERR_IMAGE_PULL, INVALID_IMAGE_NAME, NEVER, "ImagePullBackOff"})
+"""What a container waits with that has no image."""
+DENIED = ("pull access denied", "401 Unauthorized")
+
+
+def why(view: View, pod: Thing) -> Answer | None:
+    """About the first container that lacks its image."""
+    lacking = next((one for one in reported(pod.obj) if one.waiting.get("reason") in REASONS), None)
+    if lacking is None:
+        return None
+    look = look_of(view, pod.obj)
+    wait = wait_for(look, lacking.name)
+    nothing = Next(tr("this does not resolve on its own: correct the image name"), None, pod.address)
+    tries = tuple(then(look, wait, tr("the kubelet tries to pull {image} again", image=lacking.spec["image"])))
+    named = lacking.waiting["reason"] != INVALID_IMAGE_NAME
+    return answer(
+        in_status(summary(pod.obj).word),
+        fails(missing(pod, lacking), pod.address, f"spec.containers[{lacking.name}].image"),
+        *assumed(pod, lacking),
+        *asked(look, lacking),
+        then=tries if named else (nothing,),
+    )
+
+
+def missing(pod: Thing, container: Reported) -> str:
+    """Who does not have the image."""
+    image, reason = container.spec["image"], container.waiting["reason"]
+    if reason == NEVER:
+        return tr(
+            "The image {image} is not present on {node}, and imagePullPolicy is Never",
+            node=node_of(pod.obj),
+            image=image,
+        )
+    try:
+        registry = parse_reference(image).registry
+    except BadReference:
+        return tr("{image!r} is not a valid image name", image=image)
+    if any(words in container.waiting.get("message", "") for words in DENIED):
+        return tr(
+            "{registry} denied access to {image}: the image does not exist or requires credentials",
+            registry=registry,
+            image=image,
+        )
+    return tr("The image {image} does not exist on {registry}", registry=registry, image=image)
+
+
+def assumed(pod: Thing, container: Reported) -> Iterator[Clause]:
+    """The simulator's part in a failed pull of an image that it does not know."""
+    message, shown = container.waiting.get("message", ""), (pod.address, "status.containerStatuses")
+    if message.endswith(ASSUMED):
+        yield holds(tr("This is an assumption, based on the image's name. If the image exists, describe it"), *shown)
+    elif message.endswith(ONLY_KNOWN):
+        yield holds(tr("In this cluster, only images that are in the catalog or described exist"), *shown)
+
+
+def asked(look: Look | None, container: Reported) -> tuple[Clause, ...]:
+    """How often the registry said no."""
+    pull = latest_pull(look, look.slot(container.name)) if look is not None else None
+    if look is None or pull is None or not pull.failures:
+        return ()
+    if pull.failures == 2:
+        often = tr("The pull has failed twice, and the back-off grows with each failure")
+    else:
+        often = trn(
+            "The pull has failed once, and the back-off grows with each failure",
+            "The pull has failed {count} times, and the back-off grows with each failure",
+            pull.failures,
+        )
+    return (holds(often, f"component/runtime/{look.node}", trc("a proof", "its CRI calls"), pull.done_at),)

@@ -1,0 +1,199 @@
+"""Node not ready: why the heartbeats stopped, whether the node controller has detected it, and what happens to the
+Pods."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from core.analysis.why import impairments
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
+from core.analysis.why.last_fault import last_fault
+from core.analysis.why.silence import OUTSIDE, Barrier, Silence, silence_of
+from core.analysis.why.spoken import ago
+from core.analysis.why.subjects import Thing
+from core.analysis.why.symptoms import NOT_READY, SILENT, UNHEARD_OF, Symptom
+from core.analysis.why.units import failing_unit, refused_kubelet
+from core.analysis.why.view import View
+from core.analysis.why.webhooks import without_lease
+from core.kubernetes.client.leaderelection import NAMESPACE as LEADER_NAMESPACE
+from core.kubernetes.controllers.cluster.leaderelection import ControllerManagerLease
+from core.kubernetes.controllers.nodes.nodelifecycle import GRACE
+from core.kubernetes.controllers.nodes.tainteviction import no_execute, stay_seconds
+from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS
+from core.lib.kube.nodes import pressures, readiness, status_of
+from core.lib.kube.objects import Obj, condition, is_deleting
+from core.lib.kube.pods import is_finished, node_of
+from core.lib.kube.resources import LEASES
+from core.lib.kube.wellknown import NODE_LEASES
+from core.lib.language import marked, tr, trc, trn
+from core.lib.language.durations import span
+
+NO_MACHINE = Symptom(marked("Why does it have no machine?"), marked("{subject} has no machine"))
+PRESSED = Symptom(marked("Why is it under pressure?"), marked("{subject} is under pressure"))
+CORDONED = Symptom(marked("Why are no new Pods scheduled here?"), marked("{subject} is cordoned"))
+CONTROLLER = "controller/node"
+OVERDUE = 15.0  # seconds after the grace period; the node controller checks every five
+SHORT = {
+    # what its kubelet complains of → of what it is short, and what it does about that
+    "MemoryPressure": marked("memory: the kubelet evicts Pods, starting with those that exceed their requests"),
+    "DiskPressure": marked("disk space: the kubelet deletes unused images, then evicts Pods"),
+    "PIDPressure": marked("process IDs: the kubelet evicts Pods, starting with the lowest priority"),
+}
+
+
+def why(view: View, node: Thing) -> Answer | None:
+    """The first thing that is wrong with it."""
+    name = node.key.name
+    silence = silence_of(view, f"kubelet/{name}")
+    if f"node/{name}" not in view.parts:
+        text = tr(
+            "{subject} is only a Node object: no machine has this name, so no kubelet reports its status",
+            subject=node.first,
+        )
+        return answer(NO_MACHINE, fails(text, node.address, "metadata.name"))
+    if silence is not None and silence.barrier in OUTSIDE - {Barrier.WIRE}:
+        last = tr("The last status stored for {object} is {status}", status=status_of(node.obj), object=node.it)
+        return answer(UNHEARD_OF, waits(last, node.address, "status.conditions"), because=silence.subject)
+    if silence is not None:
+        return silent(view, node, silence)
+    symptom = SILENT if readiness(node.obj) == "True" else NOT_READY
+    return (
+        refused_kubelet(view, name, symptom) or impaired(view, node) or with_eviction(view, node, troubled(view, node))
+    )
+
+
+def impaired(view: View, node: Thing) -> Answer | None:
+    """Its heartbeats are overdue, and an injected fault affects its link to the API server."""
+    faults, beat = impairments.of_api_link(view, node.key.name), heartbeat(view, node.key.name)
+    if not faults or beat is None or beat < GRACE / 2:
+        return None
+    text = tr("The API server received the kubelet's last heartbeat {ago}", ago=ago(beat))
+    late = fails(text, f"object/{LEASES}/{NODE_LEASES}/{node.key.name}", "spec.renewTime")
+    if readiness(node.obj) == "True":
+        return answer(SILENT, late, *faults)
+    return answer(NOT_READY, late, *faults, *noticed(view, node), then=moving(view, node))
+
+
+def silent(view: View, node: Thing, silence: Silence) -> Answer:
+    """Its kubelet is not heard: first nobody notices, then its pods are moved."""
+    failing = failing_unit(view, silence.target)
+    clauses = [fails(silence.sentence, silence.subject, trc("a proof", "its state"))]
+    clauses += failing.clauses if failing else last_fault(view, silence.target)
+    is_noticed, manager = readiness(node.obj) != "True", silence_of(view, "controller-manager")
+    if manager is not None:
+        if is_noticed:
+            idle = tr("Its Pods are not being evicted: that takes a controller, and {silence}", silence=manager)
+        else:
+            idle = tr("The node controller cannot detect this: {silence}", silence=manager)
+        clauses.append(fails(idle, manager.subject))
+        return answer(NOT_READY if is_noticed else SILENT, *clauses)
+    if leaderless := without_lease(view, "controller-manager"):
+        return answer(NOT_READY if is_noticed else SILENT, *clauses, *leaderless.clauses)
+    if is_noticed:
+        return answer(NOT_READY, *clauses, *noticed(view, node), then=moving(view, node))
+    beat, lease = heartbeat(view, node.key.name), f"object/{LEASES}/{NODE_LEASES}/{node.key.name}"
+    if beat is None:  # then only the controller knows since when it waits
+        return answer(SILENT, *clauses, waits(tr("The node controller has not detected this yet"), CONTROLLER))
+    if grace_used(view, node, beat) > GRACE + OVERDUE:
+        overdue = tr("The node controller should have detected this by now, but has not updated the Node")
+        return answer(SILENT, *clauses, waits(overdue, CONTROLLER))
+    patient = tr(
+        "The node controller has not detected this yet: it waits {grace:g} s for a heartbeat, and the last "
+        "one arrived {ago}",
+        grace=GRACE,
+        ago=ago(beat),
+    )
+    declared = Next(
+        tr("the node controller marks {object} as not ready", object=node.it),
+        max(0.0, GRACE - grace_used(view, node, beat)),
+        CONTROLLER,
+    )
+    return answer(SILENT, *clauses, waits(patient, lease, "spec.renewTime"), then=declared)
+
+
+def grace_used(view: View, node: Thing, lease_age: float) -> float:
+    """Return the age of the grace period. A status update and a new leader of the controller manager also restart it."""
+    leader = view.objects.get(LEASES, LEADER_NAMESPACE, ControllerManagerLease.lease_name) or {}
+    stamps = (condition(node.obj, "Ready") or {}).get("lastHeartbeatTime"), leader.get("spec", {}).get("acquireTime")
+    return min([lease_age, *(age for age in map(view.age, stamps) if age is not None)])
+
+
+def noticed(view: View, node: Thing) -> Iterator[Clause]:
+    """The node controller has spoken, and some pods may be on their way."""
+    said = tr("After {grace:g} s without a heartbeat, the node controller marked it as not ready", grace=GRACE)
+    yield holds(said, node.address, "status.conditions[Ready]")
+    if leaving := sum(map(is_deleting, pods_on(view, node))):
+        gone = trn(
+            "{count} of its Pods was evicted, and stays Terminating until the kubelet confirms that it has stopped",
+            "{count} of its Pods were evicted, and stay Terminating until the kubelet confirms that they have stopped",
+            leaving,
+        )
+        yield waits(gone, node.address, trc("a proof", "its Pods"))
+
+
+def moving(view: View, node: Thing) -> Iterator[Next]:
+    """When the next of its pods has tolerated it for long enough."""
+    left = leave_in(pods_on(view, node), no_execute(node.obj), view.now)
+    if left is not None:
+        yield Next(
+            tr("the next Pod is evicted from the node"),
+            left,
+            "controller/taint-eviction",
+        )
+    else:
+        yield Next(
+            tr("this does not resolve on its own: restore the node's heartbeats or delete {object}", object=node.it),
+            None,
+            node.address,
+        )
+
+
+def with_eviction(view: View, node: Thing, found: Answer | None) -> Answer | None:
+    """Add the eviction timer, which also runs when the kubelet itself reports that the node is not ready."""
+    if found is None or found.next or silence_of(view, "controller-manager"):
+        return found
+    return replace(found, next=tuple(step for step in moving(view, node) if step.after is not None))
+
+
+def troubled(view: View, node: Thing) -> Answer | None:
+    """What its kubelet says itself."""
+    ready, complaints = condition(node.obj, "Ready"), [kind for kind in pressures(node.obj) if kind in SHORT]
+    if ready is None:
+        text = tr("The machine is running, but its kubelet has not registered the node with the API server yet")
+        return answer(NOT_READY, waits(text, f"component/kubelet/{node.key.name}"))
+    if ready["status"] != "True":
+        text = tr("Its kubelet reports: {message}", message=ready.get("message") or ready.get("reason"))
+        return answer(NOT_READY, fails(text, node.address, "status.conditions[Ready]"))
+    if complaints:
+        first, *more = (tr(SHORT[kind]) for kind in complaints)
+        text = tr("The node is low on {what}", what=first)
+        for short in more:
+            text = tr("{complaint}. It is also low on {what}", complaint=text, what=short)
+        lasts = (DEFAULT_SETTINGS if view.is_past else view.disk(node.key.name).settings).pressure_transition
+        ends = tr("the condition and its taint are cleared {span} after the pressure ends", span=span(lasts))
+        where = node.address, f"status.conditions[{complaints[0]}]"
+        return answer(PRESSED, fails(text, *where), then=Next(ends, None, node.address))
+    if (node.obj.get("spec") or {}).get("unschedulable"):
+        text, ends = (
+            tr("It is cordoned, which marks it as unschedulable"),
+            tr("new Pods can be scheduled here once you uncordon the node"),
+        )
+        shown = holds(text, node.address, "spec.unschedulable")
+        return answer(CORDONED, shown, then=Next(ends, None, node.address))
+    return None
+
+
+def heartbeat(view: View, name: str) -> float | None:
+    """Seconds since the node's Lease was renewed; None when it never was."""
+    lease = view.objects.get(LEASES, NODE_LEASES, name)
+    return view.age(lease.get("spec", {}).get("renewTime")) if lease else None
+
+
+def leave_in(pods: Iterable[Obj], taints: Sequence[Obj], now: float) -> float | None:
+    """Seconds until the taint eviction controller asks the first pod to go, by its own reckoning."""
+    stays = [stay_seconds(pod, list(taints), now) for pod in pods if not is_deleting(pod) and not is_finished(pod)]
+    return min((stay for stay in stays if stay is not None), default=None) if taints else None
+
+
+def pods_on(view: View, node: Thing) -> list[Obj]:
+    """All that are bound to it."""
+    return [pod for pod in view.objects.all("pods") if node_of(pod) == node.key.name]

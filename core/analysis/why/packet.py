@@ -1,0 +1,95 @@
+"""Packet unanswered: the packet was dropped on its path, or no process accepted it."""
+
+from collections.abc import Iterable
+
+from core.analysis.why import impairments
+from core.analysis.why.answer import Answer, Clause, answer, fails, holds
+from core.analysis.why.last_fault import last_fault
+from core.analysis.why.subjects import PACKET, Thing
+from core.analysis.why.symptoms import Symptom
+from core.analysis.why.view import View
+from core.journal.terms import term
+from core.lib.language import marked, retold, tr, trc
+from core.lib.language.durations import span
+from core.linux.network.objects import POLICIES
+from core.linux.network.places import FAULT
+from core.linux.network.servers import GATEWAY, SERVERS
+from core.linux.network.topology import Walk, WalkResult
+
+UNANSWERED = Symptom(marked("Why was there no response?"), marked("{subject} got no response"))
+
+
+def why(view: View, packet: Thing) -> Answer | None:
+    """The last place it passed, the wire that is cut, and whoever should have answered."""
+    walk = packet.walk
+    if walk is None or walk.verdict == WalkResult.ANSWERED:
+        return None
+    injected = list(impairments.clauses(walk.faults[-1:])) if walk.hops and walk.hops[-1].place == FAULT else []
+    clauses = [*place(walk, packet.address), *policies(walk), *cut(view, walk), *injected]
+    return answer(UNANSWERED, *clauses, because="" if walk.policies or injected else receiver(packet, walk))
+
+
+def place(walk: Walk, address: str) -> tuple[Clause, ...]:
+    """Where it ended, and the rule that it met there."""
+    if not walk.hops:
+        return (
+            fails(tr("Nothing was sent: the sender's machine is not running"), address, trc("a proof", "its path")),
+        )
+    last = walk.hops[-1]
+    there = {"place": term(last.place), "what": retold(last.text)}
+    if last.node:
+        text = tr("On {node} ({place}): {what}", node=last.node, **there)
+    else:
+        text = tr("Outside the cluster ({place}): {what}", **there)
+    ended = fails(text, address, trc("a proof", "its path"))
+    return (
+        ended,
+        *(
+            holds(tr("The matching rule: {rule}", rule=rule), f"node/{last.node}", trc("a proof", "its rules"))
+            for rule in last.rules[-1:]
+        ),
+    )
+
+
+def policies(walk: Walk) -> tuple[Clause, ...]:
+    """The NetworkPolicies that isolate the Pod for which the packet was dropped."""
+    return blocking(walk.policies)
+
+
+def blocking(names: Iterable[str]) -> tuple[Clause, ...]:
+    """Return a clause for each NetworkPolicy that drops a connection."""
+    return tuple(
+        fails(
+            tr("The NetworkPolicy {name} selects the Pod, and none of its rules allows this connection", name=name),
+            f"object/{POLICIES}/{name}",
+            trc("a proof", "its rules"),
+        )
+        for name in names
+    )
+
+
+def cut(view: View, walk: Walk) -> tuple[Clause, ...]:
+    """A wire on its way that swallows it, and who cut that."""
+    return partitioned(view, (frozenset(f"node/{end}" for end in wire) for wire in walk.wires))
+
+
+def partitioned(view: View, links: Iterable[frozenset[str]]) -> tuple[Clause, ...]:
+    """Return the clauses for the first of these links between nodes that is partitioned."""
+    for ends in links:
+        if ends in view.cuts:
+            one, other = sorted(ends)
+            text = tr(
+                "The network link between {one} and {other} has been partitioned for {span}",
+                one=one.partition("/")[2],
+                other=other.partition("/")[2],
+                span=span(view.cuts[ends]),
+            )
+            return (fails(text, one, trc("a proof", "its network links")), *last_fault(view, one))
+    return ()
+
+
+def receiver(packet: Thing, walk: Walk) -> str:
+    """Who got it, or else to whom it was sent: the address of a packet is `packet/FROM,TO,PORT,NUMBER`."""
+    if walk.receiver and walk.receiver not in (GATEWAY, *(server.name for server in SERVERS.values())):
+        return f"{'pod' if '/' in walk.receiver else 'node'}/{walk.receiver}"
+    return packet.address.removeprefix(f"{PACKET}/").split(",")[1]

@@ -1,0 +1,23 @@
+"""An answer for a terminal."""
+
+from collections.abc import Iterator
+
+from core.analysis.why.answer import Chain, Verdict
+
+SIGNS = {Verdict.HOLDS: "•", Verdict.WAITS: "…", Verdict.FAILS: "✕"}
+WELL = "{subject}: nothing is pending or failing"
+
+
+def as_text(subject: str, chain: Chain | None) -> str:
+    """The question, a line for each clause with its proof below, and what comes next."""
+    return WELL.format(subject=subject) if chain is None else "\n".join(lines(subject, chain))
+
+
+def lines(subject: str, chain: Chain) -> Iterator[str]:
+    """Of something that there is to explain."""
+    yield f"{subject}: {chain.question}"
+    for one in chain.clauses:
+        yield f"  {SIGNS[one.verdict]} {one.text}"
+        yield f"      {one.proof.subject.rstrip('/')} {one.proof.what}".rstrip()
+    for step in chain.next:
+        yield f"  → {step.said}"

@@ -1,0 +1,94 @@
+"""Everything that can be asked: a row a question, in the order in which they are put.
+
+Of a thing the first question that has an answer is answered. `docs/internals/extending.md` shows how to add one.
+"""
+
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
+
+from core.analysis.why import (
+    autoscaler,
+    balancer,
+    claim,
+    cronjob,
+    dns,
+    endpoints,
+    floods,
+    image,
+    ingress,
+    job,
+    leader,
+    namespace,
+    node,
+    packet,
+    pending,
+    refused,
+    restarting,
+    rollout,
+    silent,
+    slow_service,
+    target_port,
+    throttled,
+    undeleted,
+    unheard,
+    unknown_image,
+    unready,
+    webhooks,
+    write,
+)
+from core.analysis.why.answer import Answer
+from core.analysis.why.subjects import APISERVER, ETCD, MEMBER, PACKET, Thing
+from core.analysis.why.view import View
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.storage import CLAIMS
+from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
+
+PROCESSES = (APISERVER, "scheduler", "controllers", "component")
+
+
+class Question(NamedTuple):
+    """
+    name    as people call the trouble
+    about   the kinds of things that it is about, as `Thing.kind` has them; none: all objects
+    why     None when it is not so with this one
+    """
+
+    name: str
+    about: tuple[str, ...]
+    why: Callable[[View, Thing], Answer | None]
+
+
+QUESTIONS = (
+    Question("pod pending", ("pods",), pending.why),
+    Question("pod status stale", ("pods",), unheard.why),
+    Question("namespace stuck", ("namespaces",), namespace.why),
+    Question("object not deleted", (), undeleted.why),
+    Question("image not pulled", ("pods",), image.why),
+    Question("system server overloaded", ("pods", "services", APISERVER), floods.why),
+    Question("container restarting", ("pods",), dns.with_lookups(restarting.why)),
+    Question("pod not ready", ("pods",), dns.with_lookups(unready.why)),
+    Question("rollout stuck", tuple(rollout.LOOPS), rollout.why),
+    Question("job not finished", ("jobs.batch",), job.why),
+    Question("job not created", (cronjob.CRONJOBS,), cronjob.why),
+    Question("claim unbound", (CLAIMS,), claim.why),
+    Question("node not ready", ("nodes",), node.why),
+    Question("no ready endpoints", ("services",), endpoints.why),
+    Question("target port closed", ("services",), target_port.why),
+    Question("requests slow or failing", ("services",), slow_service.why),
+    Question("load balancer pending", ("services",), balancer.why),
+    Question("backend missing", (INGRESSES,), ingress.why),
+    Question("webhook unavailable", tuple(WEBHOOK_CONFIGURATIONS), webhooks.why),
+    Question("autoscaler not scaling", ("horizontalpodautoscalers.autoscaling",), autoscaler.why),
+    Question("unknown image", ("pods", "jobs.batch"), unknown_image.why),
+    Question("throttled below the limit", ("pods", "services"), throttled.why),
+    Question("writes blocked", (ETCD,), write.why),
+    Question("component not responding", (*PROCESSES, MEMBER), silent.why),
+    Question("request rejected", (APISERVER,), refused.why),
+    Question("leader changed", (MEMBER,), leader.why),
+    Question("packet unanswered", (PACKET,), packet.why),
+)
+
+
+def about(thing: Thing) -> Iterator[Question]:
+    """The questions about a thing."""
+    return (question for question in QUESTIONS if thing.kind in question.about or (thing.obj and not question.about))

@@ -1,0 +1,69 @@
+"""What an example request shows about a Service that the counts do not."""
+
+from collections.abc import Iterator
+
+from core.analysis.why.answer import Clause, fails, holds
+from core.analysis.why.subjects import Thing
+from core.analysis.why.view import View
+from core.journal.events import Example, Outcome, RequestSampled, Span
+from core.journal.traffic import SLOW_MILLIS
+from core.journal.traffic_text import latency_text, result_text
+from core.lib.language import tr, trc
+
+SHORT_TIMEOUT = 100_000  # microseconds; a server that needs longer is not yet slow
+AGE_MAX = 45.0  # seconds
+WALL_AGE_MAX = 6.0  # seconds of wall time, because a fast clock keeps fewer examples
+
+
+def failed_lookup(view: View, service: Thing) -> Iterator[Clause]:
+    """Name a host that the Service could not resolve. Such a call makes no connection, so it is not counted."""
+    request = _newest(view, service, Example.FAILED)
+    if request and (call := _failed_call(request)) and call.outcome == "unresolved":
+        yield _call_clause(service, request, call)
+
+
+def own_behavior(view: View, service: Thing, *, is_failing: bool) -> Iterator[Clause]:
+    """Say what the application did, for when nothing in the cluster explains it."""
+    request = _newest(view, service, Example.FAILED) if is_failing else _slow_example(view, service)
+    if request is None:
+        return
+    whole, name = request.spans[0], service.key.name
+    own = sum(span.duration for span in request.spans if span.depth == 1 and span.kind in ("cpu", "delay"))
+    if call := _failed_call(request):
+        yield _call_clause(service, request, call)
+    elif is_failing and whole.status:
+        text = tr("{name} itself responds with HTTP {status}; check its logs", name=name, status=whole.status)
+        yield fails(text, *_proof(request))
+    elif whole.outcome == Outcome.TIMEOUT and whole.duration < SHORT_TIMEOUT:
+        time = latency_text(whole.duration / 1000)
+        text = tr("The caller's timeout ended a request to {name} after {time}", name=name, time=time)
+        yield fails(text, *_proof(request))
+    elif 2 * own > whole.duration:
+        time = latency_text(own / 1000)
+        text = tr("{name} itself needs {time} for a request, even without a queue", name=name, time=time)
+        yield (fails if is_failing else holds)(text, *_proof(request))
+
+
+def _slow_example(view: View, service: Thing) -> RequestSampled | None:
+    """The typical example can be older than the slowdown."""
+    examples = (_newest(view, service, example) for example in (Example.TYPICAL, Example.SLOWEST))
+    return next((each for each in examples if each and each.spans[0].duration / 1000 >= SLOW_MILLIS / 2), None)
+
+
+def _newest(view: View, service: Thing, example: Example) -> RequestSampled | None:
+    found = view.journal(RequestSampled, most=1, service=str(service.key), example=example.value)
+    age_max = max(AGE_MAX, WALL_AGE_MAX * view.status["clock"]["speed"])
+    return next((past.event for past in found if past.age <= age_max and past.event.spans), None)
+
+
+def _failed_call(request: RequestSampled) -> Span | None:
+    return next((span for span in reversed(request.spans) if span.depth == 1 and span.has_failed), None)
+
+
+def _call_clause(service: Thing, request: RequestSampled, call: Span) -> Clause:
+    values = {"name": service.key.name, "target": call.target or call.request, "result": result_text(call)}
+    return fails(tr("A call from {name} to {target} failed: {result}", **values), *_proof(request))
+
+
+def _proof(request: RequestSampled) -> tuple[str, str]:
+    return f"waterfall/{request.service}/{request.ended}/{request.example}", trc("a proof", "an example request")

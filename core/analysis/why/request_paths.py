@@ -1,0 +1,115 @@
+"""Where the recent requests of a Service went, and what stopped them before they reached a server."""
+
+from collections.abc import Iterator
+
+from core.analysis.why import impairments, packet
+from core.analysis.why.answer import Clause, fails
+from core.analysis.why.spoken import some
+from core.analysis.why.view import View
+from core.journal.events import EdgeCount, Outcome
+from core.kubernetes.controllers.network.endpointfacts import selector_of
+from core.lib.impairments import Links
+from core.lib.impairments.links import combined
+from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.pods import is_finished, is_ready, node_of, workload_of
+from core.lib.kube.rates import parse_rate, rate_at
+from core.lib.language import tr, trc
+from core.models import LOAD
+
+
+def pods_of(view: View, service: Obj) -> list[Obj]:
+    """Return the Pods that a Service selects, ready or not."""
+    pods = view.objects.all("pods", key_of(service).namespace)
+    return [pod for pod in pods if _selects(service, pod) and not is_finished(pod)]
+
+
+def calls_of(view: View, pods: list[Obj]) -> list[EdgeCount]:
+    """Return the calls of these Pods to Services. They can be counted under any Service that selects the Pods."""
+    services = view.objects.all("services", key_of(pods[0]).namespace) if pods else []
+    sources = {f"Service/{key_of(service)}" for service in services if _selects(service, pods[0])}
+    return [edge for edge in view.recent_traffic.edges if edge.source in sources and edge.target.startswith("Service/")]
+
+
+def obstacles(view: View, service: str, pods: list[Obj], total: EdgeCount) -> Iterator[Clause]:
+    """Yield the injected faults and the NetworkPolicies on the way to the Service `namespace/name`."""
+    if links := Links.of_status(view.status["faults"]):
+        clients = sorted({path.client for path in view.recent_traffic.paths if path.service == service})
+        callers = [pod for key in clients if (pod := view.objects.get("pods", *key.partition("/")[::2]))]
+        targets = [f"service/{service}", *(f"pod/{key_of(pod)}" for pod in (*pods, *callers))]
+        faults = [fault for target in targets for fault in links.faults_at(target)]
+        entries = _nodes(callers) if "" not in clients else [name for name in view.parts if name.startswith("node/")]
+        for ends in ((one, other) for one in entries for other in _nodes(pods)):
+            faults += links.faults_between(*ends) + links.faults_between(*reversed(ends))
+        yield from impairments.clauses(faults)
+        affected = [frozenset((fault.target, fault.peer)) for fault in faults]
+        yield from packet.partitioned(view, affected if total.failed else ())
+    yield from packet.blocking(filter(None, total.policy.split(",")))
+
+
+def injected_rate(view: View, target: str) -> int:
+    """Return the requests a second that the `load` fault now sends to `service/NAMESPACE/NAME`."""
+    rows = (row for row in view.status["faults"] if (row["kind"], row["target"]) == (LOAD, target))
+    return sum(round(rate_at(parse_rate(row["peer"]), view.now - row["since"])) for row in rows)
+
+
+def dns_faults(view: View, pods: list[Obj]) -> Iterator[Clause]:
+    """Yield the injected faults that fail lookups of the Services that these Pods call."""
+    links = Links.of_status(view.status["faults"])
+    for edge in calls_of(view, pods) if links else ():
+        faults = links.faults_at(f"service/{edge.target.partition('/')[2]}")
+        yield from impairments.clauses(fault for fault in faults if combined([fault]).dns_errors)
+
+
+def dead_endpoints(view: View, service: str, pods: list[Obj]) -> Iterator[Clause]:
+    """Yield a clause for each Pod that gets requests although its node is down."""
+    failed = {
+        path.pod for path in view.recent_traffic.paths if path.service == service and path.outcome != Outcome.SUCCESS
+    }
+    for pod in pods:
+        node = view.parts.get(f"node/{node_of(pod)}")
+        if node is not None and node.state == "stopped" and (is_ready(pod) or str(key_of(pod)) in failed):
+            text = tr(
+                "Requests still went to {pod}, although its node {node} is down", pod=key_of(pod).name, node=node.node
+            )
+            yield fails(text, node.target, trc("a proof", "its machine"))
+
+
+def missing_port(view: View, service: Obj) -> Iterator[Clause]:
+    """Name a port that a Service has lost, if its failed requests reach no Pod. The counts do not have their ports."""
+    key, ports = key_of(service), _ports(service)
+    failed = [
+        path for path in view.recent_traffic.paths if path.service == str(key) and path.outcome != Outcome.SUCCESS
+    ]
+    if not failed or not ports or any(path.pod for path in failed):
+        return
+    earlier = (_ports(version.obj or {}) - ports for version in view.versions("services", *key))
+    if lost := next(filter(None, earlier), None):
+        text = tr(
+            "The Service {name} has no port {old} anymore, so requests to that port reach no Pod; its ports: {ports}",
+            name=key.name,
+            old=min(lost),
+            ports=some(sorted(ports)),
+        )
+        yield fails(text, f"service/{key}", "spec.ports")
+
+
+def _ports(service: Obj) -> set[str]:
+    return {f"{each['port']}/{each.get('protocol', 'TCP')}" for each in service.get("spec", {}).get("ports") or ()}
+
+
+def _selects(service: Obj, pod: Obj) -> bool:
+    selector = selector_of(service)
+    return selector.items() <= labels_of(pod).items() if selector else False
+
+
+def _nodes(pods: list[Obj]) -> list[str]:
+    return sorted({f"node/{node_of(pod)}" for pod in pods if node_of(pod)})
+
+
+def pods_named(view: View, name: str) -> list[Obj]:
+    """Return the Pods of a Service or a workload, which is given as `Kind/namespace/name`."""
+    kind, namespace, own = name.split("/", 2) if name.count("/") == 2 else ("", "", "")
+    if kind == "Service":
+        service = view.objects.get("services", namespace, own)
+        return pods_of(view, service) if service else []
+    return [pod for pod in view.objects.all("pods", namespace) if workload_of(pod) == name]

@@ -1,0 +1,138 @@
+"""Rollout stuck: fewer Pods are ready than desired, or some still use the old template."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
+from core.analysis.why.kin import made_by
+from core.analysis.why.retries import retry
+from core.analysis.why.silence import NOBODY_ACTS, silence_of
+from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.symptoms import Symptom
+from core.analysis.why.view import View
+from core.analysis.why.webhooks import REJECTED, failing_webhook, rejected_creation
+from core.kubernetes.controllers.workloads.deployment.progress import DEADLINE_REASON, has_deadline, overdue_in
+from core.kubernetes.controllers.workloads.deployment.revisions import revision_number
+from core.kubernetes.controllers.workloads.replicas import replicas_of
+from core.lib.kube.objects import Obj, condition, is_true, key_of
+from core.lib.kube.pods import is_finished, is_ready
+from core.lib.language import marked, tr, trc
+
+OLD = Symptom(marked("Why is the rollout not complete?"), marked("{subject} has not finished rolling out"))
+DEPLOYMENTS, SETS = "deployments.apps", "replicasets.apps"
+LOOPS = {
+    # resource → the control loop that keeps it up
+    DEPLOYMENTS: "deployment",
+    SETS: "replicaset",
+    "statefulsets.apps": "statefulset",
+    "daemonsets.apps": "daemonset",
+    "replicationcontrollers": "replication",
+}
+
+
+class Numbers(NamedTuple):
+    """Pods: how many are wanted, ready, and have the newest template."""
+
+    want: int
+    ready: int
+    updated: int
+
+
+def why(view: View, thing: Thing) -> Answer | None:
+    """What its controller lacks, or the first pod that is not ready."""
+    numbers = numbers_of(thing.obj)
+    is_short, is_old = numbers.ready < numbers.want, numbers.updated < numbers.want
+    if thing.kind == DEPLOYMENTS:  # with maxSurge, all new Pods can exist while only the old ones are ready
+        is_old |= (thing.obj.get("status") or {}).get("replicas", 0) > numbers.updated
+    if not is_short and not is_old:
+        return None
+    symptom = shortage(numbers) if is_short else OLD
+    clauses, because, steps = reason(view, thing)
+    return answer(symptom, *clauses, then=(*steps, *deadline(view, thing)), because=because)
+
+
+def shortage(numbers: Numbers) -> Symptom:
+    """Too few are ready."""
+    few, none = marked("Why are only {ready} of {want} Pods ready?"), marked("Why are 0 of {want} Pods ready?")
+    return Symptom(
+        few if numbers.ready else none, marked("{subject} has {ready} of {want} Pods ready"), numbers._asdict()
+    )
+
+
+def reason(view: View, thing: Thing) -> tuple[tuple[Clause, ...], str, tuple[Next, ...]]:
+    """The clauses, whose state is behind them, and what comes next."""
+    obj, loop = thing.obj, LOOPS[thing.kind]
+    if silence := silence_of(view, "controller-manager"):
+        return (fails(tr(NOBODY_ACTS, silence=silence), silence.subject),), silence.subject, ()
+    meta, seen = obj["metadata"], (obj.get("status") or {}).get("observedGeneration", 0)
+    if seen < meta.get("generation", 0):
+        unseen = waits(
+            tr("Its controller has not observed the new desired state yet"), thing.address, "status.observedGeneration"
+        )
+        return (unseen,), "", tuple(retry(view, loop, str(thing.key)))
+    if obj["spec"].get("paused"):
+        resumed = Next(tr("the rollout continues once you resume it"), None, thing.address)
+        unready = (
+            address_of("pods", key_of(pod))
+            for pod in pods_of(view, thing)
+            if not is_ready(pod) and not is_finished(pod)
+        )
+        return (waits(tr("Its rollout is paused"), thing.address, "spec.paused"),), next(unready, ""), (resumed,)
+    if is_true(obj, "ReplicaFailure"):
+        message = (condition(obj, "ReplicaFailure") or {}).get("message", "")
+        webhook, service = failing_webhook(view, message)
+        refused = tr(REJECTED, message=message)
+        sets = made_by(view, SETS, obj) if thing.kind == DEPLOYMENTS else ()
+        steps = tuple(step for each in sets for step in retry(view, "replicaset", str(key_of(each))))
+        return (fails(refused, thing.address, "status.conditions[ReplicaFailure]"), *webhook), service, steps
+    pods = [pod for pod in pods_of(view, thing) if not is_finished(pod)]
+    waiting = next((pod for pod in pods if not is_ready(pod)), None)
+    if waiting is not None:
+        return (), address_of("pods", key_of(waiting)), ()
+    if message := rejected_creation(view, obj):
+        webhook, service = failing_webhook(view, message)
+        refused = tr(REJECTED, message=message)
+        return (fails(refused, thing.address, "status"), *webhook), service, tuple(retry(view, loop, str(thing.key)))
+    text = (
+        tr("The existing Pods are ready, and the next ones are being created")
+        if pods
+        else tr("Its Pods are being created")
+    )
+    return (waits(text, f"controller/{loop}", trc("a proof", "its recent activity")),), "", ()
+
+
+def pods_of(view: View, thing: Thing) -> Iterator[Obj]:
+    """Its pods; of a Deployment those of the newest template first."""
+    if thing.kind != DEPLOYMENTS:
+        yield from made_by(view, "pods", thing.obj)
+        return
+    for each in sorted(made_by(view, SETS, thing.obj), key=revision_number, reverse=True):
+        yield from made_by(view, "pods", each)
+
+
+def numbers_of(obj: Obj) -> Numbers:
+    """As its controller counted them last."""
+    status = obj.get("status") or {}
+    if obj["kind"] == "DaemonSet":
+        want = status.get("desiredNumberScheduled", 0)
+        return Numbers(want, status.get("numberReady", 0), status.get("updatedNumberScheduled", 0))
+    want, ready = replicas_of(obj), status.get("readyReplicas", 0)
+    is_rolled = obj["kind"] == "Deployment"
+    return Numbers(want, ready, status.get("updatedReplicas", 0) if is_rolled else want)
+
+
+def deadline(view: View, thing: Thing) -> Iterator[Next]:
+    """When a Deployment is said to make no progress; nothing else happens then."""
+    known = condition(thing.obj, "Progressing")
+    if thing.kind != DEPLOYMENTS or known is None or not has_deadline(thing.obj) or thing.obj["spec"].get("paused"):
+        return
+    if known.get("reason") == DEADLINE_REASON:
+        yield Next(
+            tr("the Deployment has exceeded its progress deadline; Kubernetes does not roll it back automatically"),
+            None,
+            thing.address,
+        )
+    elif known.get("lastUpdateTime") and (left := overdue_in(thing.obj, known, view.now)) > 0:
+        yield Next(
+            tr("unless the rollout progresses, the Deployment reports ProgressDeadlineExceeded"), left, thing.address
+        )

@@ -1,0 +1,157 @@
+"""Requests slow or failing: a Service is blocked, impaired or overloaded, or waits for a Service that is."""
+
+from collections.abc import Iterator
+from math import ceil
+
+from core.analysis.why import dns, kept_connections, request_examples, request_paths, saturation
+from core.analysis.why.answer import Answer, Clause, answer, fails, holds
+from core.analysis.why.saturation import Server
+from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.symptoms import Symptom
+from core.analysis.why.view import View
+from core.journal.events import EdgeCount
+from core.journal.traffic import SLOW_MILLIS, failed_percent, is_failing, is_troubled, sum_of_edges
+from core.journal.traffic_text import latency_text
+from core.kubernetes.controllers.workloads.autoscaler.speed import TOO_MANY
+from core.lib.kube.objects import Obj, condition, is_deleting, key_of
+from core.lib.kube.pods import is_ready
+from core.lib.language import marked, tr, trc
+
+FAILING = Symptom(marked("Why are requests failing?"), marked("Requests to {subject} are failing"))
+SLOW = Symptom(marked("Why is it slow?"), marked("{subject} is slow"))
+RETRY_SHARE = 0.2
+AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
+
+
+def why(view: View, service: Thing) -> Answer | None:
+    """Look at the path to its Pods, then at their capacity, and then at the Services that they call."""
+    incoming = [edge for edge in view.recent_traffic.edges if edge.target == f"Service/{service.key}"]
+    if not any(map(is_troubled, incoming)):
+        return None
+    total, pods = sum_of_edges(incoming), request_paths.pods_of(view, service.obj)
+    symptom = FAILING if any(map(is_failing, incoming)) else SLOW
+    server = saturation.busiest(view, pods)
+    causes = [*request_paths.obstacles(view, str(service.key), pods, total), *_overload(view, service, server, total)]
+    lookups = (
+        [*request_examples.failed_lookup(view, service), *request_paths.dns_faults(view, pods)] if total.failed else []
+    )
+    causes += lookups
+    connections = kept_connections.of_service(view, str(service.key))
+    uneven = [*kept_connections.uneven(view, connections, pods, server)]
+    causes += [*kept_connections.unreachable(connections), *uneven]
+    is_explained = total.policy or lookups or (uneven and server is not None and server.lacks_cpu)
+    further = [] if is_explained else _further_cause(view, service, pods, server, total)
+    if not causes and not further:
+        causes += request_paths.missing_port(view, service.obj)
+    if not causes and not further:
+        causes += request_examples.own_behavior(view, service, is_failing=symptom is FAILING)
+    if not causes and not further:
+        further += _unready(pods)
+    because = further[0].proof.subject if further else ""
+    found = answer(symptom, _figures(service, total), *causes, *further, because=because)
+    is_waiting = not further and server is not None and server.lacks_workers
+    return dns.with_obstacle(view, pods[0], found) if pods and (lookups or is_waiting) else found
+
+
+def _percent(part: int, edge: EdgeCount) -> int:
+    return ceil(100 * part / max(edge.requests, 1))
+
+
+def _figures(service: Thing, total: EdgeCount) -> Clause:
+    name, time = service.key.name, latency_text(total.millis)
+    proof = service.address, trc("a proof", "its requests")
+    if not total.failed:
+        return holds(tr("Requests to {name} take {time} on average", name=name, time=time), *proof)
+    percent = failed_percent(total)
+    return fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *proof)
+
+
+def _overload(view: View, service: Thing, server: Server | None, total: EdgeCount) -> Iterator[Clause]:
+    """Retries are the root cause if the first attempts alone would fit, so they then come last."""
+    if server is None:
+        return
+    yield from saturation.queue_clauses(server)
+    if server.is_overloaded and (rate := request_paths.injected_rate(view, service.address)):
+        text = tr("Injected load adds {rate} requests a second to {name}", rate=rate, name=service.key.name)
+        yield holds(text, service.address, trc("a proof", "its faults"))
+    percent, proof = _percent(total.retries, total), (service.address, trc("a proof", "its requests"))
+    has_retries = server.is_overloaded and percent >= 100 * RETRY_SHARE
+    is_storm = has_retries and server.usage.arrivals * (1 - percent / 100) < server.usage.capacity
+    if has_retries and not is_storm:
+        yield fails(tr("Retries add to the load: they are {percent} % of the requests", percent=percent), *proof)
+    yield from saturation.cpu_clauses(server)
+    if is_storm:
+        text = tr(
+            "A retry storm keeps {name} overloaded: {percent} % of its requests are retries, and it could serve the rest",
+            name=service.key.name,
+            percent=percent,
+        )
+        yield fails(text, *proof)
+
+
+def _further_cause(
+    view: View, service: Thing, pods: list[Obj], server: Server | None, total: EdgeCount
+) -> list[Clause]:
+    """Return clauses of which the first is about the object to examine next."""
+    if found := list(request_paths.dead_endpoints(view, str(service.key), pods)):
+        return found[:1]
+    calls = [edge for edge in request_paths.calls_of(view, pods) if edge.target != f"Service/{service.key}"]
+    suspects = list(filter(is_troubled, calls))
+    if server is None or not server.is_overloaded:
+        return _dependency(view, service, suspects, total)
+    if server.lacks_workers:
+        suspects = suspects or [edge for edge in calls if edge.millis >= SLOW_MILLIS / 10]
+    else:  # its own CPU explains it, unless more CPU would only move the queue to a dependency
+        suspects = [edge for edge in suspects if _is_overloaded(view, edge.target)]
+    return _dependency(view, service, suspects, total) or [*_autoscaler_at_maximum(view, server)] or [*_unready(pods)]
+
+
+def _is_overloaded(view: View, target: str) -> bool:
+    namespace, _, name = target.removeprefix("Service/").partition("/")
+    service = view.objects.get("services", namespace, name)
+    server = saturation.busiest(view, request_paths.pods_of(view, service)) if service else None
+    return server is not None and server.is_overloaded
+
+
+def _dependency(view: View, service: Thing, suspects: list[EdgeCount], total: EdgeCount) -> list[Clause]:
+    """A call can be optional, so choose the one that fails about as often as the Service, and then the slowest."""
+    suspects = [each for each in suspects if not _is_tolerated(each, total)]
+    if not suspects:
+        return []
+    edge = min(suspects, key=lambda each: (_mismatch(each, total), -each.requests * each.millis))
+    key = edge.target.partition("/")[2]
+    names = {"name": service.key.name, "other": key.partition("/")[2]}
+    proof = f"service/{key}", trc("a proof", "its requests")
+    if is_failing(edge):
+        return [fails(tr("{name} depends on {other}, and its calls are failing", **names), *proof)]
+    text = tr("{name} waits {time} for each call to {other}", time=latency_text(edge.millis), **names)
+    faults = () if is_troubled(edge) else request_paths.obstacles(view, key, [], edge)
+    return [(fails if total.failed else holds)(text, *proof), *faults]
+
+
+def _is_tolerated(call: EdgeCount, total: EdgeCount) -> bool:
+    """Return whether a call fails quickly, and too often to have failed its caller's requests."""
+    return call.millis < SLOW_MILLIS / 10 and call.failed - call.retries > 1.5 * total.failed
+
+
+def _mismatch(call: EdgeCount, total: EdgeCount) -> float:
+    affected = (call.failed or call.requests) * (1 - call.retries / max(call.requests, 1))
+    return abs(affected - total.failed) if total.failed else 0.0
+
+
+def _unready(pods: list[Obj]) -> Iterator[Clause]:
+    if pod := next((pod for pod in pods if not is_ready(pod) and not is_deleting(pod)), None):
+        text = tr("{pod} is not ready, so the other Pods get its share of the requests", pod=key_of(pod).name)
+        yield fails(text, address_of("pods", key_of(pod)), "status.conditions[Ready]")
+
+
+def _autoscaler_at_maximum(view: View, server: Server) -> Iterator[Clause]:
+    namespace = server.usage.pod.partition("/")[0]
+    for scaler in view.objects.all(AUTOSCALERS, namespace):
+        target, limited = scaler["spec"]["scaleTargetRef"], condition(scaler, "ScalingLimited") or {}
+        if (
+            f"{target['kind']}/{namespace}/{target['name']}" == server.usage.workload
+            and limited.get("reason") == TOO_MANY[0]
+        ):
+            text = tr("The autoscaler {name} cannot add any more Pods", name=key_of(scaler).name)
+            yield fails(text, address_of(AUTOSCALERS, key_of(scaler)), "status.conditions[ScalingLimited]")

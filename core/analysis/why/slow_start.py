@@ -1,0 +1,41 @@
+"""Explains a failed probe by a start that costs more CPU time than the container gets."""
+
+from collections.abc import Iterator
+
+from core.analysis.why.answer import Clause, Verdict, clause
+from core.analysis.why.subjects import Thing
+from core.kubernetes.runtime.records import Container
+from core.lib.language import tr, trc
+from core.lib.language.durations import span
+from core.linux.kernel.clock import SECOND
+from core.linux.kernel.usage import ONE_CORE
+
+LIMIT, REQUEST = "resources.limits.cpu", "resources.requests.cpu"
+"""The proofs, by which an incident finds the change that slowed the start."""
+
+
+def clauses(pod: Thing, record: Container | None, at: float, verdict: Verdict) -> Iterator[Clause]:
+    """Say how long a container's start takes and why, if it was still starting at the time `at`."""
+    if record is None or record.task is None or (startup := record.task.startup) is None:
+        return
+    if startup.ended and startup.ended <= at * SECOND:
+        return
+    text = tr(
+        "Its start needs an estimated {seconds} s of CPU time before it opens a port, which takes {span} at {cpu}m",
+        seconds=f"{startup.cpu:g}",
+        span=span(startup.cpu * ONE_CORE / startup.millis),
+        cpu=round(startup.millis),
+    )
+    yield clause(verdict, text, f"container/{pod.key}/{record.name}", trc("a proof", "its process"))
+    if startup.millis >= ONE_CORE:
+        return
+    if round(startup.millis) == record.config.cpu_limit:
+        text = tr("The CPU limit of container {name} throttles its start", name=record.name)
+        yield clause(verdict, text, pod.address, LIMIT)
+    else:
+        text = tr(
+            "Container {name} shares the CPU with other busy processes, and requests {request}m",
+            name=record.name,
+            request=record.config.cpu_request,
+        )
+        yield clause(verdict, text, pod.address, REQUEST)

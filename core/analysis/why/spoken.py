@@ -1,0 +1,58 @@
+"""Numbers and sentences as a learner reads them."""
+
+from collections.abc import Sequence
+
+from core.lib.kube.quantities import write_size
+from core.lib.language import decimal, tr, trc, trn
+from core.lib.language.durations import span
+
+MIB = 1 << 20
+NAMED_MAX = 3
+
+
+def ago(seconds: float | None) -> str:
+    """How long something is past; None: it never was."""
+    return tr("never") if seconds is None else tr("{span} ago", span=span(seconds))
+
+
+def capitalized(text: str) -> str:
+    """The first letter large, the others as they are: `The kubelet`, where `capitalize` would spoil names."""
+    return text[:1].upper() + text[1:]
+
+
+def sentence(text: str) -> str:
+    """From its large letter to its full stop."""
+    return f"{capitalized(text)}."
+
+
+def quoted(message: str) -> str:
+    """What a real cluster says stays English; another language sets it off from its own words."""
+    return trc("words of the cluster itself", "{message}", message=message)
+
+
+def some(names: Sequence[str], most: int = NAMED_MAX) -> str:
+    """The first few: `a, b, c and 4 more`."""
+    named, more = ", ".join(names[:most]), len(names) - most
+    return trn("{names} and {count} more", "{names} and {count} more", more, names=named) if more > 0 else named
+
+
+def amount(resource: str, number: int) -> str:
+    """`64 CPU`, `512Mi of memory`, `2 example.com/gpu`; `number` as nodes count: thousandths of a core, bytes, pieces."""
+    much = bare(resource, number)
+    if resource == "memory":
+        return tr("{size} of memory", size=much)
+    if is_size(resource):
+        return tr("{size} of {resource}", size=much, resource=resource)
+    return f"{much} {'CPU' if resource == 'cpu' else resource}"
+
+
+def bare(resource: str, number: int) -> str:
+    """The same where the resource was named already: `3.8`, `512Mi`."""
+    if resource == "cpu":
+        return decimal(f"{number / 1000:g}")
+    return write_size(number // MIB * MIB) if is_size(resource) else str(number)
+
+
+def is_size(resource: str) -> bool:
+    """Whether it is counted in bytes."""
+    return resource in ("memory", "ephemeral-storage") or resource.startswith("hugepages-")

@@ -1,0 +1,96 @@
+"""Why a component that runs in a static Pod is stopped: its machine, its manifest, its kubelet or its container."""
+
+from collections.abc import Iterator
+
+from core.analysis.why.answer import Clause, Next, fails
+from core.analysis.why.last_fault import last_fault
+from core.analysis.why.log_lines import last_line
+from core.analysis.why.silence import name_of, panel_of
+from core.analysis.why.view import View
+from core.journal.terms import term
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.records import Container, Servers, State
+from core.lib.kube.controlplane import APISERVER, CLIENT_ERROR, ETCD_MEMBER, STATIC_PODS, kind_of, node_of
+from core.lib.language import tr, trc
+
+
+def node_holding(view: View, target: str) -> str:
+    """Return the node on which `target` runs as a static Pod, or an empty string."""
+    return node_of(target) if view.status.get("layout") == "kubeadm" else ""
+
+
+def causes(view: View, target: str) -> Iterator[Clause]:
+    """Yield the reasons why a stopped component's static Pod does not serve."""
+    node, kind = node_of(target), kind_of(target)
+    machine, names = view.parts.get(f"node/{node}"), {"pod": f"{STATIC_PODS[kind]}-{node}", "node": node}
+    if machine is None:
+        yield fails(tr("Its machine {node} no longer exists", node=node), panel_of(target))
+    elif not machine.runs:
+        text = tr("Its machine {node} is {state}", node=node, state=term(machine.state))
+        yield fails(text, machine.target, trc("a proof", "its state"))
+        yield from last_fault(view, machine.target)
+    elif view.is_past:
+        yield fails(tr("The static Pod {pod} on {node} is not serving", **names), machine.target)
+    elif _is_moved(view, node, kind):
+        yield fails(tr("The manifest of the static Pod {pod} was moved away on {node}", **names), machine.target)
+        yield from last_fault(view, target)
+    else:
+        yield from _container(view, node, names["pod"])
+
+
+def failing_api_servers(view: View) -> list[str]:
+    """Return the API servers that run, if each has lost its etcd member or has a certificate that clients reject."""
+    running = [part.target for part in view.parts.values() if part.kind == APISERVER and part.runs]
+    if view.is_past or not node_holding(view, APISERVER):
+        return []
+    return running if all(_fails_requests(view, target) for target in running) else []
+
+
+def _fails_requests(view: View, target: str) -> bool:
+    servers = view.disk(node_of(target)).note(Servers)
+    server = servers.by_kind.get(APISERVER) if servers else None
+    return server is not None and (CLIENT_ERROR in server.settings or server.settings.get(ETCD_MEMBER) == "")
+
+
+def remedy(view: View, target: str) -> Next:
+    """Return what brings a stopped component back."""
+    node = node_of(target)
+    machine = view.parts.get(f"node/{node}")
+    if machine is None or not machine.runs:
+        return Next(tr("the kubelet starts the static Pod once {node} runs again", node=node), None, f"node/{node}")
+    if not view.is_past and _is_moved(view, node, kind_of(target)):
+        return Next(
+            tr("the kubelet starts the static Pod once you select “Restart” or move the manifest back"),
+            None,
+            panel_of(target),
+        )
+    text = tr("it runs again once its static Pod works; to investigate, run ssh {node} and crictl ps -a", node=node)
+    return Next(text, None, machine.target)
+
+
+def _is_moved(view: View, node: str, kind: str) -> bool:
+    servers = view.disk(node).note(Servers)
+    return servers is not None and kind in servers.moved
+
+
+def _container(view: View, node: str, pod: str) -> Iterator[Clause]:
+    disk, address = view.disk(node), f"node/{node}"
+    container = _newest(disk, pod)
+    if container is not None and container.state(view.now) is State.RUNNING:
+        yield fails(tr("The container of the static Pod {pod} is running, but is not serving", pod=pod), address)
+        yield from last_line(view, disk, container)
+        return
+    if container is not None and container.code is not None:
+        text = tr("The container of the static Pod {pod} exited with code {code}", pod=pod, code=container.code)
+        yield fails(text, address)
+        yield from last_line(view, disk, container)
+    else:
+        yield fails(tr("No container of the static Pod {pod} is running on {node}", pod=pod, node=node), address)
+    for part in (view.parts[f"{kind}/{node}"] for kind in ("kubelet", "runtime")):
+        if not part.runs:
+            text = tr("Nothing can start it, because {name} is {state}", name=name_of(part), state=term(part.state))
+            yield fails(text, panel_of(part.target), trc("a proof", "its state"))
+
+
+def _newest(disk: Disk, pod: str) -> Container | None:
+    return max(disk.containers.of_pod(f"kube-system/{pod}"), key=lambda each: each.created_at, default=None)

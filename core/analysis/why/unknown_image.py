@@ -1,0 +1,53 @@
+"""Unknown image: a container runs a stand-in, so what it does rests on the simulator's assumptions."""
+
+from collections.abc import Iterator
+
+from core.analysis.why.answer import Answer, Clause, answer, holds
+from core.analysis.why.containers import reported
+from core.analysis.why.kin import made_by
+from core.analysis.why.subjects import Thing, address_of
+from core.analysis.why.symptoms import Symptom
+from core.analysis.why.view import View
+from core.kubernetes.runtime.tasks import START_ERROR
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import containers_of
+from core.lib.kube.unknown_images import unknown_containers
+from core.lib.language import marked, tr
+
+STAND_IN = Symptom(marked("What does it run?"), marked("{subject} runs a stand-in"))
+
+
+def why(view: View, thing: Thing) -> Answer | None:
+    """Nothing waits or fails in a Pod or a Job, but its success proves little."""
+    pods = [thing.obj] if thing.kind == "pods" else made_by(view, "pods", thing.obj)
+    clauses = next(filter(None, (tuple(assumptions(pod)) for pod in pods)), ())
+    return answer(STAND_IN, *clauses) if clauses else None
+
+
+def assumptions(pod: Obj) -> Iterator[Clause]:
+    """Name each unknown image of a Pod, and the commands that it is assumed to lack."""
+    names, address = unknown_containers(pod), address_of("pods", key_of(pod))
+    for container in (each for each in reported(pod) if each.name in names):
+        image = container.spec["image"]
+        text = tr(
+            "cluster-viz does not know the image {image}, so a stand-in runs in its place and does no real work",
+            image=image,
+        )
+        yield holds(text, address, "status.conditions")
+        if container.last_end.get("reason") == START_ERROR or container.last_end.get("exitCode") == 127:
+            text = tr("That the image lacks the command is an assumption, based on the command's name or directory")
+            yield holds(text, address, f"spec.containers[{container.name}].command")
+
+
+def port_assumption(pod: Obj) -> Iterator[Clause]:
+    """Explain a closed port of a Pod that has a stand-in."""
+    names = unknown_containers(pod)
+    if container := next(
+        (each for each in containers_of(pod["spec"]) if each["name"] in names and "ports" in each), None
+    ):
+        text = tr(
+            "This is an assumption: cluster-viz does not know the image {image}, and opens the ports that its "
+            "container declares. On a real cluster, containerPort does not open or close a port",
+            image=container["image"],
+        )
+        yield holds(text, address_of("pods", key_of(pod)), f"spec.containers[{container['name']}].ports")

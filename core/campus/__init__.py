@@ -1,5 +1,0 @@
-"""Campus logins through OpenID Connect, and launches from a learning platform through LTI 1.3, which gets the scores back.
-
-May import: `classroom`, `dashboard`, `engine`, `language`, `models`.
-Start with: `login_views.py`.
-"""

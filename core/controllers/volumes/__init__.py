@@ -1,6 +1,0 @@
-"""Controllers that bind claims to volumes, attach volumes to nodes, and protect both while they are in use.
-
-The CSI driver in `core.cloud.csi` creates and attaches the disks themselves.
-
-Start with: `binder.py`.
-"""

@@ -1,0 +1,1 @@
+"""The database backend for the embedded SQLite file. Start with: `base.py`."""

@@ -1,6 +1,0 @@
-"""Stores the state of simulated nodes: their disks, the contents of their volumes, and their cloud machines.
-
-These modules load rows into the plain objects of `core.runtime` and `core.cloud`, and save what changed.
-
-Start with: `disks.py`.
-"""

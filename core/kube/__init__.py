@@ -1,7 +1,0 @@
-"""Pure helpers for Kubernetes objects, which are plain dicts in the wire format.
-
-`resources.py` is the table of kinds, and `requests.py` defines an API request. The other modules each cover one
-concept, such as names, quantities, selectors, conditions, taints or Pods. The only I/O is reading the schema once.
-
-May import: `language`. Start with: `resources.py`.
-"""

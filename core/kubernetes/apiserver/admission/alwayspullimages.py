@@ -1,0 +1,26 @@
+"""AlwaysPullImages: forces every container to pull its image, so that a Pod cannot use a cached image without
+credentials for it.
+
+Off by default, as in the real server. Reference: plugin/pkg/admission/alwayspullimages/admission.go.
+"""
+
+from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
+from core.kubernetes.apiserver.section.batch import Batch
+from core.lib.language import noted
+
+
+class AlwaysPullImages(Plugin):
+    """Off by default. So a pod can use a private image only with credentials of its own."""
+
+    name = "AlwaysPullImages"
+    resources = PODS
+    verbs = frozenset({"create", "update"})
+    on_by_default = False
+
+    def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
+        """Whatever policy the containers had."""
+        assert attempt.obj is not None
+        spec = attempt.obj["spec"]
+        for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
+            container["imagePullPolicy"] = "Always"
+        return noted("set imagePullPolicy to Always")

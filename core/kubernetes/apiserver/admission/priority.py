@@ -1,0 +1,50 @@
+"""Priority: resolves a Pod's priorityClassName to the priority value that the scheduler uses.
+
+Reference: plugin/pkg/admission/priority/admission.go.
+"""
+
+from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
+from core.kubernetes.apiserver.section.batch import Batch
+from core.lib.kube.leniencies import FIELD_CHECKS
+from core.lib.language import noted
+
+CLASSES = "priorityclasses.scheduling.k8s.io"
+DEFAULT_POLICY = "PreemptLowerPriority"
+NO_CLASS = "no PriorityClass with name {name} was found"
+NOT_YOURS = "the integer value of priority ({given}) must not be provided in pod spec; priority admission controller computed {computed} from the given PriorityClass name"  # noqa: E501
+OTHER_POLICY = (
+    "the string value of PreemptionPolicy ({given}) must not be provided in pod spec; "
+    "priority admission controller computed {computed} from the given PriorityClass name"
+)
+
+
+class Priority(Plugin):
+    """Pods name a class; the number that counts is written by nobody but this plugin."""
+
+    name = "Priority"
+    resources = PODS
+
+    def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
+        """Copied, so that a pod keeps its priority when the class is deleted."""
+        assert attempt.obj is not None
+        spec = attempt.obj["spec"]
+        value, policy, name = 0, DEFAULT_POLICY, spec.get("priorityClassName") or ""
+        if name:
+            found = batch.find(CLASSES, "", name)
+            if found is None:
+                raise attempt.forbidden(NO_CLASS.format(name=name))
+        else:
+            # Of several defaults the lowest counts.
+            defaults = [entry for entry in batch.all(CLASSES) if entry.get("globalDefault")]
+            found = min(defaults, key=lambda entry: int(entry.get("value", 0)), default=None)
+            if found is not None:
+                spec["priorityClassName"] = found["metadata"]["name"]
+        if found is not None:
+            value, policy = found.get("value", 0), found.get("preemptionPolicy") or DEFAULT_POLICY
+        if spec.get("priority", value) != value:
+            raise attempt.forbidden(NOT_YOURS.format(given=spec["priority"], computed=value))
+        spec["priority"] = value
+        given = spec.setdefault("preemptionPolicy", policy)
+        if given != policy and not batch.apply_leniency(FIELD_CHECKS):
+            raise attempt.forbidden(OTHER_POLICY.format(given=given, computed=policy))
+        return noted("priority {value}", value=value)

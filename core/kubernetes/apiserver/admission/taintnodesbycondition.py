@@ -1,0 +1,31 @@
+"""TaintNodesByCondition: taints a new node as not ready, so that no Pods are scheduled on it until the node controller
+removes the taint.
+
+Off by default, unlike in the real server: a kubelet here registers its node and reports it ready in one breath.
+Reference: plugin/pkg/admission/nodetaint/admission.go.
+"""
+
+from core.kubernetes.apiserver.admission.base import Attempt, Plugin
+from core.kubernetes.apiserver.section.batch import Batch
+from core.lib.kube.taints import NO_SCHEDULE, NOT_READY
+from core.lib.language import noted
+
+TAINT = {"key": NOT_READY, "effect": NO_SCHEDULE}
+
+
+class TaintNodesByCondition(Plugin):
+    """Off by default. No pod comes to a node before its controller has seen it ready."""
+
+    name = "TaintNodesByCondition"
+    resources = frozenset({"nodes"})
+    on_by_default = False
+
+    def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
+        """The node controller takes the taint away."""
+        assert attempt.obj is not None
+        spec = attempt.obj.setdefault("spec", {})
+        taints = spec.get("taints") or []
+        if TAINT in taints:
+            return None
+        spec["taints"] = [*taints, dict(TAINT)]
+        return noted("added the taint {taint}", taint=f"{NOT_READY}:{NO_SCHEDULE}")

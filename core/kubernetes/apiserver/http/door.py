@@ -1,0 +1,188 @@
+"""One request from its path to its answer: which cluster, who asks, and which part of the API is meant.
+
+Called in a thread. Everything that can go wrong is an `ApiError`, and becomes the `Status` a client knows; a database that
+cannot be reached is 503, and the next request tries anew.
+"""
+
+import logging
+from collections.abc import Callable, Sequence
+from concurrent.futures import Executor
+from functools import partial
+from typing import NamedTuple, TypeVar
+
+from django.conf import settings
+from django.db import InterfaceError, OperationalError, connection
+
+from core.kubernetes.apiserver.access.authentication import home_of
+from core.kubernetes.apiserver.access.authorization import Attributes, authorize
+from core.kubernetes.apiserver.http import endpoints, query, resources
+from core.kubernetes.apiserver.http.directory import Directory, Entry, Lookup
+from core.kubernetes.apiserver.http.identity import Identities
+from core.kubernetes.apiserver.http.incoming import Incoming
+from core.kubernetes.apiserver.http.negotiation import Form, is_pretty, negotiate
+from core.kubernetes.apiserver.http.paths import CLUSTERS, NoSuchPath, meant_by, resource_path, segments, split_cluster
+from core.kubernetes.apiserver.http.rates import HELD, RETRY_AFTER, TOO_MANY, Rates
+from core.kubernetes.apiserver.http.resources import Write
+from core.kubernetes.apiserver.http.responses import Answer, Response, of_error, of_text, page_not_found
+from core.kubernetes.apiserver.overload import wall_seconds
+from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.section.trace import Stage
+from core.lib.kube.errors import ApiError, Forbidden, NotFound, TooManyRequests, Unauthorized, Unavailable
+from core.lib.kube.requests import Request
+from core.models import Cluster
+from core.models.exam_pause import is_in_ending_exam, is_in_paused_exam
+from core.models.refusals import NotWritable
+
+__all__ = ["Door", "Lookup"]
+
+NO_DATABASE = "the cluster database is not responding; try again"
+EXAM_ENDING = "cluster-viz: the exam has ended; wait until your work is saved"
+EXAM_PAUSED = "cluster-viz: your instructor has paused the exam; wait until it resumes"
+HEALTH_CHECKS = (("healthz",), ("livez",), ("readyz",))
+WHERE = "this port serves the Kubernetes API; the API of each cluster is at /clusters/NAME"
+
+Result = TypeVar("Result")
+
+log = logging.getLogger(__name__)
+
+
+class Continuation(NamedTuple):
+    """The rest of a write that has to wait, for example for a leader. Call `finish` in a thread that may block."""
+
+    finish: Callable[[], Answer]
+
+
+class Door:
+    """One for all clusters of a process. `wall` tells the real time, which certificates and tokens go by; `readers` are the
+    threads in which streams look for what is new."""
+
+    def __init__(self, lookup: Lookup, wall: Callable[[], float], readers: Executor) -> None:
+        self.directory = Directory(lookup)
+        self.identities = Identities(wall)
+        self.readers = readers
+        self.rates = Rates()
+
+    def answer(self, incoming: Incoming) -> Answer:
+        """Never raises for what a client did: whatever is wrong becomes a Status in the form that was asked for."""
+        found = self._begin(incoming)
+        return self._guarded(incoming, found.submit) if isinstance(found, Write) else found
+
+    def answer_all(self, requests: Sequence[Incoming]) -> list[Answer | Continuation]:
+        """Answer requests with one transaction for each cluster. Nothing waits: a write that has to gets a continuation."""
+        begun = [self._begin(incoming) for incoming in requests]
+        batches: dict[Batcher, dict[int, Write]] = {}
+        answers: dict[int, Answer | Continuation] = {}
+        for index, found in enumerate(begun):
+            if isinstance(found, Write):
+                batches.setdefault(found.entry.batcher, {})[index] = found
+            else:
+                answers[index] = found
+        for batcher, writes in batches.items():
+            submissions = batcher.submit_all([write.request for write in writes.values()])
+            for (index, write), submission in zip(writes.items(), submissions, strict=True):
+                finish = partial(self._guarded, requests[index], partial(write.finish, submission))
+                answers[index] = finish() if submission.is_final else Continuation(finish)
+        return [answers[index] for index in range(len(requests))]
+
+    def _begin(self, incoming: Incoming) -> Answer | Write:
+        return self._guarded(incoming, lambda: self.ask(incoming, wants_pretty(incoming)))
+
+    def _guarded(self, incoming: Incoming, work: Callable[[], Result]) -> Result | Response:
+        """Return the result of `work`, or the response to its error."""
+        try:
+            return work()
+        except ApiError as error:
+            return error_response(incoming, error)
+        except NoSuchPath:
+            return page_not_found()
+        except Cluster.DoesNotExist:  # deleted since it was looked up
+            name = meant_by(incoming.raw_path) or home_of(incoming.header(b"authorization"), incoming.certificate)
+            self.directory.forget(name)
+            return error_response(incoming, self.directory.missing(name))
+        except NotWritable as error:
+            return error_response(incoming, Unavailable(str(error), retry_after=1))
+        except (OperationalError, InterfaceError):
+            log.warning("%s %s: cannot reach the database", incoming.method, incoming.raw_path, exc_info=True)
+            return of_error(Unavailable(NO_DATABASE, retry_after=1))
+        finally:
+            if connection.errors_occurred:
+                connection.close_if_unusable_or_obsolete()
+
+    def ask(self, incoming: Incoming, pretty: bool) -> Answer | Write:
+        """Raises ApiError, NoSuchPath and what the database raises."""
+        parts = segments(incoming.raw_path)
+        # `kubectl get --raw /readyz` leaves the server's path out; its credentials say which cluster is meant.
+        name = home_of(incoming.header(b"authorization"), incoming.certificate) if parts[:1] != (CLUSTERS,) else ""
+        if not parts and not name:
+            names = "" if settings.IS_SHARED else f"; there are: {', '.join(Cluster.names()) or 'none'}"
+            raise NotFound(WHERE + names)
+        if not name:
+            name, parts = split_cluster(parts)
+        return self.ask_cluster(self.directory.find(name), parts, incoming, pretty)
+
+    def ask_cluster(self, entry: Entry, parts: tuple[str, ...], incoming: Incoming, pretty: bool) -> Answer | Write:
+        """`parts`: the path below `/clusters/NAME`. Whoever asks is known before anything else is told."""
+        path = resource_path(parts)
+        try:
+            user = self.identities.user_of(entry, incoming)
+        except Unauthorized as error:
+            if path is not None:
+                request = resources.request_of(incoming, path, resources.verb_of(incoming, path))
+                entry.server.tell(request, error, Stage.AUTHENTICATION)
+            raise
+        if not self.rates.allow(entry.cluster):  # who cannot come in takes nothing from who can
+            return too_many_requests()
+        if (
+            entry.cluster.guest
+            and entry.cluster.paused
+            and not user.is_instructor
+            and is_in_paused_exam(entry.cluster.name)
+        ):
+            raise Forbidden(EXAM_PAUSED)
+        if entry.cluster.guest and is_in_ending_exam(entry.cluster.name):
+            raise Forbidden(EXAM_ENDING)
+        if entry.queue_wait and parts[:1] not in HEALTH_CHECKS:
+            incoming.delay = wall_seconds(entry.cluster, entry.queue_wait)
+        if path is None:
+            wanted = Attributes(incoming.method.lower(), path="/" + "/".join(parts))
+            user = self.identities.acting_as(entry, incoming, user, wanted)
+            request = Request(wanted.verb, "", user=user, user_agent=incoming.header(b"user-agent")[:256])
+            request.audit_id = incoming.audit_id
+            request.is_component = False
+            with entry.server.audit.of_url(request, wanted):
+                authorize(entry.server.authorizer, user, wanted)
+                response = endpoints.answer(entry, parts, incoming, pretty)
+                if isinstance(response, Response):
+                    request.code = response.code
+            return response
+        verb = resources.verb_of(incoming, path)
+        user = self.identities.acting_as(entry, incoming, user, resources.attributes(verb, path))
+        if path.subresource == "proxy":  # its Accept header and its query are for the other server
+            return resources.begin(resources.Asked(entry, incoming, path, verb, {}, Form(), pretty), user, self.readers)
+        form = negotiate(incoming.header(b"accept"), has_tables=resources.has_tables(path))
+        if form.view == "APIGroupDiscoveryList":
+            form = Form(form.media_type)
+        asked = resources.Asked(entry, incoming, path, verb, query.options(incoming.query_string), form, pretty)
+        return resources.begin(asked, user, self.readers)
+
+
+def wants_pretty(incoming: Incoming) -> bool:
+    """Whether the client gets indented JSON. Raises ApiError for a malformed query."""
+    asked = query.fields(incoming.query_string).get("pretty") if b"pretty" in incoming.query_string else None
+    return is_pretty(asked, incoming.header(b"user-agent"))
+
+
+def error_response(incoming: Incoming, error: ApiError) -> Response:
+    """Return the Status of a failed request."""
+    try:
+        return of_error(error, pretty=wants_pretty(incoming))
+    except ApiError:
+        return of_error(error)
+
+
+def too_many_requests() -> Response:
+    """To whoever asks more than their share, in the real server's words."""
+    refusal = of_text(TOO_MANY, TooManyRequests.code)
+    refusal.headers.append((b"retry-after", str(RETRY_AFTER).encode()))
+    refusal.held = HELD
+    return refusal

@@ -1,0 +1,44 @@
+"""What a client sent, as the rest of this package sees it: no ASGI beyond this point."""
+
+import os
+import uuid
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from core.lib.apimachinery.decode import BODY_BYTES_MAX, TOO_LARGE
+from core.lib.kube.errors import TooLarge
+
+BODY_MAX = BODY_BYTES_MAX
+
+
+def too_large() -> TooLarge:
+    """The same error for a body that says so beforehand and for one that grows too large."""
+    return TooLarge(TOO_LARGE.format(limit=BODY_MAX))
+
+
+@dataclass(slots=True)
+class Incoming:
+    """One HTTP request with its whole body. `headers` are as ASGI gives them: lower-case names, bytes. `certificate` is what
+    the client showed when it connected, in PEM; TLS has seen that it is good."""
+
+    method: str
+    raw_path: bytes
+    query_string: bytes
+    headers: Sequence[tuple[bytes, bytes]]
+    body: bytes = b""
+    certificate: str = ""
+    is_websocket: bool = False
+    audit_id: str = field(default_factory=lambda: str(uuid.UUID(bytes=os.urandom(16), version=4)))
+    accepts_chunks: bool = False  # whether a long list can be a stream
+    delay: float = 0.0  # wall seconds that its response waits for an overloaded API server; set after authentication
+
+    def header(self, name: bytes) -> str:
+        """The first header of that name, or an empty string."""
+        for key, value in self.headers:
+            if key == name:
+                return value.decode("latin-1")
+        return ""
+
+    def all_headers(self, name: bytes) -> list[str]:
+        """Those that may stand several times, such as `Impersonate-Group`."""
+        return [value.decode("latin-1") for key, value in self.headers if key == name]

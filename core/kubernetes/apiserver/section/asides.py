@@ -1,0 +1,55 @@
+"""What happens without the cluster's lock: reads, new watches, logs, what the door refused, and whom watches told outside.
+
+A read must stay cheap and writes nothing. So these are remembered here, and journaled with the next critical section, or
+with one of their own when somebody watches and nothing is written.
+"""
+
+import threading
+
+from core.journal.events import Dropped, RequestAnswered, WatchDelivered
+from core.kubernetes.apiserver.section.trace import Trace
+from core.kubernetes.apiserver.store.watchcache import Event
+from core.kubernetes.etcd import Transaction
+
+KEPT = 50  # between two sections; of more only the number is told
+
+
+class Asides:
+    """Those that no section has journaled yet."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._traces: list[Trace] = []
+        self._more = 0
+        self._heard: dict[str, Event] = {}  # client → the newest change that a watch told it
+
+    def __bool__(self) -> bool:
+        return bool(self._traces or self._heard)
+
+    def add(self, trace: Trace) -> None:
+        """Remember an answered request."""
+        with self._lock:
+            if len(self._traces) < KEPT:
+                self._traces.append(trace)
+            else:
+                self._more += 1
+
+    def hear(self, client: str, event: Event) -> None:
+        """Remember that a watch told the user `client` of a change, and of all it watches before."""
+        with self._lock:
+            self._heard[client] = event
+
+    def journal(self, section: Transaction, *, watched: bool) -> None:
+        """Have them journaled if somebody watches; they are nobody's news later."""
+        with self._lock:
+            traces, self._traces = self._traces, []
+            more, self._more = self._more, 0
+            heard, self._heard = self._heard, {}
+        if not watched:
+            return
+        for trace in traces:
+            section.record(trace.told())
+        if more:
+            section.record(Dropped(RequestAnswered.kind, more))
+        for client, event in heard.items():
+            section.record(WatchDelivered(event.revision, event.resource, clients=(client,)))

@@ -1,0 +1,54 @@
+"""A Secret of the type `kubernetes.io/service-account-token` gets a token that is valid until you delete the Secret.
+
+Kubernetes' token controller adds it a moment after the creation. Here, only the API server has the signing key.
+"""
+
+import base64
+
+from core.kubernetes.apiserver.access import tokens
+from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.strategies.base import Strategy
+from core.lib.apimachinery.validation.configuration import ACCOUNT_ANNOTATION, TOKEN_TYPE
+from core.lib.kube.objects import Obj, annotations_of
+from core.lib.kube.times import DAY
+
+LIFETIME = int(100 * 365 * DAY)
+NO_ACCOUNT = 'cluster-viz: this Secret gets no token, because the ServiceAccount "{name}" does not exist'
+
+
+class SecretStrategy(Strategy):
+    """Other types of Secrets are stored as they are."""
+
+    def prepare_create(self, obj: Obj, batch: Batch) -> None:
+        """Add the token, the namespace and the cluster's CA certificate."""
+        if obj.get("type") != TOKEN_TYPE:
+            return
+        request, metadata, name = batch.trace.request, obj["metadata"], annotations_of(obj).get(ACCOUNT_ANNOTATION, "")
+        if (account := batch.find("serviceaccounts", request.namespace, name)) is None:
+            request.warnings.append(NO_ACCOUNT.format(name=name[:253]))
+            return
+        metadata["uid"] = batch.new_uid()
+        metadata["annotations"] = annotations_of(obj) | {
+            "kubernetes.io/service-account.uid": account["metadata"]["uid"]
+        }
+        authority = (batch.find("configmaps", request.namespace, "kube-root-ca.crt") or {}).get("data") or {}
+        texts = {**authority, "namespace": request.namespace, "token": _token(obj, account, batch)}
+        obj["data"] = {key: base64.b64encode(text.encode()).decode() for key, text in texts.items()} | (
+            obj.get("data") or {}
+        )
+
+    def as_created(self, obj: Obj) -> Obj:
+        """To see the token, you need permission to read the Secret."""
+        return {name: value for name, value in obj.items() if name != "data"} if obj.get("type") == TOKEN_TYPE else obj
+
+
+def _token(secret: Obj, account: Obj, batch: Batch) -> str:
+    return tokens.issue(
+        batch.section.cluster,
+        account,
+        audiences=[tokens.ISSUER],
+        seconds=LIFETIME,
+        now=batch.now,
+        draw=batch.random,
+        bound={"secret": {field: secret["metadata"].get(field, "") for field in ("name", "uid")}},
+    )

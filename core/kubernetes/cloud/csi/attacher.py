@@ -1,0 +1,80 @@
+"""The CSI attacher controller: attaches a cloud disk to a node when a VolumeAttachment is created, and detaches it when
+that object is deleted.
+
+Owns the status of the VolumeAttachments of this driver, and the finalizer by which none is gone before its disk is.
+Behaves like `external-attacher/pkg/controller/csi_handler.go`.
+"""
+
+from core.kubernetes.client import Result, again
+from core.kubernetes.cloud.csi.driver import DriverLoop
+from core.lib.kube.objects import Obj, finalizers_of, is_deleting
+from core.lib.kube.storage import ATTACHMENTS, DISK_DRIVER
+from core.lib.kube.times import timestamp
+from core.lib.language import noted
+
+RETRY = 5.0  # seconds until the cloud is asked again after it refused
+TAKEN = "rpc error: code = FailedPrecondition desc = the disk is attached to {node}"
+FINALIZER = f"external-attacher/{DISK_DRIVER.replace('.', '-')}"
+
+
+class DiskAttacher(DriverLoop):
+    """One key an attachment."""
+
+    name = "csi-attacher"
+
+    def start(self) -> None:
+        """Who wants a volume where is the attach/detach controller's business."""
+        self.attachments = self.watch(ATTACHMENTS)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Attach, or detach."""
+        attachment: Obj | None = self.attachments.get("", key)
+        if attachment is None or attachment["spec"]["attacher"] != DISK_DRIVER:
+            return None
+        return await (self._detach(attachment) if is_deleting(attachment) else self._attach(attachment))
+
+    async def _attach(self, attachment: Obj) -> Result | None:
+        if (attachment.get("status") or {}).get("attached"):
+            return None
+        if holder := self._holder(attachment):
+            return await self._refuse(attachment, holder)
+        if FINALIZER not in finalizers_of(attachment):
+            attachment = await self._set_finalizers(attachment, [*finalizers_of(attachment), FINALIZER])
+        if left := self.left(attachment["metadata"]["uid"], self.delays.attach):
+            return again(left, noted("the cloud provider is attaching the disk"))
+        await self.client.update_status(ATTACHMENTS, {**attachment, "status": {"attached": True}})
+        return Result(note=noted("attached to {node}", node=attachment["spec"]["nodeName"]))
+
+    def _holder(self, attachment: Obj) -> str:
+        """The other machine that has the disk, whoever believes that it can be attached here too; '' without one."""
+        for other in self.attachments:
+            is_same = other["spec"]["source"] == attachment["spec"]["source"]
+            if (
+                is_same
+                and other["spec"]["nodeName"] != attachment["spec"]["nodeName"]
+                and FINALIZER in finalizers_of(other)
+            ):
+                return str(other["spec"]["nodeName"])
+        return ""
+
+    async def _refuse(self, attachment: Obj, holder: str) -> Result | None:
+        """A disk has one plug."""
+        known = ((attachment.get("status") or {}).get("attachError") or {}).get("message")
+        if known != (why := TAKEN.format(node=holder)):
+            error = {"message": why, "time": timestamp(self.now)}
+            await self.client.update_status(
+                ATTACHMENTS, {**attachment, "status": {"attached": False, "attachError": error}}
+            )
+        return again(RETRY, why)
+
+    async def _detach(self, attachment: Obj) -> Result | None:
+        if FINALIZER not in finalizers_of(attachment):
+            return None
+        if left := self.left(f"{attachment['metadata']['uid']} off", self.delays.detach):
+            return again(left, noted("the cloud provider is detaching the disk"))
+        await self._set_finalizers(attachment, [name for name in finalizers_of(attachment) if name != FINALIZER])
+        return Result(note=noted("detached from {node}", node=attachment["spec"]["nodeName"]))
+
+    async def _set_finalizers(self, attachment: Obj, finalizers: list[str]) -> Obj:
+        patch = {"metadata": {"finalizers": finalizers or None}}
+        return await self.client.patch(ATTACHMENTS, "", attachment["metadata"]["name"], patch)

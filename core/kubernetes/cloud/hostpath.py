@@ -1,0 +1,108 @@
+"""The hostPath provisioner controller: stands in for the local-path and minikube provisioners. It creates a hostPath
+volume for each claim of their classes, and deletes released volumes whose reclaim policy is Delete.
+
+It runs in no Pod, and uses the service account of the disk driver. The kubelet creates a volume's directory when it first
+mounts it. As in a minikube with several nodes, a minikube volume has separate files on each node.
+"""
+
+from contextlib import suppress
+
+from core.kubernetes.client import Reconciler, Result
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.cloud.csi.driver import DriverLoop
+from core.kubernetes.cloud.provisioning import (
+    FAILED,
+    PROVISIONED,
+    PROVISIONING,
+    is_to_be_deleted,
+    new_volume,
+    provisioner_of,
+    select_another_node,
+)
+from core.lib.kube.errors import AlreadyExists, NotFound
+from core.lib.kube.hostpaths import DIRECTORIES, LOCAL_CLASSES, LOCAL_PATH, refusal
+from core.lib.kube.objects import Obj, annotations_of, key_of, labels_of
+from core.lib.kube.storage import CLAIMS, CLASSES, PROVISIONED_BY, SELECTED_NODE, VOLUMES, class_of
+from core.lib.kube.wellknown import HOSTNAME
+from core.lib.language import noted
+
+CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some clusters have from the start'
+
+
+class HostPathProvisioner(Reconciler):
+    """A key is a claim (`namespace/name`) or a volume (`name`)."""
+
+    name = component = "hostpath-provisioner"
+    user = DriverLoop.user
+
+    def start(self) -> None:
+        """Only the claims and volumes of these provisioners are queued."""
+        self.classes, self.nodes = self.informers(CLASSES), self.informers("nodes")
+        self.claims = self.watch(CLAIMS, self._on_claim)
+        self.volumes = self.watch(VOLUMES, self._on_volume)
+
+    def _on_claim(self, event: WatchEvent) -> None:
+        if provisioner_of(event.object) in DIRECTORIES or class_of(event.object) in LOCAL_CLASSES:
+            self.enqueue(event.key, event.revision)
+
+    def _on_volume(self, event: WatchEvent) -> None:
+        if _is_own(event.object):
+            self.enqueue(event.key, event.revision)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Create a volume, or delete one."""
+        if "/" in key:
+            claim = self.claims.by_key(key)
+            if claim is not None and self._lacks_local_class(claim):
+                await self._create_class(claim)
+            return await self._provision(claim) if claim is not None and provisioner_of(claim) in DIRECTORIES else None
+        volume = self.volumes.get("", key)
+        if volume is None or not _is_own(volume) or not is_to_be_deleted(volume):
+            return None
+        with suppress(NotFound):
+            await self.client.delete(VOLUMES, "", key)
+        return Result(note=noted("deleted {name}", name=key))
+
+    def _lacks_local_class(self, claim: Obj) -> bool:
+        """A name that only pairs claims with existing volumes needs no class."""
+        name = class_of(claim)
+        if name not in LOCAL_CLASSES or claim["spec"].get("volumeName") or self.classes.get("", name) is not None:
+            return False
+        return all(class_of(volume) != name for volume in self.volumes)
+
+    async def _create_class(self, claim: Obj) -> None:
+        """These classes do not exist earlier, because many exercises create one with the same name."""
+        name = class_of(claim)
+        provisioner, mode = LOCAL_CLASSES[name]
+        body = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": name}}
+        with suppress(AlreadyExists):
+            await self.client.create(CLASSES, body | {"provisioner": provisioner, "volumeBindingMode": mode})
+            self.events.normal(claim, "SimulatedStorageClass", CLASS_CREATED.format(name=name))
+
+    async def _provision(self, claim: Obj) -> Result | None:
+        name, provisioner = f"pvc-{claim['metadata']['uid']}", provisioner_of(claim)
+        storage_class = self.classes.get("", class_of(claim))
+        if storage_class is None or self.volumes.get("", name) is not None:
+            return None
+        selected = annotations_of(claim).get(SELECTED_NODE, "")
+        if error := refusal(provisioner, claim, selected):
+            self.events.warning(claim, "ProvisioningFailed", FAILED.format(name=class_of(claim), why=error))
+            return None
+        node = self.nodes.get("", selected) if selected else None
+        if selected and node is None:
+            return await select_another_node(self, claim, selected)
+        key = key_of(claim)
+        source = {"path": DIRECTORIES[provisioner].format(volume=name, namespace=key.namespace, name=key.name)}
+        topology = {}
+        if provisioner == LOCAL_PATH and node is not None:
+            source["type"] = "DirectoryOrCreate"
+            topology = {HOSTNAME: labels_of(node).get(HOSTNAME, selected)}
+        self.events.normal(claim, "Provisioning", PROVISIONING.format(claim=key))
+        with suppress(AlreadyExists):
+            await self.client.create(VOLUMES, new_volume(name, claim, storage_class, {"hostPath": source}, topology))
+        self.events.normal(claim, "ProvisioningSucceeded", PROVISIONED.format(volume=name))
+        return Result(note=noted("provisioned {name}", name=name))
+
+
+def _is_own(volume: Obj) -> bool:
+    return annotations_of(volume).get(PROVISIONED_BY) in DIRECTORIES

@@ -1,0 +1,55 @@
+"""The simulated ingress controller: gives an address to each Ingress of its class, of the class `nginx`, or of no class.
+
+Kubernetes has no ingress controller of its own. This one stands in for ingress-nginx, and runs in no Pod. It only writes
+`status.loadBalancer`; `core/linux/network/ingress.py` routes the requests that arrive at the address.
+"""
+
+from core.kubernetes.client import Reconciler, Result
+from core.kubernetes.client.transport import WatchEvent
+from core.lib.kube import aliases
+from core.lib.kube.ingresses import CONTROLLER_ADDRESS, INGRESS_CLASSES, INGRESSES, class_of, is_served
+from core.lib.kube.objects import key_of
+from core.lib.kube.requests import service_account
+from core.lib.language import noted
+
+SYNCED = ("Sync", f"Served at {CONTROLLER_ADDRESS} by the simulated ingress controller of cluster-viz")
+
+
+class IngressController(Reconciler):
+    """Keys are Ingresses."""
+
+    name = "ingress"
+    user = service_account("kube-system", "ingress-controller")
+
+    def start(self) -> None:
+        """A change to an IngressClass, or to the kit's aliases, can add or remove Ingresses."""
+        self.ingresses = self.watch(INGRESSES)
+        self.classes = self.watch(INGRESS_CLASSES, self._on_class)
+        self.configmaps = self.watch("configmaps", self._on_configmap)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Set the address of an Ingress that this controller serves, and remove it from any other."""
+        ingress = self.ingresses.by_key(key)
+        if ingress is None:
+            return None
+        own, current = [{"ip": CONTROLLER_ADDRESS}], (ingress.get("status") or {}).get("loadBalancer") or {}
+        names = aliases.aliases_in(self.configmaps.get(aliases.NAMESPACE, aliases.CONFIGMAP))
+        is_own = is_served(ingress, lambda name: self.classes.get("", name), names)
+        if is_own == (current.get("ingress") == own):
+            return None
+        status = {"loadBalancer": {"ingress": own} if is_own else {}}
+        await self.client.update_status(INGRESSES, {**ingress, "status": status})
+        if not is_own:
+            return None
+        self.events.normal(ingress, *SYNCED)
+        return Result(note=noted("assigned the address {address}", address=CONTROLLER_ADDRESS))
+
+    def _on_class(self, event: WatchEvent) -> None:
+        for ingress in self.ingresses:
+            if class_of(ingress) == event.key.name:
+                self.enqueue(key_of(ingress), event.revision)
+
+    def _on_configmap(self, event: WatchEvent) -> None:
+        if event.key == (aliases.NAMESPACE, aliases.CONFIGMAP):
+            for ingress in self.ingresses:
+                self.enqueue(key_of(ingress), event.revision)

@@ -1,0 +1,72 @@
+"""The cloud node lifecycle controller: deletes a Node when its machine no longer exists. Owns the shutdown taint.
+
+Watches Nodes. Desired: a Node that is not ready has a machine at the cloud, and is tainted if that is shut down; actual:
+what the cloud answers, asked every five seconds for as long as the Node is not ready. So a machine that is deleted at the
+cloud is missed twice: first the node controller hears nothing from its kubelet for its grace period, then this one learns
+why, and deletes the Node. Garbage collection takes its pods away after that. Behaves like the real one's
+`cloud-provider/controllers/nodelifecycle/node_lifecycle_controller.go`.
+"""
+
+from core.kubernetes.client import Reconciler, Result, again
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.cloud.machines import CloudContext, is_ours
+from core.lib.kube.objects import Obj, is_true
+from core.lib.kube.requests import service_account
+from core.lib.kube.taints import NO_SCHEDULE, SHUTDOWN, taints_of
+from core.lib.language import noted
+
+PERIOD = 5.0  # seconds; --node-monitor-period
+DELETING = ("DeletingNode", "Deleting node {name} because it does not exist in the cloud provider")
+
+
+class CloudNodeLifecycleController(Reconciler):
+    """One key a Node that is not ready."""
+
+    name = "cloud-node-lifecycle"
+    user = service_account("kube-system", "node-controller")
+
+    def __init__(self, context: CloudContext) -> None:
+        super().__init__(context)
+        self.machines = context.machines
+
+    def start(self) -> None:
+        """While all nodes are well the cloud is not asked."""
+        self.nodes = self.watch("nodes", self.on_node)
+
+    def on_node(self, event: WatchEvent) -> None:
+        """Only of a Node that is not ready, or was not a moment ago."""
+        if event.type != "DELETED" and (not is_true(event.object, "Ready") or _is_tainted(event.object)):
+            self.enqueue(event.key, event.revision)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Ask the cloud what became of the machine."""
+        node: Obj | None = self.nodes.by_key(key)
+        if node is None or not is_ours(node):
+            return None
+        if is_true(node, "Ready"):
+            await self._taint(node, is_shut_down=False)
+            return None
+        machine = self.machines.of(node)
+        if machine is None:
+            reason, text = DELETING
+            self.events.normal(node, reason, text.format(name=key))
+            await self.client.delete("nodes", "", key, preconditions={"uid": node["metadata"]["uid"]})
+            return Result(note=noted("deleted the Node because its machine no longer exists"))
+        if machine.is_shut_down:
+            await self._taint(node, is_shut_down=True)
+        return again(PERIOD)
+
+    async def _taint(self, node: Obj, *, is_shut_down: bool) -> None:
+        """Put the taint on or take it off."""
+        if _is_tainted(node) == is_shut_down:
+            return
+        taints = [taint for taint in taints_of(node) if taint["key"] != SHUTDOWN]
+        if is_shut_down:
+            taints.append({"key": SHUTDOWN, "effect": NO_SCHEDULE})
+        meta = node["metadata"]
+        patch = {"metadata": {"resourceVersion": meta["resourceVersion"]}, "spec": {"taints": taints or None}}
+        await self.client.patch("nodes", "", meta["name"], patch)
+
+
+def _is_tainted(node: Obj) -> bool:
+    return any(taint["key"] == SHUTDOWN for taint in taints_of(node))

@@ -1,0 +1,211 @@
+"""The CronJob controller: creates Jobs on a schedule. Owns Jobs.
+
+Watches CronJobs and Jobs. Desired: for the latest time of the schedule that has come there is, or was, a Job, named after
+that time so that it is never made twice; actual: `status.lastScheduleTime` and the Jobs it controls. Times that were
+missed are not made up for, but for the latest. `concurrencyPolicy` says what happens while a Job still runs; finished
+Jobs beyond the history limits go. Behaves like the real one's `pkg/controller/cronjob/cronjob_controllerv2.go`.
+"""
+
+from typing import Any
+
+from core.kubernetes.client import Reconciler, Result, again
+from core.kubernetes.client.reconciler import by_controller_uid
+from core.kubernetes.controllers.batch.job import is_finished
+from core.lib.kube.cron import Schedule, parse_schedule, time_zone
+from core.lib.kube.errors import AlreadyExists, ApiError, NotFound
+from core.lib.kube.objects import Obj, is_deleting, is_true, owner_reference
+from core.lib.kube.requests import service_account
+from core.lib.kube.times import parse_timestamp, timestamp
+
+JOBS = "jobs.batch"
+SCHEDULED_FOR = "batch.kubernetes.io/cronjob-scheduled-timestamp"
+MISSED_MAX = 100  # missed start times above which the controller warns
+LATE = 0.1  # seconds after its time at which a Job is made
+
+UNPARSEABLE = 'unparseable schedule: "{schedule}" : {why}'
+UNKNOWN_ZONE = 'invalid timeZone: "{zone}": unknown time zone {zone}'
+MISSED = "Missed scheduled time to start a job: {time}"
+ALREADY_ACTIVE = "Not starting job because prior execution is running and concurrency policy is Forbid"
+CREATED, DELETED = "Created job {name}", "Deleted job {name}"
+COMPLETED = "Saw completed job: {name}, condition: {condition}"
+MISSING = "Active job went missing: {name}"
+UNEXPECTED = "Saw a job that the controller did not create or forgot: {name}"
+TOO_MANY_MISSED = "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew"
+
+
+class CronJobController(Reconciler):
+    """One key a CronJob. All it knows is in the objects: a restart misses no run."""
+
+    name = "cronjob"
+    user = service_account("kube-system", "cronjob-controller")
+
+    def start(self) -> None:
+        """Its Jobs wake it when they end, the clock when a run is due."""
+        self.crons = self.watch("cronjobs.batch")
+        self.jobs = self.watch(JOBS, self.enqueue_owner("CronJob"), controller_uid=by_controller_uid)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Note what became of earlier runs, start the one that is due, delete old Jobs."""
+        cron: Obj | None = self.crons.by_key(key)
+        if cron is None:
+            return None
+        jobs: list[Obj] = self.jobs.indexed("controller_uid", cron["metadata"]["uid"])
+        status = dict(cron.get("status") or {})
+        self._follow(cron, status, jobs)
+        wait, failure = 0.0, None
+        try:
+            if not is_deleting(cron):
+                wait = await self._run(cron, status)
+        except ApiError as error:
+            failure = error
+        failure = await self._forget(cron, jobs) or failure
+        if status != (cron.get("status") or {}):
+            await self.client.update_status("cronjobs.batch", {**cron, "status": status})
+        if failure is not None:
+            raise failure
+        return again(wait) if wait else None
+
+    def _follow(self, cron: Obj, status: dict[str, Any], jobs: list[Obj]) -> None:
+        """Which of the Jobs that were active still are."""
+        by_uid = {job["metadata"]["uid"]: job for job in jobs}
+        listed = {reference.get("uid") for reference in status.get("active", ())}
+        for uid, job in by_uid.items():
+            if uid not in listed and not is_finished(job):
+                self.events.warning(cron, "UnexpectedJob", UNEXPECTED.format(name=job["metadata"]["name"]))
+        active = []
+        for reference in status.pop("active", ()):
+            known = by_uid.get(reference.get("uid", ""))
+            if known is None:
+                self.events.normal(cron, "MissingJob", MISSING.format(name=reference.get("name", "")))
+            elif is_finished(known):
+                kind = "Complete" if is_true(known, "Complete") else "Failed"
+                text = COMPLETED.format(name=reference.get("name", ""), condition=kind)
+                self.events.normal(cron, "SawCompletedJob", text)
+            else:
+                active.append(reference)
+        if active:
+            status["active"] = active
+        ends = [job["status"]["completionTime"] for job in jobs if (job.get("status") or {}).get("completionTime")]
+        if ends:
+            status["lastSuccessfulTime"] = max(ends)
+
+    async def _run(self, cron: Obj, status: dict[str, Any]) -> float:
+        """Make the Job of the latest time that has come; the seconds until the next one (0: there is none)."""
+        spec = cron["spec"]
+        schedule = self._schedule(cron)
+        if spec.get("suspend") or schedule is None:
+            return 0.0
+        earliest = self._earliest(cron)
+        moment = schedule.latest(earliest, self.now)
+        upcoming = schedule.next(earliest if moment is None else moment)
+        wait = max(0.0, upcoming - self.now) + LATE if upcoming is not None else 0.0
+        if moment is None:
+            return wait
+        if missed_times(schedule, earliest, self.now) > MISSED_MAX:
+            self.events.warning(cron, "TooManyMissedTimes", TOO_MANY_MISSED)
+        deadline = spec.get("startingDeadlineSeconds")
+        if deadline is not None and moment + deadline < self.now:
+            self.events.warning(cron, "MissSchedule", MISSED.format(time=timestamp(moment)))
+            return wait
+        policy = spec.get("concurrencyPolicy", "Allow")
+        if policy == "Forbid" and status.get("active"):
+            self.events.normal(cron, "JobAlreadyActive", ALREADY_ACTIVE)
+            return wait
+        if policy == "Replace":
+            for reference in status.get("active", ()):
+                await self._delete(cron, reference["name"])
+            status.pop("active", None)
+        await self._create(cron, status, moment)
+        return wait
+
+    def _schedule(self, cron: Obj) -> Schedule | None:
+        spec = cron["spec"]
+        zone = time_zone(spec.get("timeZone") or "")
+        if zone is None:
+            self.events.warning(cron, "UnknownTimeZone", UNKNOWN_ZONE.format(zone=spec["timeZone"]))
+            return None
+        try:
+            return parse_schedule(spec["schedule"], zone)
+        except ValueError as error:
+            text = UNPARSEABLE.format(schedule=spec["schedule"], why=error)
+            self.events.warning(cron, "UnparseableSchedule", text)
+            return None
+
+    def _earliest(self, cron: Obj) -> float:
+        """Times after this one count."""
+        last = (cron.get("status") or {}).get("lastScheduleTime")
+        earliest = parse_timestamp(last or cron["metadata"]["creationTimestamp"])
+        deadline = cron["spec"].get("startingDeadlineSeconds")
+        return earliest if deadline is None else max(earliest, self.now - deadline)
+
+    async def _create(self, cron: Obj, status: dict[str, Any], moment: float) -> None:
+        job = job_for(cron, moment)
+        try:
+            made = await self.client.create(JOBS, job)
+        except AlreadyExists:
+            # The status write after an earlier attempt failed, or another client took the name.
+            made = await self.client.get(JOBS, job["metadata"]["namespace"], job["metadata"]["name"])
+            listed = any(reference.get("uid") == made["metadata"]["uid"] for reference in status.get("active", ()))
+            if listed or by_controller_uid(made) != [cron["metadata"]["uid"]]:
+                return
+        except ApiError as error:
+            self.events.warning(cron, "FailedCreate", f"Error creating job: {error.message}")
+            raise
+        else:
+            self.events.normal(cron, "SuccessfulCreate", CREATED.format(name=made["metadata"]["name"]))
+        meta = made["metadata"]
+        reference = {"apiVersion": "batch/v1", "kind": "Job", "name": meta["name"], "namespace": meta["namespace"]}
+        reference |= {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]}
+        status["active"] = [*status.get("active", ()), reference]
+        status["lastScheduleTime"] = timestamp(moment)
+
+    async def _forget(self, cron: Obj, jobs: list[Obj]) -> ApiError | None:
+        """Delete the oldest finished Jobs beyond the limits. Returns the first error."""
+        for kind, limit in (("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")):
+            most = cron["spec"].get(limit)
+            ended = sorted((job for job in jobs if is_true(job, kind) and not is_deleting(job)), key=_started)
+            if most is not None:
+                for job in ended[: max(0, len(ended) - most)]:
+                    try:
+                        await self._delete(cron, job["metadata"]["name"])
+                    except ApiError as error:
+                        return error
+        return None
+
+    async def _delete(self, cron: Obj, name: str) -> None:
+        try:
+            await self.client.delete(JOBS, cron["metadata"]["namespace"], name, propagationPolicy="Background")
+        except NotFound:
+            return
+        except ApiError as error:
+            self.events.warning(cron, "FailedDelete", f"Deleted job: {error.message}")
+            raise
+        self.events.normal(cron, "SuccessfulDelete", DELETED.format(name=name))
+
+
+def missed_times(schedule: Schedule, after: float, now: float) -> int:
+    """The start times between `after` and `now`, estimated from the interval between the first two, as Kubernetes does."""
+    first = schedule.next(after)
+    second = schedule.next(first) if first is not None else None
+    if first is None or second is None:
+        return 0
+    return int((now - first) // (second - first)) + 1
+
+
+def job_for(cron: Obj, moment: float) -> Obj:
+    """The Job of one time: its name says which, in minutes."""
+    template, meta = cron["spec"]["jobTemplate"], cron["metadata"]
+    wishes = template.get("metadata") or {}
+    metadata = {
+        "name": f"{meta['name']}-{int(moment) // 60}",
+        "namespace": meta["namespace"],
+        "annotations": (wishes.get("annotations") or {}) | {SCHEDULED_FOR: timestamp(moment)},
+        "ownerReferences": [owner_reference(cron)],
+    }
+    if wishes.get("labels"):
+        metadata["labels"] = wishes["labels"]
+    return {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": template["spec"]}
+
+
+def _started(job: Obj) -> tuple[str, str]:
+    return (job.get("status") or {}).get("startTime", ""), job["metadata"]["name"]

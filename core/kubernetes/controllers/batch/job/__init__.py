@@ -1,0 +1,25 @@
+"""The Job controller: runs Pods until the desired number have succeeded. Owns Pods.
+
+The controller watches Jobs and Pods. It runs at most `parallelism` Pods until `completions` have succeeded, too many
+have failed, or `activeDeadlineSeconds` has passed. Without `completions`, one Pod must succeed and the others must
+terminate. An Indexed Job needs one success for each index. A failed Pod is replaced after 10 s, doubling up to 10
+minutes.
+
+A Job finishes in two steps. It first gets the condition SuccessCriteriaMet or FailureTarget, and then Complete or
+Failed when its last Pod has terminated. A finished Job keeps its Pods, so that you can read their logs.
+
+- `controller.py`: the watches, and one reconciliation
+- `books.py`: sorts and counts the Job's Pods
+- `ends.py`, `policies.py`: decide whether the Job finishes, and why
+- `indexes.py`: the completions of an Indexed Job
+- `tracking.py`: the finalizer that ensures each Pod is counted once
+
+Simplified: the failures of an index are counted from its Pods, so deleting those Pods resets the count.
+
+Reference: `pkg/controller/job/job_controller.go` in Kubernetes. Start with: `controller.py`.
+"""
+
+from core.kubernetes.controllers.batch.job.controller import JobController
+from core.kubernetes.controllers.batch.job.ends import finished_at, is_finished
+
+__all__ = ["JobController", "finished_at", "is_finished"]

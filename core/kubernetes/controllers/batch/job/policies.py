@@ -1,0 +1,61 @@
+"""When a Job has failed or succeeded before all its pods have: which rule of its policies is met. Pure functions.
+
+Reference: `pkg/controller/job/pod_failure_policy.go`, `success_policy.go`.
+"""
+
+from dataclasses import dataclass
+from typing import Any
+
+from core.kubernetes.controllers.batch.job.indexes import parse_indexes
+from core.lib.kube.objects import Obj
+
+EXIT_CODE = "Container {container} for pod {pod} failed with exit code {code} matching {action} rule at index {rule}"
+CONDITION = "Pod {pod} has condition {condition} matching {action} rule at index {rule}"
+SUCCESS_POLICY = ("SuccessPolicy", "Matched rules at index {rule}")
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """The rule of the `podFailurePolicy` that a failed pod meets."""
+
+    action: str
+    message: str
+
+
+def matched_rule(spec: dict[str, Any], pod: Obj) -> Match | None:
+    """The first rule of the Job's `podFailurePolicy` that the pod's end meets."""
+    meta, status = pod["metadata"], pod.get("status") or {}
+    name = f"{meta['namespace']}/{meta['name']}"
+    for number, rule in enumerate((spec.get("podFailurePolicy") or {}).get("rules") or ()):
+        action = rule["action"]
+        if (codes := rule.get("onExitCodes")) is not None:
+            for entry in (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ())):
+                ended = (entry.get("state") or {}).get("terminated")
+                if ended and codes.get("containerName", entry["name"]) == entry["name"] and _meets(codes, ended):
+                    words = {"container": entry["name"], "pod": name, "code": ended["exitCode"]}
+                    return Match(action, EXIT_CODE.format(**words, action=action, rule=number))
+        for pattern in rule.get("onPodConditions") or ():
+            for entry in status.get("conditions") or ():
+                if entry["type"] == pattern["type"] and entry["status"] == pattern.get("status", "True"):
+                    words = {"pod": name, "condition": entry["type"]}
+                    return Match(action, CONDITION.format(**words, action=action, rule=number))
+    return None
+
+
+def _meets(codes: dict[str, Any], ended: dict[str, Any]) -> bool:
+    code = ended["exitCode"]
+    return bool(code != 0 and (code in codes["values"]) == (codes["operator"] == "In"))
+
+
+def met_policy(spec: dict[str, Any], done: set[int]) -> tuple[str, str] | None:
+    """Reason and message of the first rule of `successPolicy` that is met."""
+    for number, rule in enumerate((spec.get("successPolicy") or {}).get("rules") or ()):
+        wanted = rule.get("succeededIndexes")
+        counting = done if wanted is None else done & parse_indexes(wanted, spec["completions"])
+        enough = rule.get("succeededCount")
+        if enough is None:
+            enough = len(parse_indexes(wanted or "", spec["completions"]))
+        if len(counting) >= enough:
+            reason, message = SUCCESS_POLICY
+            return reason, message.format(rule=number)
+    return None

@@ -1,0 +1,54 @@
+"""Reading a CertificateSigningRequest: what is asked for, and what was decided. Pure.
+
+Reference: kubernetes `pkg/controller/certificates/certificate_controller_utils.go`, `pkg/apis/certificates/v1/helpers.go`.
+"""
+
+import base64
+from functools import lru_cache
+from typing import NamedTuple
+
+from cryptography import x509
+from cryptography.x509.oid import NameOID
+
+from core.lib.kube.objects import Obj, condition
+
+RESOURCE = "certificatesigningrequests.certificates.k8s.io"
+
+
+class Asked(NamedTuple):
+    """What a certificate is to say of its owner. `names`: each kind of subjectAltName that is asked for."""
+
+    common_name: str
+    organizations: tuple[str, ...]
+    names: frozenset[str]
+
+
+@lru_cache(maxsize=256)
+def asked_in(pem: str) -> Asked:
+    """Of a request in PEM. Raises ValueError."""
+    found = x509.load_pem_x509_csr(pem.encode())
+    subject = found.subject
+    common, groups = (
+        tuple(str(part.value) for part in subject.get_attributes_for_oid(kind))
+        for kind in (NameOID.COMMON_NAME, NameOID.ORGANIZATION_NAME)
+    )
+    try:
+        names = found.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except x509.ExtensionNotFound:
+        names = x509.SubjectAlternativeName([])
+    return Asked(common[0] if common else "", groups, frozenset(type(name).__name__ for name in names))
+
+
+def pem_of(request: Obj) -> str:
+    """What the client sent, in PEM."""
+    return base64.b64decode(request["spec"]["request"]).decode("ascii", "replace")
+
+
+def is_decided(request: Obj) -> bool:
+    """Whether somebody approved or denied it."""
+    return any(condition(request, kind) for kind in ("Approved", "Denied"))
+
+
+def is_issued(request: Obj) -> bool:
+    """Whether there is a certificate. No condition says so."""
+    return bool((request.get("status") or {}).get("certificate"))

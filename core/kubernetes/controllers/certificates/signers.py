@@ -1,0 +1,72 @@
+"""What each of Kubernetes' own signers signs, as a table: why it refuses a request, or nothing if it does not. Pure.
+
+Reference: kubernetes `pkg/controller/certificates/signer/signer.go`, `pkg/apis/certificates/helpers.go`.
+"""
+
+from collections.abc import Callable, Collection
+
+from core.kubernetes.controllers.certificates.requests import Asked
+from core.lib.kube.requests import NODE, NODES
+from core.lib.kube.wellknown import API_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_SIGNER
+
+ORGANIZATION = "subject organization is not system:nodes"
+COMMON_NAME = "subject common name does not begin with system:node: "
+NAMELESS = "DNS or IP subjectAltName is required"
+NOT_ALLOWED = {
+    # kind of subjectAltName → that there is one
+    "DNSName": "DNS subjectAltNames are not allowed",
+    "RFC822Name": "Email subjectAltNames are not allowed",
+    "IPAddress": "IP subjectAltNames are not allowed",
+    "UniformResourceIdentifier": "URI subjectAltNames are not allowed",
+}
+USAGES = "usages did not match [{usages}]"
+CLIENT_USAGE, NO_CLIENT = (
+    "invalid usage for client certificate: {usage}",
+    "missing required usage for client certificate: ",
+)
+BASE = frozenset({"digital signature", "key encipherment"})  # the second is for RSA keys only, and may be left out
+
+Verdict = str
+"""Why not; empty when there is nothing to object."""
+
+
+def api_client(asked: Asked, usages: Collection[str]) -> Verdict:
+    """Anybody who talks to the API server; who he is, only the approver can judge."""
+    for usage in usages:
+        if usage not in BASE | {"client auth"}:
+            return CLIENT_USAGE.format(usage=usage)
+    return "" if "client auth" in usages else NO_CLIENT + "client auth"
+
+
+def kubelet_client(asked: Asked, usages: Collection[str]) -> Verdict:
+    """A kubelet that talks to the API server: its name is all there is."""
+    return _of_node(asked, usages, "client auth", allowed=())
+
+
+def kubelet_serving(asked: Asked, usages: Collection[str]) -> Verdict:
+    """A kubelet that the API server talks to: it has to be found under its addresses."""
+    if asked.organizations == (NODES,) and not asked.names & {"DNSName", "IPAddress"}:
+        return NAMELESS
+    return _of_node(asked, usages, "server auth", allowed=("DNSName", "IPAddress"))
+
+
+def _of_node(asked: Asked, usages: Collection[str], usage: str, allowed: Collection[str]) -> Verdict:
+    if asked.organizations != (NODES,):
+        return ORGANIZATION
+    for kind, text in NOT_ALLOWED.items():
+        if kind in asked.names and kind not in allowed:
+            return text
+    if not asked.common_name.startswith(NODE):
+        return COMMON_NAME
+    wanted = BASE | {usage}
+    if set(usages) not in (wanted, wanted - {"key encipherment"}):
+        return USAGES.format(usages=" ".join(sorted(wanted)))
+    return ""
+
+
+SIGNERS: dict[str, Callable[[Asked, Collection[str]], Verdict]] = {
+    API_CLIENT: api_client,
+    KUBELET_CLIENT: kubelet_client,
+    KUBELET_SERVING: kubelet_serving,
+    LEGACY_SIGNER: lambda asked, usages: "",
+}

@@ -1,0 +1,71 @@
+"""The CSR signing controller: issues certificates for approved requests, signed by the cluster's CA.
+
+Watches CertificateSigningRequests. Desired: one that is approved, for a signer of Kubernetes' own, has its certificate in
+`status.certificate`, or the condition Failed that says which rule of the signer it breaks; actual: its status. Whoever
+approved it vouches for the name in it: the API server believes the certificate. Behaves like the real one's
+`pkg/controller/certificates/signer/signer.go`, whose four signers are one loop here.
+"""
+
+import base64
+
+from core.kubernetes.client import Reconciler, Result
+from core.kubernetes.controllers.certificates.requests import RESOURCE, asked_in, is_issued, pem_of
+from core.kubernetes.controllers.certificates.signers import SIGNERS
+from core.kubernetes.controllers.context import ManagerContext
+from core.lib.kube.conditions import new_condition, with_condition
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj, condition
+from core.lib.kube.requests import service_account
+from core.lib.kube.times import timestamp
+from core.lib.language import noted
+
+LONGEST = 365 * 86_400  # seconds; --cluster-signing-duration
+SHORTEST = 600
+REFUSED = "SignerValidationFailure"
+UNREADABLE = 'unable to parse csr "{name}": {why}'
+
+
+class SigningController(Reconciler):
+    """One key a CertificateSigningRequest."""
+
+    name = "csr-signing"
+    user = service_account("kube-system", "certificate-controller")
+
+    def __init__(self, context: ManagerContext) -> None:
+        super().__init__(context)
+        self.authority = context.authority
+
+    def start(self) -> None:
+        """Whoever approves changes the request itself."""
+        self.requests = self.watch(RESOURCE)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Sign what is approved, or say why not."""
+        request: Obj | None = self.requests.by_key(key)
+        if request is None or is_issued(request) or not condition(request, "Approved") or condition(request, "Failed"):
+            return None
+        spec, pem = request["spec"], pem_of(request)
+        if spec["signerName"] not in SIGNERS:
+            return None  # somebody else's
+        try:
+            refusal = SIGNERS[spec["signerName"]](asked_in(pem), spec["usages"])
+            if refusal:
+                return await self._refuse(request, refusal)
+            certificate = self.authority.sign(pem, spec["usages"], lifetime(spec.get("expirationSeconds")))
+        except ValueError as error:
+            raise ApiError(UNREADABLE.format(name=key, why=error)) from None
+        issued = {"certificate": base64.b64encode(certificate.encode()).decode()}
+        await self.client.update_status(RESOURCE, {**request, "status": request["status"] | issued})
+        return Result(note=noted("signed the certificate"))
+
+    async def _refuse(self, request: Obj, why: str) -> Result:
+        moment = timestamp(self.now)
+        failed = new_condition("Failed", "True", moment, REFUSED, why, lastUpdateTime=moment)
+        conditions = with_condition(request["status"]["conditions"], failed)
+        await self.client.update_status(RESOURCE, {**request, "status": {"conditions": conditions}})
+        return Result(note=why)
+
+
+def lifetime(asked: int | None) -> int:
+    """Seconds for which the certificate is good: as asked, within limits."""
+    return LONGEST if asked is None else max(SHORTEST, min(LONGEST, asked))

@@ -1,0 +1,211 @@
+"""The namespace controller: deletes the contents of a terminating namespace, then removes its finalizer.
+
+Watches Namespaces and everything in them but Events. Desired: a Terminating namespace holds nothing; actual: what the
+informers show of it. Pods go first: while one is there, nothing else is touched, so that no pod runs on without the policies
+it was to run under (KEP-5080). Then each kind of object that is left is deleted as a collection; while something stays (pods
+with a grace period, finalizers), the conditions tell what; when nothing is left the finalizer `kubernetes` is taken off
+through the subresource `finalize`, and the API server removes the namespace. Nobody can create anything in it meanwhile.
+Behaves like the real one's `pkg/controller/namespace/deletion/namespaced_resources_deleter.go`.
+"""
+
+from collections import Counter
+from typing import Any
+
+from core.kubernetes.client import Informer, Reconciler, Result, again
+from core.kubernetes.client.discovery import discover
+from core.kubernetes.client.reconciler import by_namespace
+from core.kubernetes.client.transport import WatchEvent
+from core.lib.kube.apiservices import discovery_error, stale_versions
+from core.lib.kube.conditions import new_condition, with_condition
+from core.lib.kube.errors import ApiError, NotFound
+from core.lib.kube.objects import Obj, is_deleting
+from core.lib.kube.pods import is_finished
+from core.lib.kube.requests import Request, service_account
+from core.lib.kube.resources import API_SERVICES
+from core.lib.kube.times import parse_timestamp, timestamp
+from core.lib.kube.wellknown import KUBERNETES
+from core.lib.language import noted, noted_n
+
+COALESCE = 0.5  # seconds; removals within it are looked at together
+GRACE_SECONDS = 5.0  # before a deletion starts; a timer of Kubernetes, so every profile has it
+FINALIZER_ESTIMATE = 15.0  # seconds that what has finalizers is thought to stay
+PODS, EVENTS = "pods", "events"
+
+# type → (reason, message) while it is False, and reason while it is True
+CONDITIONS: dict[str, tuple[str, str, str]] = {
+    "NamespaceDeletionDiscoveryFailure": (
+        "ResourcesDiscovered",
+        "All resources successfully discovered",
+        "DiscoveryFailed",
+    ),
+    "NamespaceDeletionGroupVersionParsingFailure": (
+        "ParsedGroupVersions",
+        "All legacy kube types successfully parsed",
+        "GroupVersionParsingFailed",
+    ),
+    "NamespaceDeletionContentFailure": (
+        "ContentDeleted",
+        "All content successfully deleted, may be waiting on finalization",
+        "ContentDeletionFailed",
+    ),
+    "NamespaceContentRemaining": ("ContentRemoved", "All content successfully removed", "SomeResourcesRemain"),
+    "NamespaceFinalizersRemaining": (
+        "ContentHasNoFinalizers",
+        "All content-preserving finalizers finished",
+        "SomeFinalizersRemain",
+    ),
+}
+REMAINING = "Some resources are remaining: {what}"
+FINALIZERS = "Some content in the namespace has finalizers remaining: {what}"
+UNDISCOVERED = "Discovery failed for some groups, {count} failing: {why}"
+FAILED = "Failed to delete all resource types, {count} remaining: {why}"
+
+
+class NamespaceController(Reconciler):
+    """One key a namespace that is being deleted."""
+
+    name = "namespace"
+    user = service_account("kube-system", "namespace-controller")
+
+    def start(self) -> None:
+        """Watch every kind that a namespace can hold."""
+        self.namespaces = self.watch("namespaces", self.on_namespace)
+        self.watched: dict[str, Informer] = {}
+        self.api_services = self.informers(API_SERVICES)
+        self._contents()
+
+    def _contents(self) -> dict[str, Informer]:
+        """The informers of the namespaced resources that the cluster serves now. Events are listed only when needed."""
+        names = [
+            name
+            for name, row in discover(self.informers).by_name.items()
+            if row.namespaced and "deletecollection" in row.verbs and not row.stored_as and name != EVENTS
+        ]
+        for name in names:
+            if name not in self.watched:
+                self.watched[name] = self.watch(name, self.on_content, namespace=by_namespace)
+        return {name: self.watched[name] for name in names}
+
+    def on_namespace(self, event: WatchEvent) -> None:
+        """Only those that are to go."""
+        if event.type != "DELETED" and is_deleting(event.object):
+            self.enqueue(event.key, event.revision)
+
+    def on_content(self, event: WatchEvent) -> None:
+        """Something went: look again a moment later, when more has."""
+        if event.type != "DELETED":
+            return
+        namespace = self.namespaces.get("", event.key.namespace)
+        if namespace is not None and is_deleting(namespace):
+            self.queue.add_after(event.key.namespace, COALESCE, event.revision)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Delete what is left, pods first; take the finalizer off when nothing is."""
+        namespace: Obj | None = self.namespaces.get("", key)
+        if namespace is None or not is_deleting(namespace):
+            return None
+        if KUBERNETES not in (namespace["spec"].get("finalizers") or ()):
+            return None
+        grace = parse_timestamp(namespace["metadata"]["deletionTimestamp"]) + GRACE_SECONDS - self.now
+        if 0 < grace <= GRACE_SECONDS:
+            self.queue.add_after(key, grace, int(namespace["metadata"]["resourceVersion"]))
+            return None
+        left = {
+            name: found for name, informer in self._contents().items() if (found := informer.indexed("namespace", key))
+        }
+        if left.get(PODS):
+            left = {PODS: left[PODS]}
+        elif held := await self._sweep_events(key):
+            left[EVENTS] = held
+        self.compare(key, (noted("remaining objects"), sum(map(len, left.values())), 0))
+        errors = await self._delete_contents(key, left)
+        conditions = self._conditions(namespace, left, errors)
+        undiscovered = self._discovery_failure()
+        if (left or undiscovered) and conditions != (namespace.get("status") or {}).get("conditions"):
+            status = namespace["status"] | {"conditions": conditions}
+            await self.client.update_status("namespaces", {**namespace, "status": status})
+        if errors:
+            raise errors[0]
+        if left:
+            wait = self._estimate(namespace, left) / 2 + 1
+            return again(wait, noted_n("one object remains", "{count} objects remain", sum(map(len, left.values()))))
+        if undiscovered:
+            return again(FINALIZER_ESTIMATE, noted("an APIService is not available"))
+        finalizers = [entry for entry in namespace["spec"]["finalizers"] if entry != KUBERNETES]
+        try:
+            await self.client.update("namespaces", {**namespace, "spec": {"finalizers": finalizers}}, "finalize")
+        except NotFound:
+            return None
+        return Result(note=noted("finalized the empty namespace"))
+
+    def _discovery_failure(self) -> str:
+        """An unavailable APIService could still have objects in the namespace."""
+        stale = stale_versions(self.api_services)
+        return UNDISCOVERED.format(count=len(stale), why=discovery_error(stale)) if stale else ""
+
+    async def _sweep_events(self, namespace: str) -> list[Obj]:
+        """Delete the Events of a namespace; answers those that stay, which somebody's finalizers hold."""
+        events: list[Obj] = (await self.client.list(EVENTS, namespace))["items"]
+        if not events:
+            return []
+        await self.client.request(Request("deletecollection", EVENTS, namespace))
+        return [event for event in events if event["metadata"].get("finalizers")]
+
+    async def _delete_contents(self, namespace: str, left: dict[str, list[Obj]]) -> list[ApiError]:
+        """Ask for the deletion of every kind of which something was not asked to go yet."""
+        requests = [
+            Request("deletecollection", name, namespace, options={"propagationPolicy": "Background"})
+            for name, objects in left.items()
+            if not all(map(is_deleting, objects))
+        ]
+        answers = await self.client.batch(requests) if requests else []
+        return [answer for answer in answers if isinstance(answer, ApiError)]
+
+    def _estimate(self, namespace: Obj, left: dict[str, list[Obj]]) -> float:
+        """Seconds until what is left may be gone; it is only the safety net, since a removal is heard of."""
+        graces = [
+            float(pod["spec"].get("terminationGracePeriodSeconds") or 0)
+            for pod in left.get(PODS, ())
+            if not is_finished(pod)
+        ]
+        grace = max(graces, default=0.0)
+        if self.now - parse_timestamp(namespace["metadata"]["deletionTimestamp"]) >= grace:
+            grace = 0.0
+        is_held = any(obj["metadata"].get("finalizers") for objects in left.values() for obj in objects)
+        return max(grace, FINALIZER_ESTIMATE if is_held else 0.0)
+
+    def _conditions(self, namespace: Obj, left: dict[str, list[Obj]], errors: list[ApiError]) -> list[dict[str, Any]]:
+        """What is left, as `kubectl describe namespace` shows it."""
+        finalizers = Counter(
+            name for objects in left.values() for obj in objects for name in obj["metadata"].get("finalizers") or ()
+        )
+        messages = {
+            "NamespaceDeletionDiscoveryFailure": self._discovery_failure(),
+            "NamespaceContentRemaining": REMAINING.format(
+                what=", ".join(
+                    f"{_dotted(name)} has {len(found)} resource instances" for name, found in sorted(left.items())
+                )
+            )
+            if left
+            else "",
+            "NamespaceFinalizersRemaining": FINALIZERS.format(
+                what=", ".join(f"{name} in {count} resource instances" for name, count in sorted(finalizers.items()))
+            )
+            if finalizers
+            else "",
+            "NamespaceDeletionContentFailure": FAILED.format(count=len(errors), why="; ".join(map(str, errors)))
+            if errors
+            else "",
+        }
+        conditions = (namespace.get("status") or {}).get("conditions") or []
+        for kind, (reason, text, trouble) in CONDITIONS.items():
+            message = messages.get(kind, "")
+            status = "True" if message else "False"
+            said = (trouble, message) if message else (reason, text)
+            conditions = with_condition(conditions, new_condition(kind, status, timestamp(self.now), *said))
+        return conditions
+
+
+def _dotted(resource: str) -> str:
+    """As the real message names it: `pods.`, `deployments.apps`."""
+    return resource if "." in resource else f"{resource}."

@@ -1,0 +1,85 @@
+"""The ResourceQuota controller: calculates the actual resource usage of each namespace. Owns the status of
+ResourceQuotas.
+
+Watches ResourceQuotas and what they count. Desired: `status.used` is what the objects of the namespace take together;
+actual: what the status says. Admission charges a quota in the moment an object comes; this one gives back what went, and
+counts a quota that was just created or changed. Behaves like the real one's
+`pkg/controller/resourcequota/resource_quota_controller.go`.
+"""
+
+from core.kubernetes.client import Informer, Reconciler, Result
+from core.kubernetes.client.discovery import discover
+from core.kubernetes.client.reconciler import by_namespace
+from core.kubernetes.client.transport import WatchEvent
+from core.lib.kube.objects import Key, Obj, is_deleting
+from core.lib.kube.pods import is_finished, is_updated
+from core.lib.kube.quantities import write_like
+from core.lib.kube.quota import COUNTED, PARTS, counted_by, total
+from core.lib.kube.requests import service_account
+
+QUOTAS = "resourcequotas"
+COALESCE = 0.5  # seconds; what goes within it is counted together
+
+
+class ResourceQuotaController(Reconciler):
+    """One key a ResourceQuota. What exceeds it is refused by the API server, not here."""
+
+    name = "resourcequota"
+    user = service_account("kube-system", "resourcequota-controller")
+
+    def start(self) -> None:
+        """Watch every kind that a quota can count."""
+        self.quotas = self.watch(QUOTAS, self.on_quota, namespace=by_namespace)
+        self.contents: dict[str, Informer] = {}
+        for name in sorted(COUNTED - {QUOTAS}):
+            self._count(name)
+
+    def on_quota(self, event: WatchEvent) -> None:
+        """Not when it was this loop that wrote it."""
+        if event.actor != self.user.name:
+            self.enqueue(event.key, event.revision)
+
+    def on_content(self, event: WatchEvent) -> None:
+        """Count again when an object is deleted, or changes what it takes."""
+        quotas = self.quotas.indexed("namespace", event.key.namespace)
+        if quotas and (event.type == "DELETED" or _changes_usage(event)):
+            for quota in quotas:
+                key = str(Key(event.key.namespace, quota["metadata"]["name"]))
+                self.queue.add_after(key, COALESCE, event.revision)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Count anew what is used; the API server counts on from here with each object it lets in."""
+        quota: Obj | None = self.quotas.by_key(key)
+        if quota is None or is_deleting(quota):
+            return None
+        hard: dict[str, str] = quota["spec"].get("hard") or {}
+        namespace = quota["metadata"]["namespace"]
+        rows = counted_by(hard, discover(self.informers))
+        objects = {row: self._count(row.name).indexed("namespace", namespace) for row in rows}
+        used = {name: write_like(value, hard[name]) for name, value in sorted(total(quota, objects).items())}
+        status = {"hard": dict(hard), "used": used}
+        if status != quota.get("status"):
+            await self.client.update_status(QUOTAS, {**quota, "status": status})
+        return None
+
+    def _count(self, resource: str) -> Informer:
+        """The informer of a counted resource; of rare ones (`count/…`) it is made when a quota first asks."""
+        if resource == QUOTAS:
+            informer: Informer = self.quotas
+            return informer
+        if resource not in self.contents:
+            self.contents[resource] = self.watch(resource, self.on_content, namespace=by_namespace)
+        return self.contents[resource]
+
+
+def _changes_usage(event: WatchEvent) -> bool:
+    old, new = event.old, event.object
+    if old is None or event.resource not in PARTS:
+        return False
+    if event.resource == "pods":
+        if is_finished(old) != is_finished(new):
+            return True
+        if not is_updated(new):
+            return False
+    usage = PARTS[event.resource]
+    return old["spec"] != new["spec"] or usage(old) != usage(new)  # the spec also decides the scope

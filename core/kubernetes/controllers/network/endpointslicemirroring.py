@@ -1,0 +1,150 @@
+"""The EndpointSlice mirroring controller: copies manually created Endpoints to EndpointSlices, which kube-proxy reads.
+
+Watches Endpoints, Services and the slices it wrote. Desired: where a Service has no selector, and so nobody but a person
+says who stands behind it, each subset of its Endpoints as one slice for each kind of address; actual: the slices with this
+controller's label. Without them such a Service would lead nowhere: kube-proxy reads slices only. Behaves like the real
+one's `pkg/controller/endpointslicemirroring`.
+"""
+
+from collections.abc import Iterator
+
+from core.kubernetes.client import Reconciler, Result
+from core.kubernetes.client.calls import creation, deletion, replacement
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.controllers.network.endpointfacts import TRIGGER_TIME, selector_of
+from core.lib.kube.errors import ApiError, NotFound
+from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of, labels_of, owner_reference
+from core.lib.kube.requests import Request, service_account
+from core.lib.kube.wellknown import LAST_APPLIED, MANAGED_BY, SERVICE_NAME, SKIP_MIRROR
+from core.lib.language import noted_n
+
+RESOURCE = "endpointslices.discovery.k8s.io"
+MANAGER = "endpointslicemirroring-controller.k8s.io"
+LEADER = (
+    "control-plane.alpha.kubernetes.io/leader"  # Endpoints by which somebody elects a leader, as was done before Leases
+)
+MIRRORED_MAX = 1000  # endpoints of a subset; --mirroring-max-endpoints-per-subset
+TOO_MANY = (
+    "TooManyAddressesToMirror",
+    "A max of {most} addresses can be mirrored to EndpointSlices per Endpoints subset. {skipped} addresses were skipped",
+)
+MEANT = ("addressType", "endpoints", "ports")
+
+
+class EndpointSliceMirroringController(Reconciler):
+    """One key an Endpoints object, which has the name of its Service."""
+
+    name = "endpoint-slice-mirroring"
+    user = service_account("kube-system", "endpointslicemirroring-controller")
+
+    def start(self) -> None:
+        """A Service that gets a selector, or loses it, changes whose business its endpoints are."""
+        self.services = self.watch("services")
+        self.endpoints = self.watch("endpoints")
+        self.slices = self.watch(RESOURCE, self.on_slice, mirrored=by_endpoints)
+
+    def on_slice(self, event: WatchEvent) -> None:
+        """Somebody deleted or changed what we wrote."""
+        if event.actor != self.user.name:
+            for key in by_endpoints(event.object):
+                self.enqueue(key, event.revision)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Write the slices that say something else than the Endpoints do."""
+        endpoints: Obj | None = self.endpoints.by_key(key)
+        service: Obj | None = self.services.by_key(key)
+        wanted: list[Obj] = []
+        if endpoints and service and is_mirrored(endpoints, service):
+            wanted = list(mirrors(endpoints))
+            self._tell_skipped(endpoints)
+        there = [entry for entry in self.slices.indexed("mirrored", key) if not is_deleting(entry)]
+        requests = list(changes(there, wanted))
+        for answer in await self.client.batch(requests) if requests else ():
+            if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
+                raise answer
+        return (
+            Result(note=noted_n("mirrored {count} subset", "mirrored {count} subsets", len(wanted)))
+            if requests
+            else None
+        )
+
+    def _tell_skipped(self, endpoints: Obj) -> None:
+        sizes = [len(_addresses(subset)) for subset in endpoints.get("subsets") or ()]
+        if skipped := sum(max(0, size - MIRRORED_MAX) for size in sizes):
+            reason, text = TOO_MANY
+            self.events.warning(endpoints, reason, text.format(most=MIRRORED_MAX, skipped=skipped))
+
+
+def is_mirrored(endpoints: Obj, service: Obj) -> bool:
+    """Whether these Endpoints are a person's own word on who stands behind the Service."""
+    if labels_of(endpoints).get(SKIP_MIRROR) == "true" or LEADER in annotations_of(endpoints):
+        return False
+    return not selector_of(service) and not is_deleting(endpoints)
+
+
+def mirrors(endpoints: Obj) -> Iterator[Obj]:
+    """The slices that say what the Endpoints say: one a subset and kind of address."""
+    meta = endpoints["metadata"]
+    annotations = {
+        name: value for name, value in annotations_of(endpoints).items() if name not in (TRIGGER_TIME, LAST_APPLIED)
+    }
+    for subset in endpoints.get("subsets") or ():
+        found = _addresses(subset)[:MIRRORED_MAX]
+        for kind, sign in (("IPv4", "."), ("IPv6", ":")):
+            members = [_endpoint(address, ready) for address, ready in found if sign in address["ip"]]
+            if members:
+                yield {
+                    "apiVersion": "discovery.k8s.io/v1",
+                    "kind": "EndpointSlice",
+                    "metadata": {
+                        "generateName": f"{meta['name']}-",
+                        "namespace": meta["namespace"],
+                        "labels": labels_of(endpoints) | {SERVICE_NAME: meta["name"], MANAGED_BY: MANAGER},
+                        "annotations": annotations,
+                        "ownerReferences": [owner_reference(endpoints)],
+                    },
+                    "addressType": kind,
+                    "endpoints": members,
+                    "ports": [{"name": "", "protocol": "TCP"} | port for port in subset.get("ports") or ()],
+                }
+
+
+def changes(there: list[Obj], wanted: list[Obj]) -> Iterator[Request]:
+    """The requests that make `wanted` of `there`. A slice keeps its kind of address and its ports for life."""
+    left = {_group(entry): entry for entry in wanted}
+    for entry in there:
+        meta, mirror = entry["metadata"], left.pop(_group(entry), None)
+        if mirror is None:
+            yield deletion(RESOURCE, meta["namespace"], meta["name"])
+        elif _meaning(entry) != _meaning(mirror):
+            told = {name: mirror["metadata"][name] for name in ("labels", "annotations")}
+            yield replacement(RESOURCE, {**mirror, "metadata": meta | told})
+    for mirror in left.values():
+        yield creation(RESOURCE, mirror)
+
+
+def by_endpoints(entry: Obj) -> list[str]:
+    """Index function: the Endpoints that a slice of this controller's mirrors, as `namespace/name`."""
+    labels = labels_of(entry)
+    if labels.get(MANAGED_BY) != MANAGER or not labels.get(SERVICE_NAME):
+        return []
+    return [f"{key_of(entry).namespace}/{labels[SERVICE_NAME]}"]
+
+
+def _addresses(subset: Obj) -> list[tuple[Obj, bool]]:
+    """Each with whether it is ready, those that are first."""
+    ready, unready = (subset.get(name) or () for name in ("addresses", "notReadyAddresses"))
+    return [*((address, True) for address in ready), *((address, False) for address in unready)]
+
+
+def _endpoint(address: Obj, ready: bool) -> Obj:
+    known = {name: address[name] for name in ("hostname", "nodeName", "targetRef") if address.get(name)}
+    return {"addresses": [address["ip"]], "conditions": {"ready": ready}} | known
+
+
+def _group(entry: Obj) -> tuple[str, str]:
+    return entry["addressType"], str([sorted(port.items()) for port in entry.get("ports") or ()])
+
+
+def _meaning(entry: Obj) -> list[object]:
+    return [labels_of(entry), annotations_of(entry), *map(entry.get, MEANT)]

@@ -1,0 +1,59 @@
+"""Creating and deleting the pods of a workload, with the Events that report it (`controller_utils.go`, RealPodControl).
+
+Both functions return the first error instead of raising it, so that the controller writes its status before it retries.
+"""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from core.kubernetes.client import Reconciler
+from core.kubernetes.client.calls import creation
+from core.kubernetes.controllers.pods.poddeletion import pod_deletion
+from core.lib.kube.errors import NAMESPACE_TERMINATING, ApiError, NotFound
+from core.lib.kube.objects import Obj
+
+CREATED = "Created pod: {name}"
+DELETED = "Deleted pod: {name}"
+NOT_CREATED = "Error creating: {why}"
+NOT_DELETED = "Error deleting: {why}"
+
+
+class Outcome(NamedTuple):
+    """The pods for which the request succeeded, and the first error."""
+
+    pods: list[Obj]
+    error: ApiError | None = None
+
+
+async def create_pods(controller: Reconciler, owner: Obj, pods: Sequence[Obj]) -> Outcome:
+    """Create pods in batches of 1, 2, 4, … until a request fails, so that a bad template costs few requests."""
+    created: list[Obj] = []
+    error, size = None, 1
+    while error is None and len(created) < len(pods):
+        batch = pods[len(created) : len(created) + size]
+        for answer in await controller.client.batch([creation("pods", pod) for pod in batch]):
+            if not isinstance(answer, ApiError):
+                created.append(answer)
+                controller.events.normal(owner, "SuccessfulCreate", CREATED.format(name=answer["metadata"]["name"]))
+                continue
+            error = error or answer
+            if not answer.has_cause(NAMESPACE_TERMINATING):
+                controller.events.warning(owner, "FailedCreate", NOT_CREATED.format(why=answer.message))
+        size *= 2
+    return Outcome(created, error)
+
+
+async def delete_pods(controller: Reconciler, owner: Obj, pods: Sequence[Obj]) -> Outcome:
+    """Delete pods in one batch. A pod that is already gone counts as deleted."""
+    deleted: list[Obj] = []
+    error = None
+    answers = await controller.client.batch([pod_deletion(pod) for pod in pods]) if pods else ()
+    for pod, answer in zip(pods, answers, strict=True):
+        if not isinstance(answer, ApiError):
+            controller.events.normal(owner, "SuccessfulDelete", DELETED.format(name=pod["metadata"]["name"]))
+        elif not isinstance(answer, NotFound):
+            error = error or answer
+            controller.events.warning(owner, "FailedDelete", NOT_DELETED.format(why=answer.message))
+            continue
+        deleted.append(pod)
+    return Outcome(deleted, error)

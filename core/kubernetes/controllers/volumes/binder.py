@@ -1,0 +1,246 @@
+"""The PersistentVolume controller: binds claims to volumes, and applies a volume's reclaim policy when its claim is
+deleted.
+
+Owns the phases of both. Watches PersistentVolumeClaims, PersistentVolumes, StorageClasses and pods. Desired: every claim has
+the volume it names, or the smallest that does, or one that the provisioner of its class makes; every volume is Available,
+Bound to a claim that is there, or Released; actual: who names whom. A claim whose class waits for its first consumer is left
+to the scheduler until that has chosen a node. Behaves like the real one's
+`pkg/controller/volume/persistentvolume/pv_controller.go`.
+
+Simplified: there are no recyclers (policy Recycle, deprecated), and of the volumes that no driver made only a hostPath below
+/tmp can be deleted, as on a real cluster without other plugins.
+"""
+
+import re
+
+from core.kubernetes.client import Reconciler, Result
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.controllers.volumes.binding import (
+    AVAILABLE,
+    BOUND,
+    FAILED,
+    LOST,
+    PENDING,
+    RELEASED,
+    bind,
+    set_claim_phase,
+    set_volume_phase,
+    unbind,
+)
+from core.lib.kube.errors import NotFound
+from core.lib.kube.objects import Obj, annotations_of, is_deleting, key_of
+from core.lib.kube.pods import node_of
+from core.lib.kube.requests import service_account
+from core.lib.kube.storage import (
+    BIND_COMPLETED,
+    CLAIMS,
+    CLASSES,
+    PROVISIONED_BY,
+    PROVISIONERS,
+    SELECTED_NODE,
+    VOLUMES,
+    WAITS_FOR_CONSUMER,
+    by_claim,
+    claimed_by,
+    class_of,
+    default_class,
+    names_no_class,
+)
+from core.lib.kube.volumematching import best_match, is_reserved_for, mismatch
+from core.lib.language import noted
+
+NO_CLASS = "no persistent volumes available for this claim and no storage class is set"
+UNKNOWN_CLASS = 'storageclass.storage.k8s.io "{name}" not found'
+FIRST_CONSUMER = "waiting for first consumer to be created before binding"
+POD_SCHEDULED = "waiting for pod {pods} to be scheduled"
+PODS_SCHEDULED = "waiting for pods {pods} to be scheduled"
+EXTERNAL = (
+    "Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually by the system "
+    "administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered."
+)
+ALREADY_BOUND = 'volume "{volume}" already bound to a different claim.'
+CANNOT_BIND = 'Cannot bind to requested volume "{volume}": {why}'
+LOST_REFERENCE = "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!"
+LOST_VOLUME = "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
+MISBOUND = "Two claims are bound to the same volume, this one is bound incorrectly"
+NO_RECYCLER = "No recycler plugin found for the volume!"
+NO_DELETER = 'error getting deleter volume plugin for volume "{volume}": no deletable volume plugin matched'
+ONLY_TEMPORARY = "host_path deleter only supports /tmp/.+ but received provided {path}"
+
+UNBOUND = "unbound"
+
+
+def by_binding(claim: Obj) -> list[str]:
+    """Index function: the claims that still look for a volume."""
+    return [] if BIND_COMPLETED in annotations_of(claim) else [UNBOUND]
+
+
+class PersistentVolumeController(Reconciler):
+    """A key is a claim (`namespace/name`) or a volume (`name`)."""
+
+    name = "persistentvolume"
+    user = service_account("kube-system", "persistent-volume-binder")
+
+    def start(self) -> None:
+        """What is new on one side may be what somebody waits for on the other."""
+        self.claims = self.watch(CLAIMS, self.on_claim, unbound=by_binding)
+        self.volumes = self.watch(VOLUMES, self.on_volume)
+        self.classes = self.watch(CLASSES, self.on_supply)
+        self.pods = self.watch("pods", self.on_pod, claims=by_claim)
+
+    def on_claim(self, event: WatchEvent) -> None:
+        """The claim, and the volume that it has: the end of one is news to the other."""
+        self.enqueue(event.key, event.revision)
+        if volume := event.object["spec"].get("volumeName"):
+            self.enqueue(volume, event.revision)
+
+    def on_volume(self, event: WatchEvent) -> None:
+        """The volume, and its claim; a free one may be anybody's."""
+        self.enqueue(event.key, event.revision)
+        if claim := claimed_by(event.object):
+            self.enqueue(claim, event.revision)
+        else:
+            self.on_supply(event)
+
+    def on_supply(self, event: WatchEvent) -> None:
+        """Another volume or class: every claim that waits may have something to wait for."""
+        for claim in self.claims.indexed(UNBOUND, UNBOUND):
+            self.enqueue(key_of(claim), event.revision)
+
+    def on_pod(self, event: WatchEvent) -> None:
+        """A claim's first consumer is told by name what it waits for."""
+        if event.type == "ADDED":
+            for key in by_claim(event.object):
+                self.enqueue(key, event.revision)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Bind, or say why not."""
+        if "/" not in key:
+            volume: Obj | None = self.volumes.get("", key)
+            return await self._settle_volume(volume) if volume is not None else None
+        claim: Obj | None = self.claims.by_key(key)
+        if claim is None:
+            return None
+        if BIND_COMPLETED in annotations_of(claim):
+            return await self._keep(claim)
+        if is_deleting(claim):
+            return None
+        return await (self._take_named(claim) if claim["spec"].get("volumeName") else self._find(claim))
+
+    # Claims.
+
+    async def _find(self, claim: Obj) -> Result | None:
+        """Any volume that does, or a new one."""
+        if names_no_class(claim) and (default := default_class(self.classes)):
+            await self.client.update(CLAIMS, {**claim, "spec": {**claim["spec"], "storageClassName": default}})
+            return Result(note=noted("StorageClass {name}", name=default))  # it came after the claim
+        name = class_of(claim)
+        found = self.classes.get("", name) if name else None
+        waits = found is not None and found.get("volumeBindingMode") == WAITS_FOR_CONSUMER
+        is_placed = SELECTED_NODE in annotations_of(claim)
+        volume = best_match(self.volumes, claim, reserved_only=waits)
+        if volume is not None:
+            await bind(self.client, volume, claim)
+            return Result(note=noted("bound to {name}", name=volume["metadata"]["name"]))
+        if waits and not is_placed:
+            self.events.normal(claim, *self._consumers(claim))
+        elif found is not None:
+            await self._order(claim, found["provisioner"])
+        elif name:
+            self.events.warning(claim, "ProvisioningFailed", UNKNOWN_CLASS.format(name=name))
+        else:
+            self.events.normal(claim, "FailedBinding", NO_CLASS)
+        await set_claim_phase(self.client, claim, PENDING)
+        return None
+
+    def _consumers(self, claim: Obj) -> tuple[str, str]:
+        """Reason and message: a pod that has no node yet, or that there is none."""
+        pods = self.pods.indexed("claims", str(key_of(claim)))
+        names = [pod["metadata"]["name"] for pod in pods if not node_of(pod)]
+        if not names:
+            return WAITS_FOR_CONSUMER, FIRST_CONSUMER
+        return "WaitForPodScheduled", (POD_SCHEDULED if len(names) == 1 else PODS_SCHEDULED).format(
+            pods=",".join(names)
+        )
+
+    async def _order(self, claim: Obj, provisioner: str) -> None:
+        """Ask the provisioner, which reads its name off the claim."""
+        wanted = dict.fromkeys(PROVISIONERS, provisioner)
+        if not wanted.items() <= annotations_of(claim).items():
+            meta = claim["metadata"]
+            await self.client.patch(CLAIMS, meta["namespace"], meta["name"], {"metadata": {"annotations": wanted}})
+        self.events.normal(claim, "ExternalProvisioning", EXTERNAL.format(provisioner=provisioner))
+
+    async def _take_named(self, claim: Obj) -> Result | None:
+        """The claim names its volume: that one or none."""
+        name = claim["spec"]["volumeName"]
+        volume = self.volumes.get("", name)
+        if volume is not None:
+            why = "" if volume["spec"].get("claimRef") else mismatch(volume, claim)
+            if why:
+                self.events.warning(claim, "VolumeMismatch", CANNOT_BIND.format(volume=name, why=why))
+            elif not volume["spec"].get("claimRef") or is_reserved_for(volume, claim):
+                await bind(self.client, volume, claim)
+                return Result(note=noted("bound to {name}", name=name))
+            else:
+                self.events.warning(claim, "FailedBinding", ALREADY_BOUND.format(volume=name))
+        await set_claim_phase(self.client, claim, PENDING)
+        return None
+
+    async def _keep(self, claim: Obj) -> Result | None:
+        """A bound claim keeps its volume, or has lost it for ever: there is nothing else that has its data."""
+        name = claim["spec"].get("volumeName")
+        volume = self.volumes.get("", name) if name else None
+        if volume is not None and (not volume["spec"].get("claimRef") or is_reserved_for(volume, claim)):
+            await bind(self.client, volume, claim)
+            return None
+        if (claim.get("status") or {}).get("phase") != LOST:
+            reason = "ClaimMisbound" if volume is not None else "ClaimLost"
+            text = MISBOUND if volume is not None else LOST_VOLUME if name else LOST_REFERENCE
+            self.events.warning(claim, reason, text)
+            await set_claim_phase(self.client, claim, LOST)
+        return None
+
+    # Volumes.
+
+    async def _settle_volume(self, volume: Obj) -> Result | None:
+        """The phase that follows from the claim it names, if that is there."""
+        reference = volume["spec"].get("claimRef")
+        if not reference or not reference.get("uid"):
+            await set_volume_phase(self.client, volume, AVAILABLE)
+            return None
+        claim = self.claims.by_key(claimed_by(volume))
+        if claim is None or claim["metadata"]["uid"] != reference["uid"]:
+            return await self._reclaim(volume)
+        has = claim["spec"].get("volumeName")
+        if has == volume["metadata"]["name"]:
+            await set_volume_phase(self.client, volume, BOUND)
+        elif has:
+            await unbind(self.client, volume)
+        return None
+
+    async def _reclaim(self, volume: Obj) -> Result | None:
+        """Its claim is gone: keep the data for a person to look at, or get rid of it."""
+        if (volume.get("status") or {}).get("phase") not in (RELEASED, FAILED):
+            volume = await set_volume_phase(self.client, volume, RELEASED)
+        policy = volume["spec"].get("persistentVolumeReclaimPolicy")
+        if policy == "Recycle":
+            return await self._fail(volume, "VolumeFailedRecycle", NO_RECYCLER)
+        if policy != "Delete" or PROVISIONED_BY in annotations_of(volume) or is_deleting(volume):
+            return None  # who made it takes it away
+        name, path = volume["metadata"]["name"], (volume["spec"].get("hostPath") or {}).get("path")
+        if path is None:
+            return await self._fail(volume, "VolumeFailedDelete", NO_DELETER.format(volume=name))
+        if not re.match("/tmp/.+", path):
+            return await self._fail(volume, "VolumeFailedDelete", ONLY_TEMPORARY.format(path=path))
+        try:
+            await self.client.delete(VOLUMES, "", name)
+        except NotFound:
+            return None
+        return Result(note=noted("deleted {name}", name=name))
+
+    async def _fail(self, volume: Obj, reason: str, why: str) -> Result | None:
+        if (volume.get("status") or {}).get("phase") != FAILED:
+            await set_volume_phase(self.client, volume, FAILED, why)
+            self.events.warning(volume, reason, why)
+        return None

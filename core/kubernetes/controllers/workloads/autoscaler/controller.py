@@ -1,0 +1,245 @@
+"""The autoscaler's control loop. Owns the number of pods of what it scales, and the status of HorizontalPodAutoscalers.
+
+Watches HorizontalPodAutoscalers. Desired: as many replicas as the most demanding metric proposes, within the bounds and
+the pace of the spec; actual: what the target's Scale says. Metrics are no objects that could be watched, so it looks
+every 15 s; and only while there is an autoscaler. Behaves like the real one's
+`pkg/controller/podautoscaler/horizontal.go`.
+"""
+
+from dataclasses import dataclass
+from typing import Any
+
+from core.kubernetes.client import Reconciler, Result, again
+from core.kubernetes.client.calls import replacement
+from core.kubernetes.client.discovery import discover
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.controllers.workloads.autoscaler.proposals import Answer, Failed, Proposal, proposal
+from core.kubernetes.controllers.workloads.autoscaler.speed import Moment, Past, pace
+from core.lib.kube.conditions import new_condition, with_condition
+from core.lib.kube.consumption import METRICS
+from core.lib.kube.errors import ApiError, Conflict
+from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.requests import Request, service_account
+from core.lib.kube.times import timestamp
+from core.lib.language import noted
+
+AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
+PERIOD = 15.0  # seconds; --horizontal-pod-autoscaler-sync-period
+REMEMBERED = 3600.0  # seconds; the longest window that a behaviour may have
+UPDATE_TRIES = 5
+
+GOT_SCALE = ("SucceededGetScale", "the HPA controller was able to get the target's current scale")
+NO_SCALE = "the HPA controller was unable to get the target's current scale: {why}"
+NO_KIND = 'no matches for kind "{kind}" in group "{group}"'
+NO_SELECTOR = ("InvalidSelector", "the HPA target's scale is missing a selector")
+SELECTOR_REQUIRED = "selector is required"
+AMBIGUOUS = "pods by selector {selector} are controlled by more than one HPA (e.g. [{hpas}])"
+DISABLED = ("ScalingDisabled", "scaling is disabled since the replica count of the target is zero")
+UNABLE = "the HPA was unable to compute the replica count: {why}"
+FOUND = "the HPA was able to successfully calculate a replica count from {metric}"
+ALL_INVALID = "invalid metrics ({invalid} invalid out of {all}), first error is: {first}"
+RESCALED = "the HPA controller was able to update the target scale to {replicas}"
+NOT_RESCALED = "the HPA controller was unable to update the target scale: {why}"
+NEW_SIZE = "New size: {replicas}; reason: {reason}"
+FAILED_SIZE = "New size: {replicas}; reason: {reason}; error: {why}"
+ABOVE_MAX, BELOW_MIN = (
+    f"Current number of replicas {side}" for side in ("above Spec.MaxReplicas", "below Spec.MinReplicas")
+)
+ALL_BELOW, ABOVE = "All metrics below target", "{metric} above target"
+
+
+class GivenUp(Exception):
+    """Nothing can be decided now; what is wrong is in the conditions and Events already."""
+
+
+@dataclass(slots=True)
+class Sync:
+    """One look at an autoscaler: its new status takes shape here. `resource`: of what it scales."""
+
+    hpa: Obj
+    now: float
+    status: Obj
+    resource: str = ""
+
+    @property
+    def namespace(self) -> str:
+        """Its own, and that of what it scales."""
+        return key_of(self.hpa).namespace
+
+    def count(self, replicas: int) -> None:
+        """How many there are; none is not written, as in Go."""
+        self.status.pop("currentReplicas", None)
+        if replicas:
+            self.status["currentReplicas"] = replicas
+
+    def set(self, kind: str, status: bool, reason: str, message: str) -> None:
+        """A condition."""
+        entry = new_condition(kind, str(status), timestamp(self.now), reason, message)
+        self.status["conditions"] = with_condition(self.status.get("conditions"), entry)
+
+
+class AutoscalerController(Reconciler):
+    """One key an autoscaler. Memory that may be lost: what each recommended and did lately, and which pods it chose."""
+
+    name = "horizontalpodautoscaler"
+    user = service_account("kube-system", "horizontal-pod-autoscaler")
+
+    @property
+    def component(self) -> str:
+        """How it signs its Events."""
+        return "horizontal-pod-autoscaler"
+
+    def start(self) -> None:
+        """A new autoscaler waits for the next round like all others; its own writes are no news."""
+        self.past: dict[str, Past] = {}
+        self.chosen: dict[str, frozenset[str]] = {}  # key → names of the pods by its selector
+        self.autoscalers = self.watch(AUTOSCALERS, self.on_autoscaler)
+
+    def on_autoscaler(self, event: WatchEvent) -> None:
+        """All are looked at on full quarters of a minute."""
+        key = str(event.key)
+        if event.type == "DELETED":
+            self.past.pop(key, None)
+            self.chosen.pop(key, None)
+        else:
+            self.queue.add_after(key, self._until_next(), event.revision)
+
+    def _until_next(self) -> float:
+        return PERIOD - self.now % PERIOD
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Scale if it is time, and write what was found; then again in the next round."""
+        hpa: Obj | None = self.autoscalers.by_key(key)
+        if hpa is None or is_deleting(hpa):
+            return None
+        sync = Sync(hpa, self.now, dict(hpa.get("status") or {}))
+        sync.status.setdefault("desiredReplicas", 0)
+        note = ""
+        try:
+            note = await self._scale(sync, self.past.setdefault(key, Past()))
+        except GivenUp as error:
+            note = str(error)
+        if sync.status != hpa.get("status"):
+            await self.client.update_status(AUTOSCALERS, {**hpa, "status": sync.status})
+        return again(self._until_next(), note)
+
+    async def _scale(self, sync: Sync, past: Past) -> str:
+        """Decide, and do it; what was done, for the journal. Raises GivenUp."""
+        scale, spec = await self._current(sync), sync.hpa["spec"]
+        current, least, most = scale["spec"].get("replicas", 0), spec.get("minReplicas", 1), spec["maxReplicas"]
+        past.forget(sync.now - REMEMBERED)
+        if not past.recommended:
+            past.recommended.append(Moment(sync.now, current))
+        sync.count(current)
+        wanted, reason, metrics = current, "", None
+        if current == 0:
+            sync.set("ScalingActive", False, *DISABLED)
+        elif current > most:
+            wanted, reason = most, ABOVE_MAX
+        elif current < least:
+            wanted, reason = least, BELOW_MIN
+        else:
+            best, metrics = await self._proposed(sync, scale, current)
+            reason = ABOVE.format(metric=best.name) if best.replicas > current else ALL_BELOW
+            step = pace(spec, past, current, best.replicas, sync.now)
+            sync.set("AbleToScale", True, *step.stabilized)
+            sync.set("ScalingLimited", step.is_limited, *step.limited)
+            wanted = step.replicas
+        sync.status |= {"currentMetrics": metrics, "desiredReplicas": wanted}
+        self.compare(str(key_of(sync.hpa)), (noted("replicas"), current, wanted))
+        if wanted == current:
+            return ""
+        await self._update(sync, scale, wanted, reason)
+        past.note_scaling(current, wanted, sync.now)
+        sync.status["lastScaleTime"] = timestamp(sync.now)
+        return NEW_SIZE.format(replicas=wanted, reason=reason)
+
+    async def _current(self, sync: Sync) -> Obj:
+        """The target's Scale. Raises GivenUp."""
+        reference = sync.hpa["spec"]["scaleTargetRef"]
+        group, kind = reference.get("apiVersion", "").rpartition("/")[0], reference["kind"]
+        row = discover(self.informers).find_by_group_kind(group, kind)
+        try:
+            if row is None:
+                raise ApiError(NO_KIND.format(kind=kind, group=group))
+            scale = await self.client.get(row.name, sync.namespace, reference["name"], "scale")
+        except ApiError as error:
+            self.events.warning(sync.hpa, "FailedGetScale", error.message)
+            sync.set("AbleToScale", False, "FailedGetScale", NO_SCALE.format(why=error.message))
+            raise GivenUp(error.message) from None
+        sync.resource = row.name
+        sync.set("AbleToScale", True, *GOT_SCALE)
+        return scale
+
+    async def _proposed(self, sync: Sync, scale: Obj, current: int) -> tuple[Proposal, list[Obj]]:
+        """The largest proposal of all metrics, and what each says. Raises GivenUp."""
+        answer, specs = await self._read(sync, scale["status"].get("selector", "")), sync.hpa["spec"]["metrics"]
+        proposals: list[Proposal] = []
+        failures: list[Failed] = []
+        statuses: list[Obj] = []
+        for metric in specs:
+            try:
+                proposals.append(proposal(metric, sync.hpa["spec"], current, answer, sync.namespace, sync.now))
+                statuses.append(proposals[-1].status)
+            except Failed as failed:
+                self.events.warning(sync.hpa, failed.reason, str(failed))
+                failures.append(failed)
+                statuses.append({"type": ""})
+        best = max(proposals, key=lambda one: one.replicas, default=None)
+        if best is None or (failures and best.replicas < current):
+            words = ALL_INVALID.format(invalid=len(failures), all=len(specs), first=failures[0].inside)
+            sync.set("ScalingActive", False, failures[0].reason, UNABLE.format(why=failures[0]))
+            sync.status["currentMetrics"] = statuses
+            self.events.warning(sync.hpa, "FailedComputeMetricsReplicas", words)
+            raise GivenUp(words)
+        sync.set("ScalingActive", True, "ValidMetricFound", FOUND.format(metric=best.name))
+        return best, statuses
+
+    async def _read(self, sync: Sync, selector: str) -> Answer:
+        """The pods and their metrics. Raises GivenUp for a selector that cannot be used."""
+        if not selector:
+            self.events.warning(sync.hpa, "SelectorRequired", SELECTOR_REQUIRED)
+            sync.set("ScalingActive", False, *NO_SELECTOR)
+            raise GivenUp(SELECTOR_REQUIRED)
+        options: dict[str, Any] = {"labelSelector": selector}
+        pods, metrics = await self.client.batch(
+            [
+                Request("list", resource, sync.namespace, options=dict(options))
+                for resource in ("pods", f"pods.{METRICS}")
+            ]
+        )
+        if isinstance(pods, ApiError):
+            raise pods
+        key = str(key_of(sync.hpa))
+        mine = self.chosen[key] = frozenset(pod["metadata"]["uid"] for pod in pods["items"])
+        rivals = [key, *(other for other, uids in self.chosen.items() if other != key and uids & mine)]
+        if len(rivals) > 1:
+            names = " ".join(
+                f"{{{name} {namespace}}}" for namespace, _, name in (one.partition("/") for one in rivals[:2])
+            )
+            words = AMBIGUOUS.format(selector=selector, hpas=names)
+            self.events.warning(sync.hpa, "AmbiguousSelector", words)
+            sync.set("ScalingActive", False, "AmbiguousSelector", words)
+            raise GivenUp(words)
+        return Answer(pods["items"], metrics if isinstance(metrics, ApiError) else metrics["items"])
+
+    async def _update(self, sync: Sync, scale: Obj, wanted: int, reason: str) -> None:
+        """Write the Scale, again if somebody was faster. Raises GivenUp."""
+        name = scale["metadata"]["name"]
+        for tries_left in reversed(range(UPDATE_TRIES)):
+            try:
+                body = {**scale, "spec": {"replicas": wanted}}
+                await self.client.request(replacement(sync.resource, body, "scale"))
+                break
+            except ApiError as error:
+                if isinstance(error, Conflict) and tries_left:
+                    scale = await self.client.get(sync.resource, sync.namespace, name, "scale")
+                    continue
+                self.events.warning(
+                    sync.hpa, "FailedRescale", FAILED_SIZE.format(replicas=wanted, reason=reason, why=error.message)
+                )
+                sync.set("AbleToScale", False, "FailedUpdateScale", NOT_RESCALED.format(why=error.message))
+                sync.status["desiredReplicas"] = (sync.hpa.get("status") or {}).get("desiredReplicas", 0)
+                raise GivenUp(error.message) from None
+        sync.set("AbleToScale", True, "SucceededRescale", RESCALED.format(replicas=wanted))
+        self.events.normal(sync.hpa, "SuccessfulRescale", NEW_SIZE.format(replicas=wanted, reason=reason))

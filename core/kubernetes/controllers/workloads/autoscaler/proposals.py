@@ -1,0 +1,146 @@
+"""What each metric of an autoscaler proposes: a number of pods, what is written of it in the status, or why it has none.
+
+The metrics Resource and ContainerResource are read from metrics.k8s.io. Of the other kinds, custom.metrics.k8s.io and
+external.metrics.k8s.io would tell; nobody serves these here, and the refusals are those of a cluster without an adapter.
+Reference: `pkg/controller/podautoscaler/horizontal.go` (computeReplicasForMetric), `metrics/client.go`.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+
+from core.kubernetes.controllers.workloads.autoscaler.calculator import TOLERANCE, Measure, Target, Unknowable, propose
+from core.lib.kube.errors import ApiError
+from core.lib.kube.go.selectors import format_selector
+from core.lib.kube.objects import Obj
+from core.lib.kube.quantities import milli, parse, write, write_size
+from core.lib.kube.times import parse_timestamp
+
+MEMORY = "memory"
+BY_UTILIZATION = "{resource} resource utilization (percentage of request)"
+BY_CONTAINER = "{resource} container resource utilization (percentage of request)"
+BY_VALUE = "{resource} resource"
+
+NOT_FETCHED = "unable to get metrics for resource {resource}: unable to fetch metrics from resource metrics API: {why}"
+NONE_RETURNED = "unable to get metrics for resource {resource}: no metrics returned from resource metrics API"
+NO_UTILIZATION, NO_USAGE = "failed to get {resource} utilization: {why}", "failed to get {resource} usage: {why}"
+
+NO_CUSTOM = "unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered"
+NO_EXTERNAL = (
+    "unable to fetch metrics from external metrics API: the server could not find the requested resource"
+    " (get {name}.external.metrics.k8s.io)"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """What metrics.k8s.io said of the pods that the selector chooses: their metrics, or the error."""
+
+    pods: list[Obj]
+    metrics: list[Obj] | ApiError
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """`name`: of the metric, as conditions and Events call it;  status  its entry in `currentMetrics`."""
+
+    replicas: int
+    name: str
+    status: Obj
+
+
+class Failed(Exception):
+    """A metric proposes nothing: `reason` is that of the condition and the Event, the message what they say.
+
+    inside   what the list of all metrics says of it
+    """
+
+    def __init__(self, reason: str, why: str, inside: str) -> None:
+        super().__init__(why)
+        self.reason = reason
+        self.inside = inside
+
+
+def proposal(metric: Obj, spec: Obj, current: int, answer: Answer, namespace: str, now: float) -> Proposal:
+    """Of one entry in `spec.metrics`. Raises Failed."""
+    kind = metric["type"]
+    if kind == "Resource":
+        source, container = metric["resource"], ""
+        reason, inside = "FailedGetResourceMetric", f"failed to get {source['name']} resource metric value"
+    elif kind == "ContainerResource":
+        source, container = metric["containerResource"], metric["containerResource"]["container"]
+        reason, inside = "FailedGetContainerResourceMetric", f"failed to get {container} container metric value"
+    else:
+        raise _not_served(metric, namespace)
+    try:
+        target = _target(source, container, spec.get("behavior") or {})
+        replicas, use = propose(target, current, answer.pods, _measured(target, answer), now)
+    except Unknowable as error:
+        words = NO_USAGE if "averageValue" in source["target"] else NO_UTILIZATION
+        why = words.format(resource=source["name"], why=error)
+        raise Failed(reason, why, f"{inside}: {why}") from None
+    shown: Obj = {"averageValue": _written(source["name"], use.average)}
+    name = BY_VALUE
+    if use.utilization is not None:
+        name = BY_CONTAINER if container else BY_UTILIZATION
+        shown["averageUtilization"] = use.utilization
+    entry = {"name": source["name"], "current": shown} | ({"container": container} if container else {})
+    status = {"type": kind, "containerResource" if container else "resource": entry}
+    return Proposal(replicas, name.format(resource=source["name"]), status)
+
+
+def _target(source: Obj, container: str, behavior: Obj) -> Target:
+    wanted, down, up = (
+        source["target"],
+        *(float(parse((behavior.get(way) or {}).get("tolerance", TOLERANCE))) for way in ("scaleDown", "scaleUp")),
+    )
+    if "averageValue" in wanted:
+        return Target(source["name"], container, None, milli(wanted["averageValue"]), down, up)
+    return Target(source["name"], container, wanted["averageUtilization"], 0, down, up)
+
+
+def _measured(target: Target, answer: Answer) -> Mapping[str, Measure]:
+    """By pod, what the metrics say of the resource. Raises Unknowable."""
+    resource, metrics = target.resource, answer.metrics
+    if isinstance(metrics, ApiError):
+        raise Unknowable(NOT_FETCHED.format(resource=resource, why=metrics.message))
+    if not metrics:
+        raise Unknowable(NONE_RETURNED.format(resource=resource))
+    return dict(_measures(target, metrics))
+
+
+def _measures(target: Target, metrics: Iterable[Obj]) -> Iterator[tuple[str, Measure]]:
+    for entry in metrics:
+        used = [
+            each["usage"].get(target.resource) for each in entry["containers"] if target.container in ("", each["name"])
+        ]
+        if used and None not in used:
+            at, window = parse_timestamp(entry["timestamp"]), float(entry["window"].removesuffix("s"))
+            yield entry["metadata"]["name"], Measure(sum(map(milli, used)), at, window)
+
+
+def _written(resource: str, thousandths: int) -> str:
+    value = Decimal(thousandths) / 1000
+    return write_size(value) if resource == MEMORY else write(value)
+
+
+def _not_served(metric: Obj, namespace: str) -> Failed:
+    """What a cluster says of a metric that no adapter tells it."""
+    kind = metric["type"]
+    source = metric[kind.lower()]
+    name = source["metric"]["name"]
+    if kind == "Pods":
+        why = f"unable to get metric {name}: {NO_CUSTOM}"
+        return Failed("FailedGetPodsMetric", why, f"failed to get pods metric value: {why}")
+    if kind == "Object":
+        described = source["describedObject"]
+        why = f"unable to get metric {name} on {described['kind']} {namespace}/{described['name']}: {NO_CUSTOM}"
+        if "value" not in source["target"]:
+            why = f"failed to get {name} object metric: {why}"
+        return Failed("FailedGetObjectMetric", why, f"failed to get object metric value: {why}")
+    selector = format_selector(source["metric"].get("selector"))
+    why = f"unable to get external metric {namespace}/{name}/{selector}: {NO_EXTERNAL.format(name=name)}"
+    each = f"{name} external metric" if "averageValue" in source["target"] else f"external metric {name}"
+    return Failed(
+        "FailedGetExternalMetric", f"failed to get {each}: {why}", f"failed to get {name} external metric value: {why}"
+    )

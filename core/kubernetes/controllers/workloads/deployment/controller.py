@@ -1,0 +1,93 @@
+"""The control loop: watches Deployments, ReplicaSets, and pods (for Recreate), and takes one step of a rollout at a time."""
+
+from core.kubernetes.client import Reconciler, Result
+from core.kubernetes.client.reconciler import by_controller_uid
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.controllers.pods.ownership import Matches, by_orphan_namespace, claim, settle
+from core.kubernetes.controllers.workloads.deployment.newset import find_new
+from core.kubernetes.controllers.workloads.deployment.progress import is_complete
+from core.kubernetes.controllers.workloads.deployment.revisions import forget, revise, revision_number
+from core.kubernetes.controllers.workloads.deployment.rollout import Rollout, strategy_of
+from core.kubernetes.controllers.workloads.deployment.status import counts, report
+from core.kubernetes.controllers.workloads.deployment.strategies import STRATEGIES, share, was_scaled
+from core.lib.kube.objects import Obj, controller_of, is_deleting, labels_of
+from core.lib.kube.requests import service_account
+from core.lib.kube.selectors import object_selector
+
+SELECTS_ALL = "This deployment is selecting all pods. A non-empty selector is required."
+
+
+class DeploymentController(Reconciler):
+    """One key a Deployment. It remembers nothing between two steps."""
+
+    name = "deployment"
+    user = service_account("kube-system", "deployment-controller")
+
+    def start(self) -> None:
+        """ReplicaSets are found by their controller's uid, and those without one by namespace, to adopt."""
+        self.deployments = self.watch("deployments.apps")
+        self.sets = self.watch(
+            "replicasets.apps",
+            self.on_set,
+            controller_uid=by_controller_uid,
+            orphan_namespace=by_orphan_namespace,
+        )
+        self.pods = self.watch("pods", self.on_pod, controller_uid=by_controller_uid)
+
+    def on_set(self, event: WatchEvent) -> None:
+        """Wake the owner; of a set that nobody owns, whoever could adopt it."""
+        self.enqueue_owner("Deployment")(event)
+        if event.type != "DELETED" and controller_of(event.object) is None:
+            for key, deployment in self.deployments.objects.items():
+                if key.namespace == event.key.namespace and _matches(deployment)(labels_of(event.object)):
+                    self.enqueue(key, event.revision)
+
+    def on_pod(self, event: WatchEvent) -> None:
+        """Recreate waits for the last old pod to be gone."""
+        if event.type != "DELETED":
+            return
+        owner = controller_of(event.object)
+        replica_set = self.sets.get(event.key.namespace, owner["name"]) if owner else None
+        workload = controller_of(replica_set) if replica_set else None
+        if workload is None:
+            return
+        deployment = self.deployments.get(event.key.namespace, workload["name"])
+        if deployment is not None and strategy_of(deployment) == "Recreate":
+            self.enqueue(f"{event.key.namespace}/{workload['name']}", event.revision)
+
+    async def reconcile(self, key: str) -> Result | None:
+        """One step: adopt and release sets, else resize some, then tell in the status how far the rollout is."""
+        deployment: Obj | None = self.deployments.by_key(key)
+        if deployment is None:
+            return None
+        selector = deployment["spec"]["selector"]
+        if not selector.get("matchLabels") and not selector.get("matchExpressions"):
+            self.events.warning(deployment, "SelectingAll", SELECTS_ALL)
+            return None
+        found = claim(
+            deployment,
+            _matches(deployment),
+            self.sets.indexed("controller_uid", deployment["metadata"]["uid"]),
+            self.sets.indexed("orphan_namespace", deployment["metadata"]["namespace"]),
+        )
+        if not found.is_settled:
+            await settle(self.client, "replicasets.apps", deployment, found)
+            return None  # the sets wake this loop again
+        new = find_new(deployment["spec"]["template"], found.kept)
+        old = sorted((entry for entry in found.kept if entry is not new), key=revision_number)
+        rollout = Rollout(self.client, self.events, self.pods, self.now, deployment, new, old)
+        if is_deleting(deployment):
+            return await report(rollout)
+        self.compare(key, *rollout.aims)
+        if deployment["spec"].get("paused") or was_scaled(rollout):
+            await revise(rollout)
+            await share(rollout)
+        else:
+            await STRATEGIES[strategy_of(deployment)](rollout)
+        if is_complete(deployment, counts(rollout)):
+            await forget(rollout)
+        return await report(rollout)
+
+
+def _matches(deployment: Obj) -> Matches:
+    return object_selector(deployment["spec"]["selector"])

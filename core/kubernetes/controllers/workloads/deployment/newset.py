@@ -1,0 +1,114 @@
+"""The set with the current template: found among those there are, or made.
+
+Its name and the label `pod-template-hash` come from a hash of the template, so that two sets never want the same pods,
+and so that a reconcile which is repeated after a crash asks for the same set again instead of a second one.
+"""
+
+from collections.abc import Iterable
+
+from core.kubernetes.controllers.workloads.deployment import progress
+from core.kubernetes.controllers.workloads.deployment.revisions import REVISION, inherited, next_revision, revise, sign
+from core.kubernetes.controllers.workloads.deployment.rollout import Rollout, strategy_of
+from core.kubernetes.controllers.workloads.deployment.sizes import by_age, notes, size_of_new
+from core.kubernetes.controllers.workloads.deployment.status import note
+from core.kubernetes.controllers.workloads.replicas import replicas_of
+from core.lib.kube.errors import NAMESPACE_TERMINATING, AlreadyExists, ApiError
+from core.lib.kube.names import template_hash
+from core.lib.kube.numbers import following
+from core.lib.kube.objects import Obj, controller_of, owner_reference
+from core.lib.kube.pods import with_current_account
+
+HASH_LABEL = "pod-template-hash"
+
+
+def find_new(template: Obj, sets: Iterable[Obj]) -> Obj | None:
+    """The set with the Deployment's current template, its hash label aside; the oldest if there are several."""
+    plain = without_hash(template)
+    return next((entry for entry in sorted(sets, key=by_age) if without_hash(entry["spec"]["template"]) == plain), None)
+
+
+def without_hash(template: Obj) -> Obj:
+    """What the user wrote of a set's template: the label that we added is no difference."""
+    metadata = dict(template.get("metadata") or {})
+    metadata.pop("creationTimestamp", None)
+    labels = {name: value for name, value in (metadata.get("labels") or {}).items() if name != HASH_LABEL}
+    return {**with_current_account(template), "metadata": metadata | {"labels": labels}}
+
+
+async def ensure_new(rollout: Rollout) -> bool:
+    """See to it that there is a set with the current template; False when it has to wait."""
+    if rollout.new is not None:
+        await revise(rollout)
+        return True
+    replica_set = new_set(rollout)
+    name = replica_set["metadata"]["name"]
+    try:
+        rollout.new = await rollout.client.create("replicasets.apps", replica_set)
+    except AlreadyExists:
+        await _take_or_count_collision(rollout, name)
+        return False
+    except ApiError as error:
+        if error.has_cause(NAMESPACE_TERMINATING):
+            return False
+        text = progress.CREATE_ERROR_TEXT.format(name=name, why=error.message)
+        rollout.events.warning(rollout.deployment, progress.CREATE_ERROR_REASON, text)
+        if progress.has_deadline(rollout.deployment):
+            note(rollout, "False", progress.CREATE_ERROR_REASON, text)
+            await rollout.client.update_status("deployments.apps", rollout.deployment)
+        raise
+    size = replicas_of(rollout.new)
+    if size:
+        rollout.tell_scaled(name, 0, size)
+    await sign(rollout)
+    if progress.has_deadline(rollout.deployment):
+        note(rollout, "True", progress.CREATED_REASON, progress.CREATED_TEXT.format(name=name))
+    return True
+
+
+def new_set(rollout: Rollout) -> Obj:
+    """The ReplicaSet for the current template, with the hash that keeps its pods apart from those of other ones."""
+    deployment = rollout.deployment
+    meta, spec = deployment["metadata"], deployment["spec"]
+    digest = template_hash(spec["template"], (deployment.get("status") or {}).get("collisionCount"))
+    template_meta = spec["template"].get("metadata") or {}
+    labels = (template_meta.get("labels") or {}) | {HASH_LABEL: digest}
+    selector = dict(spec["selector"])
+    selector["matchLabels"] = (selector.get("matchLabels") or {}) | {HASH_LABEL: digest}
+    size = rollout.limit.replicas
+    if strategy_of(deployment) == "RollingUpdate":
+        size = size_of_new(rollout.limit, 0, sum(map(replicas_of, rollout.old)))
+    replica_set: Obj = {
+        "apiVersion": "apps/v1",
+        "kind": "ReplicaSet",
+        "metadata": {
+            "name": f"{meta['name']}-{digest}",
+            "namespace": meta["namespace"],
+            "labels": labels,
+            "annotations": inherited(deployment) | {REVISION: str(next_revision(rollout))} | notes(rollout.limit),
+            "ownerReferences": [owner_reference(deployment)],
+        },
+        "spec": {
+            "replicas": size,
+            "selector": selector,
+            "template": {**spec["template"], "metadata": template_meta | {"labels": labels}},
+        },
+    }
+    if spec.get("minReadySeconds"):
+        replica_set["spec"]["minReadySeconds"] = spec["minReadySeconds"]
+    return replica_set
+
+
+async def _take_or_count_collision(rollout: Rollout, name: str) -> None:
+    """The name is taken: by our own set which the informers do not show yet, or by a hash that collides.
+
+    Then `status.collisionCount` grows, which goes into the next hash.
+    """
+    deployment = rollout.deployment
+    taken = await rollout.client.get("replicasets.apps", deployment["metadata"]["namespace"], name)
+    owner = controller_of(taken)
+    ours = owner is not None and owner["uid"] == deployment["metadata"]["uid"]
+    if ours and without_hash(taken["spec"]["template"]) == without_hash(deployment["spec"]["template"]):
+        return
+    status = dict(deployment.get("status") or {})
+    status["collisionCount"] = following(status.get("collisionCount", 0))
+    rollout.deployment = await rollout.client.update_status("deployments.apps", {**deployment, "status": status})

@@ -1,0 +1,122 @@
+"""The numbers that `kubectl rollout history` and `undo` go by, and how much of the history is kept.
+
+Each set carries the revision at which its template was last the current one, and before it those that it had. Going back to
+an old template makes its set the newest again, under the next number.
+"""
+
+from core.kubernetes.client.calls import deletion
+from core.kubernetes.controllers.workloads.deployment import progress
+from core.kubernetes.controllers.workloads.deployment.rollout import Rollout
+from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM, by_age
+from core.kubernetes.controllers.workloads.deployment.status import note
+from core.kubernetes.controllers.workloads.replicas import replicas_of
+from core.lib.kube.numbers import count, saturated
+from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting
+from core.lib.kube.wellknown import LAST_APPLIED
+
+REVISION = "deployment.kubernetes.io/revision"
+REVISION_HISTORY = "deployment.kubernetes.io/revision-history"
+HISTORY_MAX = 2000  # characters of the revision-history annotation
+
+OWN_ANNOTATIONS = frozenset(
+    {
+        LAST_APPLIED,
+        REVISION,
+        REVISION_HISTORY,
+        DESIRED,
+        MAXIMUM,
+        "deprecated.deployment.rollback.to",
+    }
+)
+"""Annotations that a Deployment and its sets do not share."""
+
+
+def revision_number(obj: Obj) -> int:
+    """0 for one that has none, or none that can be read."""
+    return count(annotations_of(obj).get(REVISION, "")) or 0
+
+
+def next_revision(rollout: Rollout) -> int:
+    """One more than any old set has, so that the current set is always the highest."""
+    return saturated(max(map(revision_number, rollout.old), default=0) + 1)
+
+
+def inherited(deployment: Obj) -> dict[str, str]:
+    """The annotations that a set takes over, `kubernetes.io/change-cause` among them."""
+    return {name: value for name, value in annotations_of(deployment).items() if name not in OWN_ANNOTATIONS}
+
+
+async def revise(rollout: Rollout) -> None:
+    """Bring the new set's revision, inherited annotations and minReadySeconds up to date."""
+    new, deployment = rollout.new, rollout.deployment
+    if new is None:
+        return
+    annotations = annotations_of(new) | inherited(deployment)
+    number, before = next_revision(rollout), revision_number(new)
+    if before < number:
+        annotations[REVISION] = str(number)
+        if before:
+            annotations[REVISION_HISTORY] = extended(annotations.get(REVISION_HISTORY, ""), before)
+    min_ready = deployment["spec"].get("minReadySeconds") or 0
+    if annotations != annotations_of(new) or min_ready != (new["spec"].get("minReadySeconds") or 0):
+        fresh = {
+            **new,
+            "metadata": new["metadata"] | {"annotations": annotations},
+            "spec": new["spec"] | {"minReadySeconds": min_ready},
+        }
+        if not min_ready:
+            fresh["spec"].pop("minReadySeconds")
+        rollout.replace(await rollout.client.update("replicasets.apps", fresh))
+    await sign(rollout)
+    if progress.has_deadline(deployment) and condition(deployment, "Progressing") is None:
+        note(rollout, "True", progress.FOUND_REASON, progress.FOUND_TEXT.format(name=new["metadata"]["name"]))
+
+
+async def sign(rollout: Rollout) -> None:
+    """Write the revision of the current set on the Deployment, where clients look for it."""
+    assert rollout.new is not None
+    revision, deployment = annotations_of(rollout.new).get(REVISION), rollout.deployment
+    if revision is None or annotations_of(deployment).get(REVISION) == revision:
+        return
+    annotations = annotations_of(deployment) | {REVISION: revision}
+    signed = {**deployment, "metadata": deployment["metadata"] | {"annotations": annotations}}
+    rollout.deployment = await rollout.client.update_status("deployments.apps", signed)
+
+
+def extended(history: str, revision: int) -> str:
+    """The list `1,3,…` with one more at its end; the oldest go when it would pass HISTORY_MAX."""
+    entries = [*history.split(","), str(revision)] if history else [str(revision)]
+    while len(",".join(entries)) > HISTORY_MAX:
+        entries.pop(0)
+    return ",".join(entries)
+
+
+async def forget(rollout: Rollout) -> None:
+    """Delete the old sets beyond `revisionHistoryLimit`."""
+    limit = rollout.deployment["spec"].get("revisionHistoryLimit")
+    if limit is None:
+        return
+    requests = []
+    for entry in surplus_history(rollout.old, limit):
+        meta = entry["metadata"]
+        options = {"propagationPolicy": "Background", "preconditions": {"uid": meta["uid"]}}
+        requests.append(deletion("replicasets.apps", meta["namespace"], meta["name"], **options))
+    if requests:
+        await rollout.client.batch(requests)  # one that is gone already is as well; others come up at the next step
+
+
+def surplus_history(old: list[Obj], limit: int) -> list[Obj]:
+    """The old sets beyond the revisions to keep, oldest revision first: only those that are empty and settled."""
+    candidates = [entry for entry in old if not is_deleting(entry)]
+    surplus = max(0, len(candidates) - limit)
+    ordered = sorted(candidates, key=lambda entry: (revision_number(entry), by_age(entry)))[:surplus]
+    return [entry for entry in ordered if _is_spent(entry)]
+
+
+def _is_spent(entry: Obj) -> bool:
+    status = entry.get("status") or {}
+    return (
+        not replicas_of(entry)
+        and not status.get("replicas")
+        and entry["metadata"].get("generation", 0) <= status.get("observedGeneration", 0)
+    )

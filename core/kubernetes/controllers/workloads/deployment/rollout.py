@@ -1,0 +1,89 @@
+"""One look at a Deployment: itself, its sets, and the hands to write with.
+
+What informers show is old as soon as one has written. So every write puts its answer back into the look, and whoever comes
+next in the same reconcile sees the true sizes.
+"""
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from core.kubernetes.client import Client, Informer, Recorder
+from core.kubernetes.controllers.workloads.deployment.sizes import Limits, limits, notes
+from core.kubernetes.controllers.workloads.replicas import replicas_of
+from core.lib.kube.objects import Obj, annotations_of
+from core.lib.language import noted
+
+SCALED = "Scaled {direction} replica set {name} from {before} to {after}"
+
+
+@dataclass(slots=True)
+class Rollout:
+    """`new` is the set with the current template, None until there is one; `old` the others, oldest revision first."""
+
+    client: Client
+    events: Recorder
+    pods: Informer  # indexed by controller_uid
+    now: float
+    deployment: Obj
+    new: Obj | None
+    old: list[Obj]
+    limit: Limits = field(init=False)
+    stored_status: dict[str, Any] | None = field(init=False)
+    """As it was when the look began: what is not different at the end is not written."""
+
+    def __post_init__(self) -> None:
+        self.limit = limits(self.deployment)
+        self.stored_status = self.deployment.get("status")
+
+    @property
+    def sets(self) -> list[Obj]:
+        """All of them, the new one last."""
+        return [*self.old, self.new] if self.new else list(self.old)
+
+    @property
+    def active(self) -> list[Obj]:
+        """The sets that want pods."""
+        return [entry for entry in self.sets if replicas_of(entry)]
+
+    @property
+    def aims(self) -> list[tuple[str, int, int]]:
+        """What the sets want and what they are to want when the rollout is over; while it is paused, only together."""
+        new, old = replicas_of(self.new) if self.new else 0, sum(map(replicas_of, self.old))
+        if self.deployment["spec"].get("paused"):
+            return [(noted("replicas of all ReplicaSets"), new + old, self.limit.replicas)]
+        aims = [(noted("replicas of the newest ReplicaSet"), new, self.limit.replicas)]
+        return [*aims, (noted("replicas of old ReplicaSets"), old, 0)] if self.old else aims
+
+    async def resize(self, entry: Obj, size: int) -> bool:
+        """Give one set its size, and note on it what the Deployment wanted then; whether the size changed."""
+        before, limits = replicas_of(entry), notes(self.limit)
+        resized, stale = size != before, not limits.items() <= annotations_of(entry).items()
+        if not resized and not (stale and before):
+            return False
+        fresh = {
+            **entry,
+            "metadata": entry["metadata"] | {"annotations": annotations_of(entry) | limits},
+            "spec": entry["spec"] | {"replicas": size},
+        }
+        self.replace(await self.client.update("replicasets.apps", fresh))
+        if resized:
+            self.tell_scaled(entry["metadata"]["name"], before, size)
+        return resized
+
+    def replace(self, fresh: Obj) -> None:
+        """Take in a set as the server answered it."""
+        name = fresh["metadata"]["name"]
+        if self.new and self.new["metadata"]["name"] == name:
+            self.new = fresh
+        self.old = [fresh if entry["metadata"]["name"] == name else entry for entry in self.old]
+
+    def tell_scaled(self, name: str, before: int, after: int) -> None:
+        """The Event that `kubectl describe deployment` shows for each step."""
+        direction = "up" if after > before else "down"
+        text = SCALED.format(direction=direction, name=name, before=before, after=after)
+        self.events.normal(self.deployment, "ScalingReplicaSet", text)
+
+
+def strategy_of(deployment: Obj) -> str:
+    """`RollingUpdate` or `Recreate`."""
+    return str((deployment["spec"].get("strategy") or {}).get("type") or "RollingUpdate")

@@ -1,0 +1,41 @@
+"""Writing the status, and when to look again: `progress` says what is true, this module says it to the server."""
+
+from typing import Any
+
+from core.kubernetes.client import Result, again
+from core.kubernetes.controllers.workloads.deployment import progress
+from core.kubernetes.controllers.workloads.deployment.rollout import Rollout
+from core.lib.kube.objects import condition, is_deleting
+
+
+async def report(rollout: Rollout) -> Result | None:
+    """Write the status if it says something new; come back when the progress deadline runs out."""
+    deployment, paused = rollout.deployment, bool(rollout.deployment["spec"].get("paused"))
+    status = counts(rollout)
+    progress.availability(status, rollout.limit, rollout.now)
+    if not is_deleting(deployment):
+        progress.pause(deployment, status, rollout.now)
+        if not paused:
+            progress.progress(deployment, status, rollout.new, rollout.now)
+        progress.replica_failure(status, rollout.new, rollout.old, rollout.now)
+    if status != rollout.stored_status:
+        await rollout.client.update_status("deployments.apps", {**deployment, "status": status})
+    known = condition({"status": status}, "Progressing")
+    if paused or known is None or not progress.has_deadline(deployment) or is_deleting(deployment):
+        return None
+    if known["reason"] in (progress.COMPLETE_REASON, progress.DEADLINE_REASON):
+        return None
+    return again(max(1.0, progress.overdue_in(deployment, known, rollout.now) + 1))
+
+
+def counts(rollout: Rollout) -> dict[str, Any]:
+    """The status with fresh numbers and the conditions it had."""
+    return progress.counts(rollout.deployment, rollout.limit, rollout.new, rollout.old)
+
+
+def note(rollout: Rollout, value: str, reason: str, message: str) -> None:
+    """Set the condition Progressing on the Deployment as this look holds it; `report` writes it."""
+    status = dict(rollout.deployment.get("status") or {})
+    status["conditions"] = list(status.get("conditions") or ())
+    progress.set_condition(status, "Progressing", value, reason, message, rollout.now)
+    rollout.deployment = {**rollout.deployment, "status": status}

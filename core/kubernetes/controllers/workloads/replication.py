@@ -1,0 +1,151 @@
+"""What ReplicaSets and ReplicationControllers share: keep as many pods as `spec.replicas` says.
+
+In comes the name of a set; its pods are found by the uid of their controller, not by scanning. Desired against actual:
+the difference between `spec.replicas` and the active pods (not ended, not being deleted) is created or deleted, at most
+500 at a time. Creation starts slowly, 1, 2, 4, 8 … at once, so that a template which the API server refuses (a quota,
+a bad field) costs a handful of refused requests and not hundreds. Victims are chosen as `ranking` tells.
+
+The real one keeps "expectations" so as not to create twice while its informers lag behind its own writes; here a
+reconcile never starts before the informers have caught up with what the loop wrote, so there is nothing to expect.
+"""
+
+from typing import Any, ClassVar, NamedTuple
+
+from core.kubernetes.client import Result, again
+from core.kubernetes.controllers.pods.ownership import settle
+from core.kubernetes.controllers.pods.podcontrol import create_pods, delete_pods
+from core.kubernetes.controllers.pods.podowner import PodOwner
+from core.kubernetes.controllers.pods.podstate import available_in, is_active
+from core.kubernetes.controllers.workloads.ranking import victims
+from core.kubernetes.controllers.workloads.replicas import replicas_of
+from core.lib.kube.conditions import new_condition, without_condition
+from core.lib.kube.errors import NAMESPACE_TERMINATING, ApiError
+from core.lib.kube.objects import Obj, condition, is_deleting, labels_of, owner_reference
+from core.lib.kube.pods import is_ready
+from core.lib.kube.times import timestamp
+from core.lib.language import noted, noted_n
+
+BURST = 500  # pods created or deleted in one go
+
+
+class Failure(NamedTuple):
+    """What went wrong in this reconcile: the reason of the ReplicaFailure condition, and the error."""
+
+    reason: str
+    error: ApiError
+
+
+class Replication(PodOwner):
+    """Subclasses name the resource, and read its selector if it is not a usual one."""
+
+    counts_terminating: ClassVar[bool] = True
+    """Whether the status has `terminatingReplicas`."""
+
+    def can_adopt(self, owner: Obj, pod: Obj) -> bool:
+        """A finished pod is no replica."""
+        return is_active(pod)
+
+    def neighbours(self, owner: Obj, pods: list[Obj]) -> list[Obj]:
+        """The pods that make a node crowded for `owner`: its own."""
+        return pods
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Adopt and release, else create or delete the difference, else write the numbers."""
+        owner: Obj | None = self.sets.by_key(key)
+        if owner is None:
+            return None
+        found = self.claimed(owner)
+        if not found.is_settled:
+            await settle(self.client, "pods", owner, found)
+            return Result(
+                note=noted(
+                    "adopted {adopted:d}, released {released:d}", adopted=len(found.adopt), released=len(found.release)
+                )
+            )
+        active = [pod for pod in found.kept if is_active(pod)]
+        changed, failure = 0, None
+        if not is_deleting(owner):
+            self.compare(key, (noted("pods"), len(active), replicas_of(owner)))
+            changed, failure = await self._manage(owner, active)
+        if changed and failure is None:
+            # The pods just written wake this loop again, and only then the numbers are worth a write.
+            return Result(note=_made(changed))
+        status, wait = self._status(owner, active, found.kept, failure)
+        if status != owner.get("status"):
+            await self.client.update_status(self.resource, {**owner, "status": status})
+        if failure is not None and not failure.error.has_cause(NAMESPACE_TERMINATING):
+            raise failure.error
+        return again(wait) if wait else None
+
+    async def _manage(self, owner: Obj, active: list[Obj]) -> tuple[int, Failure | None]:
+        """Create (positive) or delete (negative) the difference; how many, and what failed."""
+        difference = replicas_of(owner) - len(active)
+        if difference > 0:
+            created, error = await create_pods(self, owner, [pod_from_template(owner)] * min(difference, BURST))
+            return len(created), Failure("FailedCreate", error) if error else None
+        if difference < 0:
+            chosen = victims(active, min(-difference, BURST), self.neighbours(owner, active), self.now)
+            deleted, error = await delete_pods(self, owner, chosen)
+            return -len(deleted), Failure("FailedDelete", error) if error else None
+        return 0, None
+
+    def _status(
+        self, owner: Obj, active: list[Obj], kept: list[Obj], failure: Failure | None
+    ) -> tuple[dict[str, Any], float]:
+        """The status that the pods make, and the seconds until another of them becomes available (0: none waits)."""
+        min_ready, template = owner["spec"].get("minReadySeconds") or 0, labels_of(owner["spec"]["template"]).items()
+        labeled = ready = available = 0
+        waits: list[float] = []
+        for pod in active:
+            labeled += template <= labels_of(pod).items()
+            ready += is_ready(pod)
+            wait = available_in(pod, min_ready, self.now)
+            if wait == 0:
+                available += 1
+            elif wait is not None:
+                waits.append(wait)
+        status: dict[str, Any] = {"replicas": len(active)}
+        for name, value in (
+            ("fullyLabeledReplicas", labeled),
+            ("readyReplicas", ready),
+            ("availableReplicas", available),
+        ):
+            if value:
+                status[name] = value
+        if self.counts_terminating:
+            status["terminatingReplicas"] = sum(map(is_deleting, kept))
+        status["observedGeneration"] = owner["metadata"].get("generation", 0)
+        conditions = self._conditions(owner, failure)
+        if conditions:
+            status["conditions"] = conditions
+        return status, min(waits, default=0.0)
+
+    def _conditions(self, owner: Obj, failure: Failure | None) -> list[dict[str, Any]]:
+        others = without_condition((owner.get("status") or {}).get("conditions"), "ReplicaFailure")
+        if failure is None:
+            return others
+        known = condition(owner, "ReplicaFailure")
+        if known is not None and known["reason"] == failure.reason:
+            # The message names another pod each time; renewing it would make every attempt a change that asks for the next.
+            return [*others, known]
+        since = known["lastTransitionTime"] if known else timestamp(self.now)
+        return [*others, new_condition("ReplicaFailure", "True", since, failure.reason, failure.error.message)]
+
+
+def pod_from_template(owner: Obj) -> Obj:
+    """The pod that `owner`'s template describes, controlled by it; the API server gives it its name."""
+    template, meta = owner["spec"]["template"], owner["metadata"]
+    wishes = template.get("metadata") or {}
+    metadata = {name: wishes[name] for name in ("labels", "annotations", "finalizers") if wishes.get(name)}
+    metadata |= {
+        "generateName": f"{meta['name']}-",
+        "namespace": meta["namespace"],
+        "ownerReferences": [owner_reference(owner)],
+    }
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": template["spec"]}
+
+
+def _made(changed: int) -> str:
+    if changed > 0:
+        return noted_n("created {count} Pod", "created {count} Pods", changed)
+    return noted_n("deleted {count} Pod", "deleted {count} Pods", -changed)

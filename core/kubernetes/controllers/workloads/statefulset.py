@@ -1,0 +1,216 @@
+"""The StatefulSet controller: runs Pods with stable names (`web-0`, `web-1`, …) and starts them in order. Owns Pods and
+ControllerRevisions.
+
+Watches StatefulSets, pods, claims and ControllerRevisions. Desired: a pod of each ordinal, each with its own name, its
+own claims, and below the headless Service its own DNS name; actual: the pods it controls, by ordinal. With OrderedReady
+one step at a time: the next pod comes when all before it are ready, the last one goes first, and nothing goes while
+another is unwell. A new template is rolled out from the highest ordinal down to `partition`, `maxUnavailable` pods at a
+time; pods below it are, if lost, made from the old template again. Behaves like the real one's
+`pkg/controller/statefulset/stateful_set_control.go`.
+
+A claim is created with its pod, and outlives it, so that the pod of that name finds its data again; unless the set's
+`persistentVolumeClaimRetentionPolicy` says otherwise (`retention.py`). Simplified: identity labels that were changed on a
+running pod are not restored.
+"""
+
+from functools import partial
+from typing import Any
+
+from core.kubernetes.client import Result, again
+from core.kubernetes.client.reconciler import by_controller_uid
+from core.kubernetes.controllers.pods.ownership import by_orphan_namespace, settle
+from core.kubernetes.controllers.pods.poddeletion import pod_deletion
+from core.kubernetes.controllers.pods.podowner import PodOwner
+from core.kubernetes.controllers.pods.podstate import available_in
+from core.kubernetes.controllers.workloads import history, ordinals, retention
+from core.kubernetes.controllers.workloads.statefulview import StatefulSetView
+from core.lib.kube.errors import AlreadyExists, ApiError, NotFound
+from core.lib.kube.objects import Obj, is_deleting
+from core.lib.kube.pods import is_finished, is_ready
+from core.lib.kube.requests import service_account
+from core.lib.kube.storage import CLAIMS
+
+POD_CREATED = "create Pod {pod} in StatefulSet {name} successful"
+POD_DELETED = "delete Pod {pod} in StatefulSet {name} successful"
+POD_FAILED = "create Pod {pod} in StatefulSet {name} failed error: {why}"
+POD_NOT_DELETED = "delete Pod {pod} in StatefulSet {name} failed error: {why}"
+CLAIM_FAILED = "create Claim {claim} for Pod {pod} in StatefulSet {name} failed error: {why}"
+CLAIM_CREATED = "create Claim {claim} Pod {pod} in StatefulSet {name} success"
+RECREATING = "StatefulSet {namespace}/{name} is recreating failed Pod {pod}"
+
+
+class StatefulSetController(PodOwner):
+    """One key a StatefulSet."""
+
+    name = "statefulset"
+    user = service_account("kube-system", "statefulset-controller")
+    resource = "statefulsets.apps"
+    kind = "StatefulSet"
+
+    def start(self) -> None:
+        """Claims are only looked up: nothing is to be done when one changes."""
+        super().start()
+        self.claims = self.watch(CLAIMS, lambda event: None)
+        self.revisions = self.watch(
+            history.RESOURCE,
+            self.enqueue_owner(self.kind),
+            controller_uid=by_controller_uid,
+            orphan_namespace=by_orphan_namespace,
+        )
+
+    def can_adopt(self, owner: Obj, pod: Obj) -> bool:
+        """Only a pod whose name is the set's name with an ordinal."""
+        return ordinals.ordinal_of(owner, pod) is not None
+
+    async def reconcile(self, key: str) -> Result | None:
+        """The first thing that is to be done in the order of the ordinals, then the status."""
+        owner: Obj | None = self.sets.by_key(key)
+        if owner is None:
+            return None
+        found = self.claimed(owner)
+        if not found.is_settled:
+            await settle(self.client, "pods", owner, found)
+            return None  # the pods wake this loop again
+        if is_deleting(owner):
+            return None
+        status = owner.get("status") or {}
+        owned = history.claimed(self.revisions, owner)
+        if not owned.is_settled:
+            await settle(self.client, history.RESOURCE, owner, owned)
+            return None  # the revisions wake this loop again
+        revisions = owned.kept
+        update, collisions = await history.ensure_revision(
+            self.client, owner, revisions, status.get("collisionCount", 0)
+        )
+        by_name = {each["metadata"]["name"]: each for each in revisions}
+        current = by_name.get(status.get("currentRevision", ""), update)
+        pods = {ordinal: pod for pod in found.kept if (ordinal := ordinals.ordinal_of(owner, pod)) is not None}
+        view = StatefulSetView(owner, pods, current, update)
+        self.compare(key, *view.aims)
+        failure = None
+        try:
+            await self._hand_over_claims(view)
+            await self._step(view)
+        except ApiError as error:
+            failure = error
+        live = {history.hash_of(pod) for pod in found.kept} | {_name(current), _name(update)}
+        await history.forget_history(self.client, owner, revisions, live)
+        fresh, wait = self._status(view, collisions)
+        if fresh != status:
+            await self.client.update_status(self.resource, {**owner, "status": fresh})
+        if failure is not None:
+            raise failure
+        return again(wait) if wait else None
+
+    async def _hand_over_claims(self, view: StatefulSetView) -> None:
+        """Let whoever takes a claim along own it: a pod, before it is deleted for good, or the set."""
+        for ordinal, pod in view.pods.items():
+            for template in view.spec.get("volumeClaimTemplates") or ():
+                name = ordinals.claim_name(view.owner, template, ordinal)
+                claim = self.claims.get(view.owner["metadata"]["namespace"], name)
+                owners = retention.owners(view.owner, pod, claim, is_wanted=ordinal in view.ordinals) if claim else None
+                if claim is not None and owners != claim["metadata"].get("ownerReferences", []):
+                    await self.client.update(
+                        CLAIMS, {**claim, "metadata": {**claim["metadata"], "ownerReferences": owners}}
+                    )
+
+    async def _step(self, view: StatefulSetView) -> None:
+        """As far towards the desired pods as may be gone now; the pods' answer wakes this loop for the next step."""
+        for ordinal in view.ordinals:
+            pod = view.pods.get(ordinal)
+            if pod is not None and is_finished(pod) and not is_deleting(pod):
+                words = {"namespace": view.owner["metadata"]["namespace"], "name": _name(view.owner), "pod": _name(pod)}
+                self.events.warning(view.owner, "RecreatingFailedPod", RECREATING.format(**words))
+                await self._delete(view.owner, pod)
+            elif pod is None:
+                await self._create(view, ordinal)
+            elif not view.is_ordered or self._is_well(view.owner, pod):
+                continue
+            if view.is_ordered:
+                return
+        condemned = [view.pods[ordinal] for ordinal in sorted(view.pods, reverse=True) if ordinal not in view.ordinals]
+        unwell = [pod for _, pod in sorted(view.pods.items()) if not self._is_well(view.owner, pod)]
+        for pod in condemned:
+            if view.is_ordered and (is_deleting(pod) or (unwell and pod is not unwell[0])):
+                return
+            if not is_deleting(pod):
+                await self._delete(view.owner, pod)
+                if view.is_ordered:
+                    return
+        if view.is_rolling:
+            for pod in view.to_replace(partial(self._is_well, view.owner)):
+                await self._delete(view.owner, pod)
+
+    async def _create(self, view: StatefulSetView, ordinal: int) -> None:
+        """The pod of one ordinal, its claims first. Raises ApiError."""
+        owner, revision = view.owner, view.revision_for(ordinal)
+        pod = ordinals.pod_for(owner, ordinal, history.template_of(revision), _name(revision))
+        words = {"pod": _name(pod), "name": _name(owner)}
+        for claim in ordinals.claims_for(owner, ordinal):
+            if self.claims.get(claim["metadata"]["namespace"], _name(claim)) is None:
+                await self._create_claim(owner, claim, words | {"claim": _name(claim)})
+        try:
+            await self.client.create("pods", pod)
+        except ApiError as error:
+            if not isinstance(error, AlreadyExists):  # Kubernetes retries a taken name without an Event
+                self.events.warning(owner, "FailedCreate", POD_FAILED.format(**words, why=error.message))
+            raise
+        self.events.normal(owner, "SuccessfulCreate", POD_CREATED.format(**words))
+
+    async def _create_claim(self, owner: Obj, claim: Obj, words: dict[str, str]) -> None:
+        try:
+            await self.client.create(CLAIMS, claim)
+        except ApiError as error:
+            if not isinstance(error, AlreadyExists):
+                self.events.warning(owner, "FailedCreate", CLAIM_FAILED.format(**words, why=error.message))
+            why = f"failed to create PVC {_name(claim)}: {error.message}"
+            self.events.warning(owner, "FailedCreate", POD_FAILED.format(**words, why=why))
+            raise
+        self.events.normal(owner, "SuccessfulCreate", CLAIM_CREATED.format(**words))
+
+    async def _delete(self, owner: Obj, pod: Obj) -> None:
+        words = {"pod": _name(pod), "name": _name(owner)}
+        try:
+            await self.client.request(pod_deletion(pod))
+        except NotFound:
+            return
+        except ApiError as error:
+            self.events.warning(owner, "FailedDelete", POD_NOT_DELETED.format(**words, why=error.message))
+            raise
+        self.events.normal(owner, "SuccessfulDelete", POD_DELETED.format(**words))
+
+    def _is_well(self, owner: Obj, pod: Obj) -> bool:
+        """Whether the next step may be taken: it runs, is ready, has been so long enough, and stays."""
+        seconds = owner["spec"].get("minReadySeconds") or 0
+        return not is_deleting(pod) and not is_finished(pod) and available_in(pod, seconds, self.now) == 0
+
+    def _status(self, view: StatefulSetView, collisions: int) -> tuple[dict[str, Any], float]:
+        """The status that the pods make, and the seconds until another of them becomes available (0: none waits)."""
+        seconds = view.spec.get("minReadySeconds") or 0
+        ready = available = current = updated = 0
+        waits: list[float] = []
+        for pod in view.pods.values():
+            if is_ready(pod):
+                wait = available_in(pod, seconds, self.now)
+                ready, available = ready + 1, available + (wait == 0)
+                waits += [wait] if wait else []
+            if not is_deleting(pod):
+                current += history.hash_of(pod) == _name(view.current)
+                updated += history.hash_of(pod) == _name(view.update)
+        settled, size = _name(view.current), len(view.pods)
+        if view.is_rolling and updated == size == ready and all(ordinal in view.pods for ordinal in view.ordinals):
+            settled, current = _name(view.update), updated
+        status: dict[str, Any] = {
+            "observedGeneration": view.owner["metadata"].get("generation", 0),
+            "replicas": size,
+            "availableReplicas": available,
+            "currentRevision": settled,
+            "updateRevision": _name(view.update),
+            "collisionCount": collisions,
+        }
+        numbers = {"readyReplicas": ready, "currentReplicas": current, "updatedReplicas": updated}
+        return status | {name: number for name, number in numbers.items() if number}, min(waits, default=0.0)
+
+
+def _name(obj: Obj) -> str:
+    return str(obj["metadata"]["name"])

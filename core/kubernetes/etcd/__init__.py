@@ -1,0 +1,37 @@
+"""etcd, with simulated members that run the real Raft algorithm.
+
+A `Transaction` works on one cluster. It loads the members (`roster`, `members`), ticks Raft up to the virtual
+time (`ticking`), proposes a batch of writes, and delivers messages until none is due (`wires`). It then applies the
+entries that a quorum has stored (`keyspace`, `mvcc`, `history`). All of this commits atomically. `raft/` is the
+consensus algorithm, without I/O. `membership`, `space` and `restore` are the operations of an administrator.
+
+An import contract limits this package to the API server, the faults, the engine and the processes.
+
+Start with: `transaction.py`.
+"""
+
+from core.kubernetes.etcd.group import Group
+from core.kubernetes.etcd.history import changes_since, kept_since, newest_versions, range_at, values_of
+from core.kubernetes.etcd.mvcc import Change, Failure, Op, Outcome, Pending
+from core.kubernetes.etcd.status import group_status, group_status_then
+from core.kubernetes.etcd.transaction import Transaction
+
+Section = Transaction  # its released name
+
+__all__ = [
+    "Change",
+    "Failure",
+    "Group",
+    "Op",
+    "Outcome",
+    "Pending",
+    "Section",
+    "Transaction",
+    "changes_since",
+    "group_status",
+    "group_status_then",
+    "kept_since",
+    "newest_versions",
+    "range_at",
+    "values_of",
+]

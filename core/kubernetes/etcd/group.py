@@ -1,0 +1,57 @@
+"""The etcd members of one cluster, and the entry point for transactions on them."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from core.kubernetes.etcd.key_index import KeyIndex
+from core.kubernetes.etcd.roster import Roster
+from core.kubernetes.etcd.transaction import Transaction
+from core.models import Cluster
+from core.models.store import store
+
+
+def unwatched(cluster: Cluster) -> bool:
+    """Return False: the default for a caller that serves no dashboard."""
+    return False
+
+
+class Group:
+    """Opens transactions, and caches the members and the key index between them.
+
+    now       returns the cluster's virtual time
+    watched   returns whether a dashboard is open, so that messages and commits are journaled
+    """
+
+    def __init__(
+        self, cluster_id: int, now: Callable[[Cluster], float], watched: Callable[[Cluster], bool] = unwatched
+    ) -> None:
+        self.cluster_id = cluster_id
+        self._now = now
+        self._watched = watched
+        self._roster: Roster | None = None  # None during a transaction, so that a rollback leaves nothing behind
+        self._index = KeyIndex()
+
+    @contextmanager
+    def transaction(self) -> Iterator[Transaction]:
+        """Run one transaction. An exception rolls it back. Raises Cluster.DoesNotExist."""
+        can_cache = not store.is_nested
+        index = self._index if can_cache and store.in_slice else None
+        try:
+            with store.transaction(self.cluster_id) as cluster:
+                roster, self._roster = self._roster or Roster(self.cluster_id), None
+                transaction = Transaction(
+                    cluster, self._now(cluster), roster, watched=self._watched(cluster), index=index
+                )
+                yield transaction
+                transaction.save()
+                if can_cache:
+                    roster.keep(cluster)
+                self._roster = roster
+        except BaseException:
+            self.clear_caches()
+            raise
+
+    def clear_caches(self) -> None:
+        """Make the next transaction read the members and the keys from the database."""
+        self._roster = None
+        self._index = KeyIndex()

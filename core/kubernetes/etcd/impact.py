@@ -1,0 +1,67 @@
+"""What slow or lossy links, slow disks and held messages mean for a write, as the quorum gauge and *why* report it."""
+
+from collections.abc import Sequence
+from typing import TypedDict
+
+from core.kubernetes.etcd.conditions import Conditions
+from core.kubernetes.etcd.majority import QuorumState, verdict
+from core.kubernetes.etcd.meeting import leader_of, standings
+from core.kubernetes.etcd.members import Member
+from core.kubernetes.etcd.raft.quorum import can_elect, followers, needed
+from core.lib.language import noted
+
+HELD = noted("messages are held")
+TOO_SLOW = noted("members respond too slowly to keep a leader")
+UNRELIABLE = noted("lost or late messages can delay writes")
+
+
+class Slowdown(TypedDict):
+    """
+    seconds        the least virtual time that a commit takes; 0 without a leader
+    members        the leader and the fastest followers that complete its majority
+    is_unreliable  a link between these loses or reorders messages
+    is_too_slow    a majority could elect a leader if its links and disks were faster
+    """
+
+    seconds: float
+    members: list[str]
+    is_unreliable: bool
+    is_too_slow: bool
+
+
+def slowdown(members: Sequence[Member], conditions: Conditions) -> Slowdown | None:
+    """Return how the impaired links and disks affect writes, or None if the leader has a majority without them."""
+    if not (conditions.impaired or conditions.fsync):
+        return None
+    standing, leader = standings(members, conditions), leader_of(members)
+    if leader is None or leader.id not in standing or not (heard := followers(leader.id, standing)):
+        if can_elect(standing) or not can_elect(standings(members, Conditions(cut=conditions.cut))):
+            return None
+        return Slowdown(seconds=0.0, members=[], is_unreliable=False, is_too_slow=True)
+    costs = {id: _cost(leader.id, id, conditions) for id in heard - {leader.id}}
+    fastest = sorted(costs, key=lambda id: (costs[id], id))[: needed(len(standing)) - 1]
+    seconds = conditions.fsync.get(leader.id, 0.0) + max((costs[id][0] for id in fastest), default=0.0)
+    is_unreliable = any(costs[id][1] for id in fastest)
+    if not seconds and not is_unreliable:
+        return None
+    names = [leader.name, *(member.name for member in members if member.id in fastest)]
+    return Slowdown(seconds=round(seconds, 3), members=names, is_unreliable=is_unreliable, is_too_slow=False)
+
+
+def judge(members: Sequence[Member], conditions: Conditions) -> QuorumState:
+    """Return the verdict on the quorum, with its caveat."""
+    found = verdict(standings(members, conditions))
+    if conditions.is_held:
+        return found._replace(caveat=HELD)
+    slow = slowdown(members, conditions)
+    if slow is None:
+        return found
+    if slow["seconds"]:
+        return found._replace(caveat=noted("a write takes at least {seconds:g} s", seconds=slow["seconds"]))
+    return found._replace(caveat=TOO_SLOW if slow["is_too_slow"] else UNRELIABLE)
+
+
+def _cost(leader: int, follower: int, conditions: Conditions) -> tuple[float, bool]:
+    """Return the follower's response time, and whether its link is unreliable."""
+    links = conditions.link(leader, follower), conditions.link(follower, leader)
+    return conditions.response_time(leader, follower), any(link.loss or link.jitter for link in links)

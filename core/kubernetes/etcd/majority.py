@@ -1,0 +1,155 @@
+"""Whether a group can write, how much more it bears, and the sentence that says so: the one home of the quorum gauge.
+
+The picture, its text twin, the home page, `manage.py status` and the answers to faults are all told this verdict; none of
+them counts members itself. Being alive is not enough to count: a member that is cut off reaches nobody, and one whose disk
+was replaced has no vote.
+"""
+
+from collections.abc import Mapping
+from functools import lru_cache
+from itertools import combinations
+from typing import NamedTuple
+
+from core.kubernetes.etcd.raft.quorum import Voter, can_elect, followers, needed
+from core.lib.language import noted, noted_n
+
+NOBODY: frozenset[int] = frozenset()
+
+
+class QuorumState(NamedTuple):
+    """
+    quorum     a majority has a leader or can elect one
+    together   members of that majority's side; without one, those of the largest side that have a vote
+    cut_off    members that run, but on another side
+    voteless   members that run, but whose disk was replaced and is still empty
+    spare      how many more may fail, whichever they are
+    fatal      whether any one more failure stops all writes; with spare 0 and not fatal, some would
+    caveat     how slow or lossy links and disks, or held messages, affect writes; empty if they do not
+    """
+
+    total: int
+    alive: int
+    needed: int
+    quorum: bool
+    together: int
+    cut_off: int
+    voteless: int
+    spare: int
+    fatal: bool
+    caveat: str = ""
+
+    @property
+    def tone(self) -> str:
+        """ok, wait or bad, as everything in the picture is coloured."""
+        if not self.quorum:
+            return "bad"
+        has_lost_tolerance = not self.spare and self.total > self.needed  # one or two members never have any
+        return "wait" if has_lost_tolerance or self.caveat else "ok"
+
+    @property
+    def but(self) -> str:
+        """Those that run and do not count: `, 1 cut off, 1 without a vote`, or nothing."""
+        counts = ((self.cut_off, noted("{count} partitioned")), (self.voteless, noted("{count} without a vote")))
+        return "".join(f", {words.format(count=count)}" for count, words in counts if count)
+
+    @property
+    def say(self) -> str:
+        """`2 of 3 alive: one more failure stops all writes`"""
+        alive = noted("{alive:d} of {total:d} running", alive=self.alive, total=self.total)
+        return f"{alive}{self.but}: {self._next()}" + (f"; {self.caveat}" if self.caveat else "")
+
+    def _next(self) -> str:
+        if not self.quorum:
+            return noted("no writes, quorum needs {count}", count=self.needed)
+        if self.spare:
+            return noted_n("tolerates one failure", "tolerates {count} failures", self.spare)
+        if self.total == 1:
+            return noted("one failure blocks all writes")
+        return (
+            noted("one more failure blocks all writes")
+            if self.fatal
+            else noted("one more failure can block all writes")
+        )
+
+
+def verdict(members: Mapping[int, Voter]) -> QuorumState:
+    """The verdict on a whole group, by member id."""
+    running = [id for id, one in members.items() if one.hears]
+    quorum = can_elect(members)
+    side = _side(members, running)
+    spare, fatal = _bears(_ranked(members)) if quorum else (0, True)
+    return QuorumState(
+        total=len(members),
+        alive=len(running),
+        needed=needed(len(members)),
+        quorum=quorum,
+        together=len(side) if quorum else sum(not members[id].blank for id in side),
+        cut_off=len(running) - len(side),
+        voteless=sum(members[id].blank for id in running),
+        spare=spare,
+        fatal=fatal,
+    )
+
+
+def in_quorum(members: Mapping[int, Voter]) -> frozenset[int]:
+    """Return the members that follow a leader with a majority, or that will after an election."""
+    running = [id for id, one in members.items() if one.hears]
+    return _side(members, running) if can_elect(members) else NOBODY
+
+
+def _side(members: Mapping[int, Voter], running: list[int]) -> frozenset[int]:
+    """Those that count as being there: the leader's followers, or a possible leader's, or whoever still meets."""
+    sides = [(members[id].leads, members[id].term, followers(id, members)) for id in running]
+    able = [(leads, term, len(side), sorted(side)) for leads, term, side in sides if side]
+    if able:
+        return frozenset(max(able)[3])
+    return max((members[id].hears for id in running), key=len, default=NOBODY)
+
+
+def _ranked(members: Mapping[int, Voter]) -> tuple[tuple[int, Voter], ...]:
+    """The same with logs and terms as ranks: what was decided once holds for every log that compares alike."""
+    logs = sorted({one.log for one in members.values()})
+    terms = sorted({one.term for one in members.values()})
+    return tuple(
+        (id, one._replace(log=(0, logs.index(one.log)), term=terms.index(one.term))) for id, one in members.items()
+    )
+
+
+@lru_cache(512)
+def _bears(ranked: tuple[tuple[int, Voter], ...]) -> tuple[int, bool]:
+    """How many of those that run may fail, whichever they are, and whether every single failure is fatal."""
+    members = dict(ranked)
+    running = [id for id, one in ranked if one.hears]
+    single = [can_elect(_without(members, {id})) for id in running]
+    if not all(single):
+        return 0, not any(single)
+    spare = 1
+    while all(can_elect(_without(members, set(lost))) for lost in combinations(running, spare + 1)):
+        spare += 1
+    return spare, False
+
+
+def _without(members: Mapping[int, Voter], lost: set[int]) -> dict[int, Voter]:
+    return {
+        id: one._replace(hears=NOBODY if id in lost else one.hears - lost, leads=one.leads and id not in lost)
+        for id, one in members.items()
+    }
+
+
+class Size(NamedTuple):
+    """What a whole group of `members` bears: `quorum` must confirm each write, so `spare` may fail."""
+
+    members: int
+    quorum: int
+    spare: int
+
+
+@lru_cache(8)
+def sizes(most: int) -> tuple[Size, ...]:
+    """Groups of 1 to `most` members in which nothing is broken, each judged as any other group is."""
+    found = []
+    for members in range(1, most + 1):
+        ids = frozenset(range(members))
+        whole = verdict({id: Voter(hears=ids, leads=id == 0) for id in ids})
+        found.append(Size(members, whole.needed, whole.spare))
+    return tuple(found)

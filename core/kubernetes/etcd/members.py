@@ -1,0 +1,226 @@
+"""The members between their rows and the Raft core: what is on a member's disk, and what only in its memory.
+
+A stopped member has a disk and no Raft. Everything about a member is one row, written with all else when a section commits,
+so a crash of our own loses no member's memory: only a fault does.
+"""
+
+from collections.abc import Iterable
+from functools import lru_cache
+from typing import Any
+
+import orjson
+
+from core.kubernetes.etcd.envelopes import Envelope
+from core.kubernetes.etcd.fsyncs import NO_FSYNCS, Fsyncs
+from core.kubernetes.etcd.raft import (
+    Configuration,
+    HardState,
+    Log,
+    Memory,
+    Placed,
+    Progress,
+    Raft,
+    Role,
+    Sending,
+    Timers,
+)
+from core.models import Cluster, EtcdMember, State
+
+Row = tuple[Any, ...]
+
+DISK = 'term, vote, "commit", snapshot_index, snapshot_term, runs, configurations, blank'
+COLUMNS = f"id, name, node_id, state, {DISK}, memory"
+PK, NODE_ID, STATE, COMMIT, RUNS, MEMORY = map(
+    COLUMNS.split(", ").index, ("id", "node_id", "state", '"commit"', "runs", "memory")
+)
+
+MEMBERS_MAX = 7  # each more makes every write slower
+CONFIGURATIONS_CACHED = 64  # most clusters never change their members, and share one
+SNAPSHOT_COUNT = 10_000  # entries after which a member compacts its log
+SNAPSHOT_KEEP = 5_000  # entries kept for slow followers; both are etcd's defaults
+
+
+class Member:
+    """One member, from its row in the order of COLUMNS. `raft` is None while it is stopped.
+
+    runs     whether it takes part: it is neither stopped nor paused
+    ticked   virtual seconds up to which its Raft has seen time pass; None while that makes no difference
+    heard    virtual seconds at which it last heard a leader; None while it goes on hearing one
+    inbox    the messages in flight to it, oldest first
+    synced   virtual seconds at which its last slow fsync ends
+    numbered the highest message ID that it knows of
+    leader_changes   how often it has seen a new leader since it started
+    """
+
+    def __init__(self, row: Row, seed: str) -> None:
+        self.pk, self.name, self.id, self.state, term, vote, commit, snapshot_index, snapshot_term, runs = row[:10]
+        configurations, blank, memory = row[10:]
+        self.seed = seed
+        self.runs: bool = self.state == State.RUNNING
+        self.log = Log(
+            orjson.loads(runs),
+            snapshot_index=snapshot_index,
+            snapshot_term=snapshot_term,
+            commit=commit,
+            configurations=_parse_configurations(configurations),
+        )
+        self._disk = HardState(term, vote, self.log.commit, bool(blank))
+        self.raft: Raft | None = None
+        self.ticked: float | None = None
+        self.heard: float | None = None
+        self.inbox: list[Envelope] = []
+        self.synced = 0.0
+        self.numbered = 0
+        self.leader_changes = 0
+        self.fsyncs = NO_FSYNCS
+        if self.state != State.STOPPED:
+            stored = orjson.loads(memory)
+            self.start(_recalled(stored) if stored else None)
+            self.ticked, self.heard = stored.get("ticked"), stored.get("heard")
+            self.inbox = [Envelope.restored(stored) for stored in stored.get("inbox", ())]
+            self.synced, self.numbered = stored.get("synced", 0.0), stored.get("numbered", 0)
+            self.leader_changes = stored.get("leader_changes", 0)
+            if "fsyncs" in stored:
+                self.fsyncs = Fsyncs(*stored["fsyncs"])
+
+    @property
+    def hard_state(self) -> HardState:
+        """Its term, vote and commit, and whether its disk is blank."""
+        return self.raft.hard_state if self.raft is not None else self._disk
+
+    @property
+    def leads(self) -> bool:
+        """Whether it is a leader in its own eyes; one that is paused still is."""
+        return self.raft is not None and self.raft.role is Role.LEADER
+
+    @property
+    def is_established(self) -> bool:
+        """Whether it is a leader that has committed an entry of its own term."""
+        return self.leads and self.log.term(self.log.commit) == self.hard_state.term
+
+    @property
+    def is_led(self) -> bool:
+        """Whether it heard a leader within this tick, or is one."""
+        return self.raft is not None and (self.leads or (self.raft.leader != 0 and self.raft.election_elapsed == 0))
+
+    def turn(self, state: State) -> None:
+        """Kill, start, pause or resume it."""
+        if state == State.STOPPED:
+            self.kill()
+        elif self.raft is None:
+            self.start()
+            self.fsyncs = Fsyncs(self.log.commit)
+        self.state, self.runs = state, state == State.RUNNING
+
+    def start(self, memory: Memory | None = None) -> None:
+        """Its process starts; with a `memory`, it is found as it was."""
+        term, vote, _, blank = self._disk
+        self.raft = Raft(self.id, (), seed=self.seed, log=self.log, term=term, vote=vote, blank=blank, memory=memory)
+
+    def kill(self) -> None:
+        """Its process is gone, and with it everything but the disk."""
+        self._disk = self.hard_state
+        self.raft = None
+        self.ticked = self.heard = None
+        self.inbox, self.synced, self.leader_changes = [], 0.0, 0
+
+    def wipe(self) -> None:
+        """A new, empty disk. Term and vote are kept, as an operator who replaces a member's disk gives it a new id."""
+        self.log = Log()
+        self._disk = HardState(self._disk.term, self._disk.vote, 0, True)
+
+    def restore(self, log: Log) -> None:
+        """Give a stopped member the data directory of a restored snapshot."""
+        self.log = log
+        self._disk = HardState(log.last_term, 0, log.commit, False)
+
+    def grow(self, before: Row, row: Row) -> bool:
+        """Take in the entries that another process stored, where only commit, runs and memory can differ between the rows.
+
+        Return False if its memory differs, as a leader's does: then it has to be rebuilt.
+        """
+        log = self.log
+        if self.raft is None or row[MEMORY] != before[MEMORY] or row[COMMIT] < log.commit or log.is_changing:
+            return False
+        log.runs, log.commit = [(term, first, last) for term, first, last in orjson.loads(row[RUNS])], row[COMMIT]
+        self.raft.ready()  # the other process has carried out these duties
+        return True
+
+    def take_snapshot(self) -> None:
+        """Compact a log that has grown long; what a slow follower may still ask for is kept."""
+        if self.log.commit - self.log.snapshot_index > SNAPSHOT_COUNT:
+            self.log.compact(self.log.commit - SNAPSHOT_KEEP)
+
+    def row(self) -> Row:
+        """What belongs into the database now, in the order of COLUMNS."""
+        log, raft = self.log, self.raft
+        term, vote, commit, blank = self._disk if raft is None else (raft.term, raft.vote, log.commit, raft.blank)
+        return (
+            self.pk, self.name, self.id, self.state, term, vote, commit, log.snapshot_index, log.snapshot_term,
+            text(log.runs), _configurations_text(*log.configurations), blank,
+            "{}" if raft is None else text(self._stored_memory(raft.memory)),
+        )  # fmt: skip
+
+    def _stored_memory(self, memory: Memory) -> dict[str, Any]:
+        """Return what a running member loses in a crash. `_recalled` reads it back."""
+        role, leader, votes, progress, timers, transferee = memory
+        stored: dict[str, Any] = {
+            "heard": self.heard,
+            "leader": leader,
+            "leader_changes": self.leader_changes,
+            "progress": {},
+            "role": role,
+            "ticked": self.ticked,
+            "timers": tuple(timers),
+            "votes": {str(voter): granted for voter, granted in votes.items()} if votes else {},
+        }
+        for id, one in progress.items():
+            stored["progress"][str(id)] = (one.match, one.next, one.state, one.waiting, one.pending, one.active)
+        if self.fsyncs is not NO_FSYNCS:
+            stored["fsyncs"] = tuple(self.fsyncs)
+        if transferee:
+            stored["transferee"] = transferee
+        if self.numbered or self.synced:
+            inbox = [envelope.stored() for envelope in self.inbox]
+            stored |= {"inbox": inbox, "synced": self.synced, "numbered": self.numbered}
+        return stored
+
+
+def founders(cluster: Cluster, count: int) -> list[EtcdMember]:
+    """The rows of the members that a new group begins with."""
+    ids = list(range(1, count + 1))
+    return [EtcdMember(cluster=cluster, name=f"etcd-{id - 1}", node_id=id, configurations=[[0, ids, []]]) for id in ids]
+
+
+def placed(stored: Iterable[tuple[int, list[int], list[int]]]) -> list[Placed]:
+    """Configurations as a row has them."""
+    return [(index, Configuration(tuple(voters), tuple(learners))) for index, voters, learners in stored]
+
+
+def text(value: Any) -> str:
+    """JSON in the one spelling in which rows are compared."""
+    return orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
+
+
+@lru_cache(CONFIGURATIONS_CACHED)
+def _parse_configurations(stored: str) -> tuple[Placed, ...]:
+    return tuple(placed(orjson.loads(stored)))
+
+
+@lru_cache(CONFIGURATIONS_CACHED)
+def _configurations_text(*configurations: Placed) -> str:
+    return text([(index, *held) for index, held in configurations])
+
+
+def _recalled(stored: dict[str, Any]) -> Memory:
+    return Memory(
+        role=Role(stored["role"]),
+        leader=stored["leader"],
+        votes={int(voter): granted for voter, granted in stored["votes"].items()},
+        progress={
+            int(voter): Progress(match, following, Sending(state), waiting, pending, active)
+            for voter, (match, following, state, waiting, pending, active) in stored["progress"].items()
+        },
+        timers=Timers(*stored["timers"]),
+        transferee=stored.get("transferee", 0),
+    )

@@ -1,0 +1,120 @@
+"""Members join and leave a running group, one at a time: what etcd's server asks before, and its words when it refuses.
+
+A new member comes as a learner with an empty disk; the leader fills it, by its log or a snapshot; then it can be promoted,
+and votes. Each step is an entry of the log (`raft.configuration`). The leader is asked, as the others would forward it.
+What etcd calls strict reconfiguration (`--strict-reconfig-check`, its default) keeps one from removing one's own majority.
+Simplified: a change that cannot be committed at once is taken back instead of waiting in the log.
+"""
+
+from collections.abc import Collection
+
+from django.db.models import Q
+
+from core.kubernetes.etcd.meeting import are_joined, leader_of
+from core.kubernetes.etcd.members import MEMBERS_MAX, Member
+from core.kubernetes.etcd.metadata import Identity, Metadata
+from core.kubernetes.etcd.raft import Configuration, Raft, needed
+from core.kubernetes.etcd.transaction import Transaction
+from core.lib.kube.etcd import member_id
+from core.models import Cluster, Fault, State
+
+LEARNERS_MAX = 1  # --max-learners
+IN_SYNC = 0.9  # of the leader's log; readyPercentThreshold
+
+TIMED_OUT = "etcdserver: request timed out"
+UNHEALTHY = "etcdserver: unhealthy cluster"
+TOO_FEW = "etcdserver: re-configuration failed due to not enough started members"
+TOO_MANY_LEARNERS = "etcdserver: too many learner members in cluster"
+PEER_URL_EXISTS = "etcdserver: Peer URLs already exists"
+NO_LEARNER = "etcdserver: can only promote a learner member"
+NOT_IN_SYNC = "etcdserver: can only promote a learner member which is in sync with leader"
+
+
+class Refused(ValueError):
+    """The group stays as it is; the message is etcd's."""
+
+
+def add(section: Transaction, name: str, id: int) -> None:
+    """Start a member called `name` and take it in as a learner. `id` is one that no member ever had. Raises Refused."""
+    raft, heard = _asked(section)
+    if len(raft.configuration.learners) >= LEARNERS_MAX:
+        raise Refused(TOO_MANY_LEARNERS)
+    if not heard.issuperset(raft.voters):
+        raise Refused(UNHEALTHY)
+    section.admit(name, id)
+    _change(section, raft, raft.configuration.with_learner(id))
+
+
+def announce(section: Transaction, name: str, peer_url: str, *, learner: bool = False) -> Identity:
+    """Add a member that has not started yet, as `etcdctl member add` does, and return its identity. Raises Refused.
+
+    A voter counts toward the quorum at once, so a group of one stops until the second member starts.
+    """
+    raft, heard = _asked(section)
+    cluster, metadata = section.cluster, Metadata.parse(section.cluster.etcd)
+    if not heard.issuperset(raft.voters):
+        raise Refused(UNHEALTHY)
+    if any(member.name == name or metadata.identity(member).peer_url == peer_url for member in section.members):
+        raise Refused(PEER_URL_EXISTS)
+    if learner and len(raft.configuration.learners) >= LEARNERS_MAX:
+        raise Refused(TOO_MANY_LEARNERS)
+    id = MEMBERS_MAX + 1 + cluster.topology
+    cluster.topology += 1
+    Cluster.objects.filter(pk=cluster.pk).update(topology=cluster.topology)
+    section.admit(name, id)
+    section.members[-1].turn(State.STOPPED)
+    _change(section, raft, raft.configuration.with_learner(id) if learner else raft.configuration.with_voter(id))
+    identity = metadata.members[str(id)] = Identity(member_id(peer_url, f"{id}"), peer_url)
+    metadata.save(section)
+    return identity
+
+
+def promote(section: Transaction, member: Member) -> None:
+    """Give a learner its vote. Raises Refused."""
+    raft, _ = _asked(section)
+    if member.id not in raft.configuration.learners:
+        raise Refused(NO_LEARNER)
+    if raft.progress[member.id].match < IN_SYNC * raft.log.last_index:
+        raise Refused(NOT_IN_SYNC)
+    _change(section, raft, raft.configuration.with_voter(member.id))
+
+
+def remove(section: Transaction, member: Member) -> None:
+    """Take a member out of the group, and give its machine back. Raises Refused."""
+    raft, heard = _asked(section)
+    if member.id in raft.voters:
+        may_go(member.id, raft.voters, heard)
+    _change(section, raft, raft.configuration.without(member.id))
+    section.dismiss(member)
+    heal_faults(section, [member.name])
+    Metadata.parse(section.cluster.etcd).save(section)
+
+
+def heal_faults(section: Transaction, removed: Collection[str]) -> None:
+    """End the faults of the members with these names, so that a later member of the same name does not inherit them."""
+    Fault.open(section.cluster.pk).filter(Q(target__in=removed) | Q(peer__in=removed)).update(healed=section.now)
+
+
+def may_go(id: int, voters: Collection[int], heard: Collection[int]) -> None:
+    """Whether those who stay would be a majority of themselves, as far as they are `heard`. Raises Refused.
+
+    Who does not answer anyway may always go: without it the others need fewer."""
+    staying = [voter for voter in voters if voter != id]
+    if not staying:
+        raise Refused(TOO_FEW)
+    if id in heard and sum(voter in heard for voter in staying) < needed(len(staying)):
+        raise Refused(UNHEALTHY)
+
+
+def _asked(section: Transaction) -> tuple[Raft, frozenset[int]]:
+    """The leader, and the ids of those it hears, itself included."""
+    leader = leader_of(section.members)
+    if leader is None or leader.raft is None:
+        raise Refused(TIMED_OUT)
+    cut = section.wires.cut
+    return leader.raft, frozenset(member.id for member in section.members if are_joined(leader, member, cut))
+
+
+def _change(section: Transaction, raft: Raft, wanted: Configuration) -> None:
+    if not section.reconfigure(raft, wanted):
+        raise Refused(TIMED_OUT)

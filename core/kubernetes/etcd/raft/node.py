@@ -1,0 +1,420 @@
+"""The state of one member, its duties by the clock, and the only places where its role changes.
+
+A role changes in `become_follower`, `become_pre_candidate`, `become_candidate`, `become_leader` and nowhere else; a member
+that only goes on (`memory`) has the one it had. What a message does is in `step`. Who belongs to the group is in the log,
+and a member lives by the newest configuration that it knows to be committed (`adopt`).
+"""
+
+import random
+from collections.abc import Sequence
+from typing import Any
+
+from core.kubernetes.etcd.raft import quorum
+from core.kubernetes.etcd.raft.configuration import Configuration, Placed
+from core.kubernetes.etcd.raft.log import Log
+from core.kubernetes.etcd.raft.memory import Memory, Role, Timers
+from core.kubernetes.etcd.raft.messages import Message, Run, Type
+from core.kubernetes.etcd.raft.progress import Progress
+from core.kubernetes.etcd.raft.ready import HardState, ReadState, Ready
+
+HEARTBEAT_TICKS = 1
+ELECTION_TICKS = 10  # the least election timeout; the drawn one is below twice that
+
+
+class Member:
+    """One member. Ids are from 1; 0 stands for nobody. `seed` decides its timeouts.
+
+    voters   whom the group began with, for a log that does not say who belongs to it; nobody, for a member that joins later
+    memory   of a member that goes on where it was put down; without it, one starts
+
+    Set `pre_vote` to False for a member that starts elections without asking first.
+    """
+
+    def __init__(
+        self,
+        id: int,
+        voters: Sequence[int],
+        *,
+        seed: str,
+        log: Log | None = None,
+        term: int = 0,
+        vote: int = 0,
+        blank: bool = False,
+        memory: Memory | None = None,
+    ) -> None:
+        self.id = id
+        self.seed = seed
+        self.log = log if log is not None else Log()
+        if voters and not self.log.configurations:
+            self.log.configurations = [(0, Configuration(tuple(sorted(voters))))]
+        self.configuration = self.log.configuration
+        self.voters = self.configuration.voters  # who make majorities, by the configuration it lives by
+        self.term = term
+        self.vote = vote
+        self.blank = blank
+        self.role = Role.FOLLOWER
+        self.leader = 0
+        self.votes: dict[int, bool] = {}
+        self.progress: dict[int, Progress] = {}
+        self.election_elapsed = 0
+        self.heartbeat_elapsed = 0
+        self.draws = 0
+        self.reads: dict[int, tuple[int, set[int]]] = {}  # context → index to reach, who confirmed
+        self.transferee = 0
+        self.pre_vote = True
+        self._messages: list[Message] = []
+        self._entries: list[Run] = []
+        self._snapshot: tuple[int, int] | None = None
+        self._reads: list[ReadState] = []
+        self._hard = self.hard_state
+        if memory is None:
+            self.draw_timeout()
+        else:
+            self.role, self.leader, self.transferee = memory.role, memory.leader, memory.transferee
+            self.votes, self.progress = dict(memory.votes), dict(memory.progress)
+            self.election_elapsed, self.heartbeat_elapsed, self.timeout, self.draws = memory.timers
+
+    # -- What the owner asks ------------------------------------------------------------------------------------------
+
+    @property
+    def hard_state(self) -> HardState:
+        """What has to be on disk before anything that follows from it is sent (§5, figure 2: persistent state)."""
+        return HardState(self.term, self.vote, self.log.commit, self.blank)
+
+    @property
+    def memory(self) -> Memory:
+        """All that a crash would take away; read it when nothing is left to send."""
+        timers = Timers(self.election_elapsed, self.heartbeat_elapsed, self.timeout, self.draws)
+        return Memory(self.role, self.leader, self.votes, self.progress, timers, self.transferee)
+
+    @property
+    def patience(self) -> int | None:
+        """Ticks until it stands for election, should it hear no leader before; None where it may not stand. A leader counts
+        then whether a majority still answers."""
+        if self.role is Role.LEADER:
+            return ELECTION_TICKS - self.election_elapsed
+        return None if self.blank or self.id not in self.voters else self.timeout - self.election_elapsed
+
+    def tick(self) -> None:
+        """One tick of virtual time passed. A learner's timer never restarts by itself, or it would stay loyal to a dead
+        leader and ignore the candidates that already count it as a voter."""
+        self.election_elapsed += 1
+        if self.role is Role.LEADER:
+            self._tick_leader()
+        elif self.election_elapsed >= self.timeout and self.id in self.voters:
+            self.time_out()
+
+    def time_out(self) -> None:
+        """The election timer has expired."""
+        self.election_elapsed = 0
+        self.campaign()
+
+    def expire_lease(self) -> None:
+        """The leader has been silent for the shortest election timeout, so this follower answers other candidates."""
+        self.election_elapsed = max(self.election_elapsed, ELECTION_TICKS)
+
+    def campaign(self, *, transfer: bool = False) -> None:
+        """Stand for election: ask first whether one could win (PreVote, thesis §9.6), so that no term is wasted."""
+        if self.blank or self.role is Role.LEADER or self.id not in self.voters:
+            return
+        if transfer or not self.pre_vote:
+            self.become_candidate()
+        else:
+            self.become_pre_candidate()
+        self._ask_for_votes(transfer=transfer)
+
+    def propose(self, count: int = 1) -> Run | None:
+        """Append `count` entries; None if this member is not the leader or is handing over."""
+        if self.role is not Role.LEADER or self.transferee:
+            return None
+        run = self.append(count)
+        self.spread()
+        return run
+
+    def reconfigure(self, configuration: Configuration) -> Run | None:
+        """Append a change by one member; None where `propose` refuses, or while it is not certain who belongs to the group.
+
+        That is so while another change is open, and until a leader has committed in its own term: one of an older term may
+        be open elsewhere, and two changes at once need not share a majority (Ongaro on raft-dev, 2015).
+        """
+        if self.role is not Role.LEADER or self.transferee or self.log.is_changing or not self._knows_commit():
+            return None
+        run = self.append(1)
+        self.log.configurations.append((run[2], configuration))
+        self.spread()
+        return run
+
+    def read_index(self, context: int) -> bool:
+        """Ask for a linearizable read; a ReadState follows once a majority confirms the leader (thesis §6.4).
+
+        A leader that has not committed in its own term does not know yet what is committed, so it refuses.
+        """
+        if self.role is not Role.LEADER or not self._knows_commit():
+            return False
+        self.reads[context] = (self.log.commit, {self.id})
+        self.beat(context)
+        self.confirm_reads()
+        return True
+
+    def transfer_leader(self, to: int) -> None:
+        """Hand the leadership to `to` once it holds the whole log (thesis §3.10).
+
+        Asking again for what is under way changes nothing: it must not put off the check of the quorum.
+        """
+        if self.role is not Role.LEADER or to in (self.id, self.transferee) or to not in self.voters:
+            return
+        self.transferee = to
+        self.election_elapsed = 0
+        if self.progress[to].match == self.log.last_index:
+            self.send(Type.TIMEOUT_NOW, to)
+        else:
+            self.send_append(to)
+
+    def ready(self) -> Ready | None:
+        """The duties since the last call, or None."""
+        before, commit = self._hard, self.log.commit
+        is_changed = (self.term, self.vote, commit, self.blank) != before
+        if not (is_changed or self._messages or self._entries or self._reads or self._snapshot):
+            return None
+        if is_changed:
+            self._hard = self.hard_state
+        batch = Ready(
+            self._hard if is_changed else None,
+            tuple(self._entries),
+            self._snapshot,
+            tuple(self._messages),
+            (before.commit + 1, commit) if commit > before.commit else None,
+            tuple(self._reads),
+            tuple(self.log.configurations),
+            bool(self._entries or self._snapshot) or self.term != before.term or self.vote != before.vote,
+        )
+        self._messages, self._entries, self._reads, self._snapshot = [], [], [], None
+        return batch
+
+    # -- Roles --------------------------------------------------------------------------------------------------------
+
+    def become_follower(self, term: int, leader: int) -> None:
+        """Of `leader`, or of nobody yet for 0. In a new `term` the vote is free again."""
+        self._enter(Role.FOLLOWER, term, leader)
+
+    def become_pre_candidate(self) -> None:
+        """Neither term nor vote change: asking binds nobody."""
+        assert self.role is not Role.LEADER
+        self.role = Role.PRE_CANDIDATE
+        self.leader = 0
+        self.votes = {}
+        self.draw_timeout()
+
+    def become_candidate(self) -> None:
+        """Open the next term and vote for itself in it: whatever comes of it, this term's vote is gone."""
+        assert self.role is not Role.LEADER
+        self._enter(Role.CANDIDATE, self.term + 1, 0)
+        self.vote = self.id
+
+    def become_leader(self) -> None:
+        """A no-op entry opens the term: only through it do older entries become committed (§5.4.2, §8)."""
+        assert self.role is Role.CANDIDATE
+        votes = self.votes
+        self._enter(Role.LEADER, self.term, self.id)
+        self.votes = votes
+        last = self.log.last_index
+        self.progress = {member: Progress(match=0, next=last + 1) for member in self.configuration.members}
+        self.progress[self.id].become_replicate()
+        self.append(1)
+        self.spread()
+
+    def _enter(self, role: Role, term: int, leader: int) -> None:
+        if term != self.term:
+            self.term, self.vote = term, 0
+        self.role, self.leader = role, leader
+        self.votes, self.progress, self.reads, self.transferee = {}, {}, {}, 0
+        self.election_elapsed = self.heartbeat_elapsed = 0
+        self.draw_timeout()
+
+    def draw_timeout(self) -> None:
+        """Randomised so that two members rarely stand at once (§5.2); drawn from the seed so that runs repeat."""
+        self.draws += 1
+        draw = random.Random(f"{self.seed}:{self.id}:{self.term}:{self.draws}")
+        self.timeout = draw.randrange(ELECTION_TICKS, 2 * ELECTION_TICKS)
+
+    # -- Votes --------------------------------------------------------------------------------------------------------
+
+    def _ask_for_votes(self, *, transfer: bool = False) -> None:
+        pre = self.role is Role.PRE_CANDIDATE
+        if self.count_vote(self.id, granted=True):
+            return
+        for voter in self.voters:
+            if voter != self.id:
+                self.send(
+                    Type.PRE_VOTE if pre else Type.VOTE,
+                    voter,
+                    term=self.term + 1 if pre else self.term,
+                    index=self.log.last_index,
+                    log_term=self.log.last_term,
+                    transfer=transfer,
+                )
+
+    def count_vote(self, voter: int, *, granted: bool) -> bool:
+        """Count one answer; whether it decided the round."""
+        self.votes.setdefault(voter, granted)
+        result = quorum.vote_result(self.voters, self.votes)
+        if result is quorum.Vote.LOST:
+            self.become_follower(self.term, 0)
+        elif result is quorum.Vote.WON and self.role is Role.PRE_CANDIDATE:
+            self.become_candidate()
+            self._ask_for_votes()
+        elif result is quorum.Vote.WON:
+            self.become_leader()
+        return result is not quorum.Vote.PENDING
+
+    # -- Replication --------------------------------------------------------------------------------------------------
+
+    def append(self, count: int) -> Run:
+        """As the leader: `count` entries of its own term. It holds them at once, which is one voice for their commit."""
+        run = self.log.append(self.term, count)
+        self._entries.append(run)
+        self.progress[self.id].accepted(run[2])
+        return run
+
+    def merge(self, entries: Sequence[Run], configurations: Sequence[Placed]) -> None:
+        """A follower takes in the leader's entries, and the configurations they brought."""
+        new = self.log.merge(entries, configurations)
+        if new:
+            start = new[0][1]
+            kept = [(term, first, min(last, start - 1)) for term, first, last in self._entries if first < start]
+            self._entries = kept + new
+
+    def restore(self, index: int, term: int, configurations: Sequence[Placed]) -> None:
+        """A follower takes in the leader's snapshot."""
+        self.log.restore(index, term, configurations)
+        self._entries = []
+        self._snapshot = (index, term)
+        self.adopt()
+
+    def commit_to(self, index: int) -> None:
+        """Never backwards, and never beyond what is held: a heartbeat may tell of entries that have not come yet."""
+        if index > self.log.commit:
+            self.log.commit = min(index, self.log.last_index)
+        self.adopt()
+
+    def maybe_commit(self) -> bool:
+        """Commit what a majority holds, if it is of this term: an older entry might still be replaced (Figure 8)."""
+        index = quorum.committed([self.progress[voter].match for voter in self.voters])
+        if index <= self.log.commit or self.log.term(index) != self.term:
+            return False
+        self.log.commit = index
+        return True
+
+    def advance(self) -> bool:
+        """Commit what can be, and whether that is news. All are told, who leaves too, before the leader lives by it."""
+        if not self.maybe_commit():
+            return False
+        self.broadcast()
+        self.adopt()
+        return True
+
+    def spread(self) -> None:
+        """Send everybody what was appended, or that it is committed already."""
+        if not self.advance():
+            self.broadcast()
+
+    def adopt(self) -> None:
+        """Live by the newest configuration that is committed. A leader that is no voter in it steps down (thesis §4.2.2)."""
+        if (configuration := self.log.configuration) is self.configuration:
+            return
+        self.configuration, self.voters = configuration, configuration.voters
+        if self.role is not Role.LEADER:
+            return
+        if self.id not in self.voters:
+            self.become_follower(self.term, 0)
+            return
+        if self.transferee not in self.voters:
+            self.transferee = 0
+        known, next_index = self.progress, self.log.last_index + 1
+        self.progress = {
+            member: known.get(member) or Progress(match=0, next=next_index, active=True)
+            for member in configuration.members
+        }
+        for member in self.progress.keys() - known.keys():
+            self.send_append(member)
+        self.advance()  # who left may have been the one that was waited for
+
+    def broadcast(self) -> None:
+        """Send each other member what it lacks, or the new commit index where it lacks nothing."""
+        for member in self.progress:
+            if member != self.id:
+                self.send_append(member)
+
+    def send_append(self, to: int) -> None:
+        """Everything the follower lacks, or a snapshot if that is no longer in the log."""
+        progress = self.progress[to]
+        if progress.is_paused():
+            return
+        before = self.log.term(progress.next - 1)
+        if before is None:
+            index = self.log.commit
+            held = ((index, self.log.configuration),)
+            self.send(Type.SNAP, to, index=index, log_term=self.log.term(index) or 0, configurations=held)
+            progress.become_snapshot(index)
+            return
+        last, match = self.log.last_index, progress.next - 1
+        self.send(
+            Type.APP,
+            to,
+            index=match,
+            log_term=before,
+            entries=self.log.slice(match + 1, last),
+            commit=self.log.commit,
+            configurations=self.log.configurations_since(match),
+        )
+        progress.sent(last)
+
+    def beat(self, context: int = 0) -> None:
+        """A heartbeat commits no further than the follower is known to match."""
+        for member, progress in self.progress.items():
+            if member != self.id:
+                commit = min(progress.match, self.log.commit)
+                self.send(Type.HEARTBEAT, member, commit=commit, context=context)
+
+    def confirm_reads(self) -> None:
+        """Release the reads a majority has confirmed, and with them all older ones."""
+        enough = quorum.needed(len(self.voters))
+        done = [context for context, (_, acks) in self.reads.items() if len(acks.intersection(self.voters)) >= enough]
+        if not done:
+            return
+        for context in [context for context in self.reads if context <= max(done)]:
+            index, _ = self.reads.pop(context)
+            self._reads.append(ReadState(context, index))
+
+    def _knows_commit(self) -> bool:
+        """Whether the leader has committed in its own term: before, others may have committed more than it knows (§8)."""
+        return self.log.term(self.log.commit) == self.term
+
+    # -- Time at the leader -------------------------------------------------------------------------------------------
+
+    def _tick_leader(self) -> None:
+        self.heartbeat_elapsed += 1
+        if self.election_elapsed >= ELECTION_TICKS:
+            self.election_elapsed = 0
+            self.transferee = 0
+            if not self._has_quorum():
+                self.become_follower(self.term, 0)
+                return
+        if self.heartbeat_elapsed >= HEARTBEAT_TICKS:
+            self.heartbeat_elapsed = 0
+            self.beat(max(self.reads, default=0))
+
+    def _has_quorum(self) -> bool:
+        """CheckQuorum (thesis §6.2): a leader that hears no majority for an election timeout steps down."""
+        heard = sum(self.progress[voter].active for voter in self.voters if voter != self.id)
+        for progress in self.progress.values():
+            progress.active = False
+        return heard + 1 >= quorum.needed(len(self.voters))
+
+    # -- Sending ------------------------------------------------------------------------------------------------------
+
+    def send(self, type: Type, to: int, *, term: int | None = None, **said: Any) -> None:
+        """Lay a message into the next `Ready`, in this member's `term` unless one asks or answers for another. `said` are
+        fields of `Message`."""
+        term = self.term if term is None else term
+        self._messages.append(Message(type, self.id, to, term, blank=self.blank, **said))

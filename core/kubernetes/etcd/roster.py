@@ -1,0 +1,106 @@
+"""All members of one cluster, kept from one transaction to the next.
+
+Every change to a member's row also advances the cluster's revision, journal or topology (see `Transaction.save`). So
+the rows are read only if one of those numbers has moved since this process committed, and a member is rebuilt only if its
+row differs from what was last written from here.
+"""
+
+from operator import itemgetter
+from typing import Any
+
+import orjson
+from django.db import connection
+
+from core.kubernetes.etcd.conditions import Conditions
+from core.kubernetes.etcd.growth import has_only_grown
+from core.kubernetes.etcd.members import COLUMNS, COMMIT, NODE_ID, PK, STATE, Member, Row, text
+from core.models import Cluster, EtcdMember
+from core.models.prepared import prepared_cursor
+from core.models.store import store
+from core.models.write_buffer import Table
+
+READ = f"SELECT {COLUMNS} FROM core_etcdmember WHERE cluster_id = %s"
+WRITE = (
+    'UPDATE core_etcdmember SET state = %s, term = %s, vote = %s, "commit" = %s, snapshot_index = %s,'
+    " snapshot_term = %s, runs = %s, configurations = %s, blank = %s, memory = %s, applied = %s WHERE id = %s"
+)
+MEMBERS = Table("core_etcdmember", WRITE, key=itemgetter(-1))
+
+
+class Roster:
+    """`conditions` are as of the cluster's topology number `conditions_at`. `is_settled`: whether the members were settled
+    when they were saved, and nothing has changed since."""
+
+    def __init__(self, cluster_id: int) -> None:
+        self.cluster_id = cluster_id
+        self.seed = 0
+        self.rows: list[Row] = []
+        self.members: list[Member] = []
+        self.conditions = Conditions()
+        self.conditions_at = -1
+        self.is_settled = False
+        self._saved_at: tuple[int, int, int] | None = None
+
+    def load(self, cluster: Cluster) -> list[Member]:
+        """The members by id, as their rows are now."""
+        saved_at, self._saved_at = self._saved_at, None
+        if saved_at == cluster.position:
+            return self.members
+        rows = read_rows(self.cluster_id)
+        self.seed, self.is_settled = cluster.seed, False
+        if has_only_grown(self.rows, rows):
+            self.members = [
+                member if row == before or member.grow(before, row) else Member(row, member.seed)
+                for member, before, row in zip(self.members, self.rows, rows, strict=True)
+            ]
+        else:
+            self.members = members_of(rows, cluster.seed)
+        self.rows = rows
+        return self.members
+
+    def keep(self, cluster: Cluster) -> None:
+        """Trust the saved members for as long as the cluster's numbers stay as they are now."""
+        self._saved_at = cluster.position
+
+    def admit(self, name: str, id: int) -> Member:
+        """Start a member on an empty disk; the group does not know of it yet. Ids only grow, so it is the last."""
+        EtcdMember.objects.create(cluster_id=self.cluster_id, name=name, node_id=id)
+        self.rows = read_rows(self.cluster_id)
+        (member,) = members_of(self.rows[-1:], self.seed)
+        self.members.append(member)
+        return member
+
+    def dismiss(self, member: Member) -> None:
+        """Its machine is given back, and all that was on it."""
+        position = self.members.index(member)
+        del self.members[position], self.rows[position]
+        EtcdMember.objects.filter(pk=member.pk).delete()
+
+    def save(self) -> None:
+        """Write what changed since it was loaded."""
+        for member in self.members:
+            member.take_snapshot()
+        rows = [member.row() for member in self.members]
+        changed = [row for row, before in zip(rows, self.rows, strict=True) if row != before]
+        store.write(MEMBERS, [(*row[STATE:], row[COMMIT], row[PK]) for row in changed])
+        self.rows = rows
+
+
+def read_rows(cluster_id: int) -> list[Row]:
+    """The rows of a cluster's members by id, comparable with what `Member.row` answers."""
+    with prepared_cursor() as cursor:
+        cursor.execute(READ, [cluster_id])
+        rows = sorted(cursor.fetchall(), key=itemgetter(NODE_ID))  # cheaper than ORDER BY node_id
+    if connection.vendor == "sqlite":  # gives back the very text
+        return [(*row[:11], bool(row[11]), row[12]) for row in rows]
+    return [(*row[:9], _json(row[9]), _json(row[10]), bool(row[11]), _json(row[12])) for row in rows]
+
+
+def members_of(rows: list[Row], seed: int) -> list[Member]:
+    """Members made anew from their rows. `seed` is the cluster's: it decides their election timeouts."""
+    return [Member(row, f"{seed}:etcd") for row in rows]
+
+
+def _json(value: Any) -> str:
+    """PostgreSQL gives JSON back in its own spelling."""
+    return text(orjson.loads(value) if isinstance(value, str) else value)

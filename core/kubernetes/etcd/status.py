@@ -1,0 +1,177 @@
+"""How a group is, read without its lock: for pictures, `manage.py status` and whoever polls."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from django.db.models import QuerySet
+
+from core.journal.reading import undone
+from core.kubernetes.etcd import growth
+from core.kubernetes.etcd.conditions import Conditions, conditions_now, conditions_of
+from core.kubernetes.etcd.envelopes import Envelope
+from core.kubernetes.etcd.impact import judge, slowdown
+from core.kubernetes.etcd.meeting import are_joined, belonging, leader_of, standings
+from core.kubernetes.etcd.members import Member
+from core.kubernetes.etcd.raft import Configuration, Log
+from core.kubernetes.etcd.raft.quorum import followers
+from core.kubernetes.etcd.roster import members_of, read_rows
+from core.kubernetes.etcd.waiting import hears_leader, timer_of
+from core.lib.language import noted
+from core.models import Cluster, Fault, Revision
+from core.models.prepared import prepared
+
+GONE = noted("a removed member")
+TAIL = 12  # log entries shown of each member
+LEARNER = "learner"  # also how a member whose disk was replaced is shown until it is filled again
+
+
+def group_status(cluster_id: int) -> dict[str, Any]:
+    """Quorum, leader and members; see docs/internals/architecture.md for the shape.
+
+    `say` and `tone` are the verdict in words (`majority`) on the `total` members that vote. `leader` is one that reaches a
+    majority: a member that was cut off may be leader in its own eyes for a while. Of a member, `follows` is whom it takes
+    for the leader, `hears` are those it can talk with now, itself included, `timer` says when it stands for election
+    (`waiting`), and `tally` who answered it when it last did. `in_flight` lists the messages that have not arrived,
+    and `slowdown` says how slow links and disks affect a write (`impact`)."""
+    members = members_of(read_rows(cluster_id), seed=0)  # nobody asks them to stand for election
+    return status_of(cluster_id, members, conditions_now(cluster_id, members))
+
+
+def group_status_then(cluster_id: int, seq: int, last: int | None, faults: Iterable[Fault]) -> dict[str, Any]:
+    """The same at the journal's entry `seq`, when the group's log ended with the entry `last` (None: it is as long now), and
+    these `faults` were active."""
+    return status_of(cluster_id, *members_then(cluster_id, seq, last, faults))
+
+
+def members_then(
+    cluster_id: int, seq: int, last: int | None, faults: Iterable[Fault]
+) -> tuple[list[Member], Conditions]:
+    """The members themselves, and the faults that affected them."""
+    present = read_rows(cluster_id)  # first: what changes meanwhile is in the notes
+    notes = undone(cluster_id, seq, growth.MEMBERS, notes=1)
+    members = members_of([growth.row_of(note) for note in notes.values() if note is not None] or present, seed=0)
+    conditions = conditions_of(members, faults)
+    if last is not None:
+        growth.cut_off(members, last, conditions)
+    return members, conditions
+
+
+def status_of(cluster_id: int, members: Sequence[Member], conditions: Conditions) -> dict[str, Any]:
+    """Return the status of these members under these conditions."""
+    names = {member.id: member.name for member in members}
+    keys = _keys(cluster_id, members)
+    cut = conditions.cut
+    standing, learners = standings(members, conditions), belonging(members).learners
+    leading = [id for id, one in standing.items() if one.leads and followers(id, standing)]
+    leader = max(leading, key=lambda id: standing[id].term, default=None)
+    found = judge(members, conditions)
+    passes = found.quorum or leader_of(members) is not None or conditions.needs_heartbeats  # see `ticking`
+    led = {member.id for member in members if member.id in leading or hears_leader(member, members, cut)}
+    return {
+        "quorum": found.quorum,
+        "total": found.total,
+        "needed": found.needed,
+        "alive": found.alive,
+        "together": found.together,
+        "say": found.say,
+        "tone": found.tone,
+        "leader": names[leader] if leader is not None else None,
+        "held": conditions.is_held,
+        "pre_vote": conditions.pre_vote,
+        "slowdown": slowdown(members, conditions),
+        "in_flight": [
+            _message(envelope, names, is_held=conditions.is_held)
+            for envelope in sorted(
+                (envelope for member in members for envelope in member.inbox), key=lambda one: one.id
+            )
+        ],
+        "members": [
+            _member(member, names, keys, votes=member.id not in learners)
+            | {
+                "hears": [other.name for other in members if are_joined(member, other, cut)],
+                "timer": timer_of(member, is_led=member.id in led, passes=passes),
+                "fsync": conditions.fsync.get(member.id, 0.0),
+            }
+            for member in members
+        ],
+    }
+
+
+def applied_revision(cluster: Cluster, member: Member, members: Sequence[Member]) -> int:
+    """Return the newest revision that a member has applied."""
+    commit = member.log.commit
+    if commit == max(each.log.commit for each in members):
+        return cluster.revision
+    applied = Revision.objects.filter(cluster=cluster, index__lte=commit, revision__isnull=False).order_by("-index")
+    return max(applied.values_list("revision", flat=True).first() or 0, cluster.compacted)
+
+
+def _message(envelope: Envelope, names: Mapping[int, str], *, is_held: bool) -> dict[str, Any]:
+    message = envelope.message
+    return {
+        "id": envelope.id,
+        "type": message.type,
+        "from": names.get(message.sender, GONE),
+        "to": names.get(message.receiver, GONE),
+        "term": message.term,
+        "index": message.index,
+        "log_term": message.log_term,
+        "entries": sum(last - first + 1 for _, first, last in message.entries),
+        "commit": message.commit,
+        "reject": message.reject,
+        "due": None if is_held else round(envelope.due, 3),
+    }
+
+
+def _member(
+    member: Member, names: Mapping[int, str], keys: Mapping[tuple[int, int], str], *, votes: bool
+) -> dict[str, Any]:
+    log, (term, vote, commit, blank) = member.log, member.hard_state
+    memory = member.raft.memory if member.raft is not None else None
+    progress = {names[id]: one for id, one in memory.progress.items() if id in names} if memory is not None else {}
+    return {
+        "name": member.name,
+        "role": None if memory is None else LEARNER if blank or not votes else memory.role,
+        "blank": blank,
+        "votes": votes,
+        "follows": names.get(memory.leader) if memory is not None else None,
+        "term": term,
+        "vote": names.get(vote),
+        "tally": {names[id]: granted for id, granted in memory.votes.items() if id in names} if memory else {},
+        "commit": commit,
+        "applied": commit,
+        "last_index": log.last_index,
+        "snapshot_index": log.snapshot_index,
+        "runs": log.runs,
+        "groups": [(index, *_named(held, names)) for index, held in log.configurations if index],
+        "log": [(index, term, keys.get((index, term))) for index, term in _tail(log)],
+        "match": {peer: one.match for peer, one in progress.items()},
+        "next": {peer: one.next for peer, one in progress.items()},
+        "sending": {peer: one.state for peer, one in progress.items()},
+        "state": member.state,
+        "client_url": None,
+    }
+
+
+def _named(held: Configuration, names: Mapping[int, str]) -> tuple[list[str], list[str]]:
+    """Voters and learners by their names; who was removed has none any more."""
+    return [names.get(id, GONE) for id in held.voters], [names.get(id, GONE) for id in held.learners]
+
+
+def _tail(log: Log) -> list[tuple[int, int]]:
+    """(index, term) of the last entries, oldest first."""
+    first = max(log.snapshot_index, log.last_index - TAIL) + 1
+    return [(index, term) for term, start, end in log.slice(first, log.last_index) for index in range(start, end + 1)]
+
+
+def _keys(cluster_id: int, members: Sequence[Member]) -> dict[tuple[int, int], str]:
+    """(index, term) → the key that an entry shown of some member changed; entries of which nothing came are forgotten."""
+    spans = {(tail[0][0], tail[-1][0]) for member in members if (tail := _tail(member.log))}
+    return {(index, term): key for span in spans for index, term, key in _entries(cluster_id, *span)}
+
+
+@prepared
+def _entries(cluster_id: int, first: int, last: int) -> QuerySet[Revision, tuple[int, int, str]]:
+    return Revision.objects.filter(cluster_id=cluster_id, index__range=(first, last)).values_list(
+        "index", "term", "key"
+    )

@@ -1,0 +1,91 @@
+"""How long members wait for a leader before one stands for election: what the arcs round them show, and why who won did.
+
+Whose time-out runs out first stands first, and mostly wins: they are drawn at random so that it is one alone (§5.2).
+"""
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import NamedTuple
+
+from core.journal.events import Elected, Waited
+from core.kubernetes.etcd.conditions import Wire
+from core.kubernetes.etcd.meeting import TICK, are_joined
+from core.kubernetes.etcd.members import Member
+from core.kubernetes.etcd.raft import ELECTION_TICKS
+
+Timer = dict[str, float]
+"""`of` so many virtual seconds. Either it `ends` at a moment unless a leader is heard, or it stands with so many `left`."""
+
+
+def timer_of(member: Member, *, is_led: bool, passes: bool) -> Timer | None:
+    """The time-out of a member that runs and may stand; of a leader, after which it counts who still answers.
+
+    is_led   whether it hears its leader, whose heartbeats begin the time-out anew at each tick, or leads a majority
+    passes   whether time passes for the group
+    """
+    raft = member.raft
+    if raft is None or not member.runs or raft.patience is None or (member.leads and is_led):
+        return None
+    whole = seconds(ELECTION_TICKS if member.leads else raft.timeout)
+    if is_led:
+        return {"of": whole, "left": whole}
+    if member.ticked is None or not passes:
+        return {"of": whole, "left": seconds(raft.patience)}
+    return {"of": whole, "ends": round(member.ticked + raft.patience * TICK, 2)}
+
+
+def hears_leader(member: Member, members: Sequence[Member], cut: Collection[Wire]) -> bool:
+    """Whether heartbeats of the leader that it follows arrive."""
+    leader = next(
+        (one for one in members if member.raft is not None and one.id == member.raft.leader != member.id), None
+    )
+    if leader is None or not leader.leads:
+        return False
+    return leader.hard_state.term == member.hard_state.term and leader.runs and (leader.id, member.id) not in cut
+
+
+def seconds(ticks: int) -> float:
+    """How long so many ticks take."""
+    return round(ticks * TICK, 1)
+
+
+class Patience(NamedTuple):
+    """Of one member: its whole time-out and what is left of it, in ticks; for how many seconds it has heard no leader."""
+
+    whole: int
+    left: int
+    silence: float
+
+
+def patience(members: Sequence[Member], now: float) -> dict[int, Patience]:
+    """Of all that may stand, by id."""
+    return {
+        member.id: Patience(
+            member.raft.timeout, member.raft.patience, 0.0 if member.heard is None else now - member.heard
+        )
+        for member in members
+        if member.runs and not member.leads and member.raft is not None and member.raft.patience is not None
+    }
+
+
+def elected(
+    winner: Member, members: Mapping[int, Member], before: Mapping[int, Patience], cut: Collection[Wire], now: float
+) -> Elected:
+    """Describe the election that `winner` just won. `before` has the timers before the tick in which it stood. It is empty
+    if the election took time, or no timeout started it."""
+    raft = winner.raft
+    assert raft is not None
+    voters = tuple(members[id].name for id, granted in sorted(raft.votes.items()) if granted and id in members)
+    if (own := before.get(winner.id)) is None:
+        silence = 0.0 if winner.heard is None else round(now - winner.heard, 1)
+        return Elected(winner.name, raft.term, total=len(raft.voters), voters=voters, silence=silence)
+    heard = {members[id].name: one for id, one in before.items() if are_joined(winner, members[id], cut)}
+    alike = [(name, one) for name, one in heard.items() if one.whole - one.left == own.whole - own.left]
+    waits = [Waited(name, seconds(one.whole)) for name, one in alike]  # who stood in vain meanwhile waits anew
+    return Elected(
+        winner.name,
+        raft.term,
+        total=len(raft.voters),
+        voters=voters,
+        waits=tuple(sorted(waits, key=lambda one: (one.seconds, one.member != winner.name))),
+        silence=round(max(one.silence for one in heard.values()), 1),
+    )

@@ -1,0 +1,227 @@
+"""Carries the members' messages, and journals what the members decide on the way.
+
+On a healthy link, a message arrives within the section that sent it. If the link is cut or the receiver does not run, the
+message is lost. If it takes time or is held (`transit`), it waits in the receiver's inbox for a later section.
+"""
+
+from collections import deque
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+
+from core.journal.events import Committed, Dropped, RaftMessage, RoleChanged, VoteCast
+from core.kubernetes.etcd import transit
+from core.kubernetes.etcd.conditions import Conditions, Wire, conditions_now
+from core.kubernetes.etcd.envelopes import Envelope
+from core.kubernetes.etcd.journal_writer import JournalWriter
+from core.kubernetes.etcd.members import Member
+from core.kubernetes.etcd.raft import Message, Raft, ReadState, Role, Type
+from core.kubernetes.etcd.roster import Roster
+from core.kubernetes.etcd.waiting import Patience, elected, patience
+from core.models import Cluster
+
+JOURNALED_MAX = 24  # messages of one section; of more only the number is told
+VOTE_RESPONSES = frozenset({Type.VOTE_RESP, Type.PRE_VOTE_RESP})
+HEARTBEATS = frozenset({Type.HEARTBEAT, Type.HEARTBEAT_RESP})
+
+
+class Wires:
+    """
+    confirmed   reads a majority confirmed
+    opened      (term, index) of the entries that write nothing: no-ops that opened a term, and changes of the group
+    by_id       the members; messages to anybody else are lost, as to one that was removed
+    """
+
+    def __init__(self, roster: Roster, cluster: Cluster, minutes: JournalWriter, *, watched: bool = False) -> None:
+        self.roster = roster
+        self.members = members = roster.members
+        self.by_id = {member.id: member for member in members}
+        self.cluster = cluster
+        self.minutes = minutes
+        self.record = minutes.record
+        self.watched = watched
+        self.confirmed: list[ReadState] = []
+        self.opened: list[tuple[int, int]] = []
+        self._sent = 0
+        self._losses: set[Wire] = set()  # directions in which this section has journaled a lost heartbeat
+        self._commits: dict[str, int] = {}
+        self._patience: dict[int, Patience] = {}
+        if roster.conditions_at != cluster.topology:
+            self.load()
+
+    def load(self) -> None:
+        """Read the faults. Call this after you change them within a section."""
+        self.roster.conditions = conditions_now(self.cluster.pk, self.members)
+        self.roster.conditions_at = self.cluster.topology
+        self.roster.is_settled = False
+
+    @property
+    def conditions(self) -> Conditions:
+        """The faults that affect the members."""
+        return self.roster.conditions
+
+    @property
+    def cut(self) -> frozenset[Wire]:
+        """The directions in which no message arrives."""
+        return self.roster.conditions.cut
+
+    @contextmanager
+    def undelayed(self) -> Iterator[None]:
+        """Let the messages that are sent within the block arrive at once, unless they are held or cut off."""
+        conditions = self.conditions
+        self.roster.conditions = replace(conditions, impaired={}, fsync={})
+        try:
+            yield
+        finally:
+            self.roster.conditions = conditions
+
+    # -- Carrying -----------------------------------------------------------------------------------------------------
+
+    def tick(self, time: float) -> None:
+        """Let one tick pass at every running member, up to `time`. As in etcd, a member misses ticks during an fsync."""
+        self._patience = {} if self.conditions.is_timed else patience(self.members, time)
+        for member in self.members:
+            if member.runs and member.raft is not None and member.synced <= time:
+                member.raft.pre_vote = self.conditions.pre_vote
+                self._noting(member, member.raft.tick)
+
+    def time_out(self, member: Member) -> None:
+        """Let a member's election timer expire now."""
+        assert member.raft is not None
+        member.raft.pre_vote = self.conditions.pre_vote
+        self._noting(member, member.raft.time_out)
+
+    def deliver(self, envelope: Envelope) -> None:
+        """Let a message in flight arrive. Its link may have been cut since it was sent."""
+        receiver = self.by_id[envelope.message.receiver]
+        receiver.inbox.remove(envelope)
+        if receiver.raft is not None and receiver.runs and (envelope.message.sender, receiver.id) not in self.cut:
+            self._step(receiver, envelope.message)
+
+    def drop(self, envelope: Envelope) -> None:
+        """Lose a message in flight."""
+        self.by_id[envelope.message.receiver].inbox.remove(envelope)
+
+    def pump(self) -> None:
+        """Send what the members have to say, and deliver what arrives at once, until nothing moves."""
+        line: deque[Message] = deque()
+        for member in self.members:
+            self._collect(member, line)
+        while line:
+            message = line.popleft()
+            receiver = self.by_id[message.receiver]
+            self._step(receiver, message)
+            self._collect(receiver, line)
+        self._patience = {}
+
+    def _collect(self, member: Member, line: deque[Message]) -> None:
+        """Take a member's duties: its disk is its row, written with everything else when the section commits."""
+        ready = member.raft.ready() if member.raft else None
+        if ready is None:
+            return
+        if ready.reads:
+            self.confirmed += ready.reads
+        conditions = self.roster.conditions
+        if ready.must_sync and member.id in conditions.fsync:
+            transit.start_fsync(member, conditions.fsync[member.id], self.minutes.time)
+        if ready.committed and member.id in conditions.fsync:
+            first, last = ready.committed
+            member.fsyncs = member.fsyncs.with_slow(last - first + 1, conditions.fsync[member.id])
+        is_timed = conditions.is_timed
+        for message in ready.messages:
+            if (receiver := self.by_id.get(message.receiver)) is None:
+                continue
+            if message.type in VOTE_RESPONSES:
+                is_pre = message.type is Type.PRE_VOTE_RESP
+                self.record(VoteCast(member.name, receiver.name, message.term, granted=not message.reject, pre=is_pre))
+            arrives = member.runs and receiver.runs and (member.id, receiver.id) not in conditions.cut
+            if arrives and is_timed:
+                arrives = self._post(message, line)
+            elif arrives:
+                line.append(message)
+            if self.watched and not (conditions.needs_heartbeats and self._is_routine(message, arrives=arrives)):
+                self._note_message(message, is_lost=not arrives)
+        if self.watched and ready.committed:
+            self._commits[member.name] = ready.committed[1]
+
+    def _post(self, message: Message, line: deque[Message]) -> bool:
+        """Send a message that may take time. Return whether it is on its way."""
+        time = self.minutes.time
+        envelope = transit.address(message, self.by_id, self.conditions, time)
+        if envelope is None:
+            return False
+        if envelope.due > time or self.conditions.is_held:
+            self.by_id[message.receiver].inbox.append(envelope)
+        else:
+            line.append(message)
+        return True
+
+    def _is_routine(self, message: Message, *, arrives: bool) -> bool:
+        """Whether to leave a heartbeat out of the journal. They go on for as long as a fault lasts, so a section journals
+        only the first that each link loses."""
+        if message.type not in HEARTBEATS or self.conditions.is_held:
+            return False
+        if arrives or (message.sender, message.receiver) in self._losses:
+            return True
+        self._losses.add((message.sender, message.receiver))
+        return False
+
+    # -- Journal ------------------------------------------------------------------------------------------------------
+
+    def _step(self, member: Member, message: Message) -> None:
+        """Give a member a message, and journal a change of its role or its leader."""
+        raft = member.raft
+        assert raft is not None
+        role, leader = raft.role, raft.leader
+        raft.step(message)
+        if raft.role is not role or raft.leader != leader:
+            self._note_role(member, raft, role)
+
+    def _noting(self, member: Member, act: Callable[[], None]) -> None:
+        """Do `act` to a member, and journal a change of its role or its leader."""
+        raft = member.raft
+        assert raft is not None
+        role, leader = raft.role, raft.leader
+        act()
+        if raft.role is not role or raft.leader != leader:
+            self._note_role(member, raft, role)
+
+    def _note_role(self, member: Member, raft: Raft, before: Role) -> None:
+        is_elected = raft.role is Role.LEADER and before is not Role.LEADER
+        if is_elected:
+            self.opened.append((raft.term, raft.log.last_index))
+        if raft.leader:
+            member.leader_changes += 1
+        leader = self.by_id[raft.leader].name if raft.leader in self.by_id else None
+        self.record(RoleChanged(member.name, raft.role, raft.term, leader))
+        if is_elected:
+            self.record(elected(member, self.by_id, self._patience, self.cut, self.minutes.time))
+
+    def flush(self) -> None:
+        """Journal the newest commit of each member and how many messages were not, once a section."""
+        if not self.watched:
+            return
+        if self._sent > JOURNALED_MAX:
+            self.record(Dropped(RaftMessage.kind, self._sent - JOURNALED_MAX))
+        for member in self.members:
+            if commit := self._commits.get(member.name):
+                data = {"member": member.name, "commit": commit, "term": member.raft.term if member.raft else 0}
+                self.minutes.record_packed(Committed.kind, data)
+
+    def _note_message(self, message: Message, *, is_lost: bool) -> None:
+        self._sent += 1
+        if self._sent > JOURNALED_MAX:
+            return
+        data = {
+            "type": message.type,
+            "from": self.by_id[message.sender].name,
+            "to": self.by_id[message.receiver].name,
+            "term": message.term,
+            "index": message.index,
+            "log_term": message.log_term,
+            "entries": sum(last - first + 1 for _, first, last in message.entries) if message.entries else 0,
+            "commit": message.commit,
+            "reject": message.reject,
+            "lost": is_lost,
+        }
+        self.minutes.record_packed(RaftMessage.kind, data)

@@ -1,0 +1,153 @@
+"""The kubelet's own check of a pod that was bound to it: it trusts no scheduler.
+
+Reference: kubelet `lifecycle/predicate.go`. A pod that fails is rejected for good: phase Failed with the reason and message
+of here, and whoever manages it makes another.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from core.kubernetes.kubelet.pod.sizes import size_of
+from core.lib.kube.leniencies import KUBELET_ADMISSION, Allows, allows_nothing
+from core.lib.kube.nodeselectors import is_wanted_node
+from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.pods import ANY_ADDRESS, BEST_EFFORT, host_ports, is_extended, qos_class
+from core.lib.kube.quantities import counts
+from core.lib.kube.taints import MEMORY_PRESSURE, NO_EXECUTE, NO_SCHEDULE, first_untolerated, tolerates
+from core.lib.kube.wellknown import OS
+
+REJECTED = "Pod was rejected: "
+NOT_ENOUGH = "Node didn't have enough resource: {resource}, requested: {requested}, used: {used}, capacity: {capacity}"
+NODE_AFFINITY = "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector"
+NODE_PORTS = "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports"
+WRONG_OS_LABEL = "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label"
+WRONG_OS_FIELD = "Failed to admit pod as the OS field doesn't match node OS"
+TAINTED = "Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate"
+
+UNDER_PRESSURE = "The node had condition: [{conditions}]. "
+CRITICAL = 2_000_000_000  # the priority from which on a pod is neither turned away nor evicted
+SHORT_OF_MEMORY = {"key": MEMORY_PRESSURE, "effect": NO_SCHEDULE}
+
+HostPort = tuple[str, str, int]  # address, protocol, port
+
+
+@dataclass(frozen=True, slots=True)
+class Rejection:
+    """Why a pod cannot run on the node, as its status says it."""
+
+    reason: str
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class Demand:
+    """What a pod takes of its node: millicores, bytes and numbers by resource, and ports of the host."""
+
+    requests: Mapping[str, int]
+    ports: list[HostPort]
+
+
+@dataclass(slots=True)
+class Occupancy:
+    """What the admitted pods of a node hold, kept up pod by pod."""
+
+    pods: dict[str, Demand] = field(default_factory=dict)  # by uid
+    used: dict[str, int] = field(default_factory=dict)
+    uids: dict[str, str] = field(default_factory=dict)  # by `namespace/name`
+    on_release: Callable[[], None] = lambda: None
+
+    def take(self, pod: Obj, demand: Demand) -> None:
+        """The pod is admitted; taking twice takes once."""
+        uid = pod["metadata"]["uid"]
+        if uid in self.pods:
+            return
+        self.uids[str(key_of(pod))] = uid
+        self.pods[uid] = demand
+        for name, value in demand.requests.items():
+            self.used[name] = self.used.get(name, 0) + value
+
+    def release(self, uid: str) -> None:
+        """The pod holds nothing of the node any more."""
+        if (demand := self.pods.pop(uid, None)) is None:
+            return
+        for name, value in demand.requests.items():
+            self.used[name] -= value
+        self.on_release()
+
+    def resize(self, pod: Obj, demand: Demand) -> None:
+        """Change what an admitted Pod holds."""
+        if self.pods[pod["metadata"]["uid"]] != demand:
+            self.release(pod["metadata"]["uid"])
+            self.take(pod, demand)
+
+    def release_others(self, key: str, uid: str) -> None:
+        """What a pod of this name holds that is gone, though it may never have had a sandbox; `uid` stays."""
+        known = self.uids.get(key)
+        if known is not None and known != uid:
+            del self.uids[key]
+            self.release(known)
+
+
+def demand_of(pod: Obj) -> Demand:
+    """What the pod's spec asks for."""
+    return Demand(size_of(pod["spec"]).requests, host_ports(pod["spec"]))
+
+
+def refuse_under_pressure(pod: Obj, pressures: Sequence[str]) -> Rejection | None:
+    """A node that is short of something takes no more pods, but critical ones; one short of memory alone also those that
+    say how much they need, or tolerate it. Reference: kubelet `eviction/eviction_manager.go` (Admit)."""
+    if not pressures or int(pod["spec"].get("priority") or 0) >= CRITICAL:
+        return None
+    tolerations = pod["spec"].get("tolerations") or ()
+    is_fit = qos_class(pod["spec"]) != BEST_EFFORT or any(tolerates(each, SHORT_OF_MEMORY) for each in tolerations)
+    if pressures == ["MemoryPressure"] and is_fit:
+        return None
+    return Rejection("Evicted", UNDER_PRESSURE.format(conditions=" ".join(pressures)))
+
+
+def admit(
+    pod: Obj,
+    demand: Demand,
+    node: Obj | None,
+    machine: Mapping[str, str],
+    held: Occupancy,
+    allows: Allows = allows_nothing,
+) -> Rejection | None:
+    """Why the pod cannot run here; None when it can.
+
+    machine   what pods may request of what the node has by nature. What else is advertised in its status counts as well; an
+              extended resource that is not is the cluster's, not the node's, and is left out of account.
+    """
+    if labels_of(pod).get(OS, "linux") != "linux" and not allows(KUBELET_ADMISSION):
+        return Rejection("PodOSSelectorNodeLabelDoesNotMatch", WRONG_OS_LABEL)
+    if (pod["spec"].get("os") or {}).get("name", "linux") != "linux" and not allows(KUBELET_ADMISSION):
+        return Rejection("PodOSNotSupported", WRONG_OS_FIELD)
+    allocatable = {**(((node or {}).get("status") or {}).get("allocatable") or {}), **machine}
+    room, asked = counts(allocatable), demand.requests
+    if len(held.pods) + 1 > room["pods"]:
+        return _not_enough("pods", 1, len(held.pods), room["pods"])
+    for name in sorted(name for name in asked if name in allocatable or not is_extended(name)):
+        if asked[name] and held.used.get(name, 0) + asked[name] > room.get(name, 0):
+            return _not_enough(name, asked[name], held.used.get(name, 0), room.get(name, 0))
+    taken = (port for other in held.pods.values() for port in other.ports) if demand.ports else ()
+    if any(_clash(port, other) for other in taken for port in demand.ports):
+        return Rejection("NodePorts", NODE_PORTS)
+    if node is not None:
+        if not is_wanted_node(pod["spec"], node):
+            is_selected = is_wanted_node(pod["spec"] | {"affinity": {}}, node)
+            if not (is_selected and allows(KUBELET_ADMISSION)):
+                return Rejection("NodeAffinity", NODE_AFFINITY)
+        tolerations = pod["spec"].get("tolerations") or ()
+        if first_untolerated(node["spec"].get("taints") or (), tolerations, (NO_EXECUTE,)) is not None:
+            return Rejection("TaintToleration", TAINTED)
+    return None
+
+
+def _not_enough(resource: str, requested: int, used: int, capacity: int) -> Rejection:
+    message = NOT_ENOUGH.format(resource=resource, requested=requested, used=used, capacity=capacity)
+    return Rejection(f"OutOf{resource}", message)
+
+
+def _clash(one: HostPort, other: HostPort) -> bool:
+    same_address = one[0] == other[0] or ANY_ADDRESS in (one[0], other[0])
+    return same_address and one[1:] == other[1:]

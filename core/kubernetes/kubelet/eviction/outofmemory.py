@@ -1,0 +1,60 @@
+"""When no page is left the kernel ends a process: the one with the highest score, of which the kubelet decides a part.
+
+A thousand points are all the memory of the machine; on top of what a process uses comes `oom_score_adj`, by the quality
+of service of its pod. Reference: kubelet `qos/policy.go`, Linux `mm/oom_kill.c`.
+"""
+
+from collections.abc import Iterable
+
+from core.kubernetes.kubelet.eviction.ranking import Candidate
+from core.kubernetes.kubelet.stats import NodeStats
+from core.kubernetes.runtime.cgroups import limits_of
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.records import Container, State
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import BEST_EFFORT, GUARANTEED, containers_of, qos_class
+
+GUARANTEED_ADJUSTMENT, BEST_EFFORT_ADJUSTMENT = -997, 1000
+BURSTABLE_MIN = 1000 + GUARANTEED_ADJUSTMENT  # the score of a Guaranteed container that uses all memory
+
+
+def adjustment(pod: Obj, name: str, memory: int) -> int:
+    """`oom_score_adj` of a container, on a machine with so many bytes of `memory`."""
+    spec = pod["spec"]
+    quality = qos_class(spec)
+    if quality == GUARANTEED or spec.get("priorityClassName") == "system-node-critical":
+        return GUARANTEED_ADJUSTMENT
+    if quality == BEST_EFFORT:
+        return BEST_EFFORT_ADJUSTMENT
+    container = next((each for each in containers_of(spec) if each["name"] == name), {})  # or ephemeral
+    request = limits_of(container).memory_request
+    if container in spec.get("initContainers", ()) and container.get("restartPolicy") == "Always":
+        request = max(request, min(limits_of(each).memory_request for each in spec["containers"]))
+    return min(max(1000 - 1000 * request // memory, BURSTABLE_MIN), BEST_EFFORT_ADJUSTMENT - 1)
+
+
+def adjustment_of(container: Container, pod: Obj, memory: int) -> int:
+    """Return the `oom_score_adj` that a container was created with. A resize does not change it."""
+    stored = container.config.oom_score_adj
+    return adjustment(pod, container.name, memory) if stored is None else stored
+
+
+def victim_of(
+    candidates: Iterable[Candidate], disk: Disk, stats: NodeStats, now: float
+) -> tuple[Obj, Container] | None:
+    """The pod and its container whose process has the highest score; None when no container runs."""
+    memory = stats.memory.capacity
+    scored = [
+        (
+            1000 * each.containers[container.name].memory_bytes // memory + adjustment_of(container, each.pod, memory),
+            each,
+            container,
+        )
+        for each in candidates
+        for container in disk.containers.of_pod(str(key_of(each.pod)))
+        if container.state(now) is State.RUNNING and container.name in each.containers
+    ]
+    if not scored:
+        return None
+    _, found, container = max(scored, key=lambda row: row[0])
+    return found.pod, container

@@ -1,0 +1,139 @@
+"""When a node is short of something: the eviction thresholds of the kubelet, and what they leave allocatable.
+
+Of process numbers there is no default; this cluster's kubelets run with `pid.available<10%`. There is one file system,
+so images and pods press on each other. Reference: kubelet `eviction/defaults_linux.go`, `eviction/helpers.go`.
+"""
+
+from collections.abc import Iterable, Mapping
+from decimal import Decimal
+from typing import NamedTuple
+
+from core.kubernetes.kubelet.stats import MIB, Amount, NodeStats
+from core.kubernetes.runtime.systemd.records import Settings
+from core.lib.kube.quantities import count, parse, whole, write, write_size
+
+MEMORY, STORAGE, INODES, PIDS = "memory", "ephemeral-storage", "inodes", "pids"
+EVERY = 10.0  # seconds; the kubelet's monitoring interval
+NODE_MEMORY, PODS_MEMORY, NODEFS = "memory.available", "allocatableMemory.available", "nodefs.available"
+SIGNALS = {
+    NODE_MEMORY: MEMORY,
+    PODS_MEMORY: MEMORY,
+    NODEFS: STORAGE,
+    "nodefs.inodesFree": INODES,
+    "imagefs.available": STORAGE,
+    "imagefs.inodesFree": INODES,
+    "pid.available": PIDS,
+}
+CONDITIONS = {MEMORY: "MemoryPressure", STORAGE: "DiskPressure", INODES: "DiskPressure", PIDS: "PIDPressure"}
+DEFAULT_HARD = {
+    NODE_MEMORY: "100Mi",
+    NODEFS: "10%",
+    "nodefs.inodesFree": "5%",
+    "imagefs.available": "15%",
+    "pid.available": "10%",
+}
+
+
+class Threshold(NamedTuple):
+    """`least` is the quantity or percentage that has to be available. Only a soft threshold has a `grace` period."""
+
+    signal: str
+    least: str
+    grace: float | None = None
+
+    @property
+    def resource(self) -> str:
+        """What the signal measures."""
+        return SIGNALS[self.signal]
+
+    @property
+    def condition(self) -> str:
+        """The Node condition that holds while the threshold is met."""
+        return CONDITIONS[self.resource]
+
+
+def thresholds_of(settings: Settings) -> list[Threshold]:
+    """Return the hard thresholds, then the soft ones. That for memory also holds for what the reserves leave to Pods."""
+    hard = _hard(settings)
+    if NODE_MEMORY in hard and settings.limits_pods and settings.reserved.get(MEMORY):
+        hard = {PODS_MEMORY: hard[NODE_MEMORY]} | hard
+    soft, grace = settings.eviction_soft, settings.eviction_soft_grace
+    return [
+        *(Threshold(signal, hard[signal]) for signal in SIGNALS if signal in hard),
+        *(Threshold(signal, soft[signal], grace[signal]) for signal in SIGNALS if signal in soft),
+    ]
+
+
+def _hard(settings: Settings) -> dict[str, str]:
+    return DEFAULT_HARD if settings.eviction_hard is None else settings.eviction_hard
+
+
+def amount_of(text: str, capacity: int) -> int:
+    """Return a quantity, or a percentage of `capacity`. Raises BadQuantity."""
+    return int(parse(text[:-1]) * capacity / 100) if text.endswith("%") else whole(text)
+
+
+def observe(signal: str, stats: NodeStats, settings: Settings) -> Amount:
+    """Return the capacity and the usage that a signal compares."""
+    if signal == PODS_MEMORY:
+        reserved = settings.reserved.get(MEMORY, 0) if settings.limits_pods else 0
+        return Amount(stats.memory.capacity - reserved, sum(each.memory_bytes for each in stats.containers.values()))
+    return {MEMORY: stats.memory, STORAGE: stats.disk, INODES: stats.inodes, PIDS: stats.processes}[SIGNALS[signal]]
+
+
+def withheld(capacity: Mapping[str, str], settings: Settings) -> dict[str, int]:
+    """Return the reserves plus the hard thresholds, in millicores and bytes."""
+    amounts = {name: settings.reserved.get(name, 0) for name in ("cpu", MEMORY, STORAGE)}
+    for name, signal in ((MEMORY, NODE_MEMORY), (STORAGE, NODEFS)):
+        amounts[name] += amount_of(_hard(settings).get(signal, "0"), whole(capacity[name]))
+    return amounts
+
+
+def allocatable(capacity: Mapping[str, str], settings: Settings) -> dict[str, str]:
+    """Return what Pods may request of a node."""
+    result = dict(capacity)
+    for name, amount in withheld(capacity, settings).items():
+        if amount:
+            left = count(name, capacity[name]) - amount
+            result[name] = write(Decimal(left) / 1000) if name == "cpu" else write_size(left)
+    return result
+
+
+class Met(NamedTuple):
+    """A threshold that is met, and by what: `available` is less than `least`."""
+
+    threshold: Threshold
+    least: int
+    available: int
+
+    @property
+    def words(self) -> tuple[str, str]:
+        """Both as quantities."""
+        if self.threshold.resource in (MEMORY, STORAGE):
+            return write_size(self.least), write_size(self.available)
+        return write(Decimal(self.least)), write(Decimal(self.available))
+
+
+def met_by(stats: NodeStats, settings: Settings) -> list[Met]:
+    """All that are met."""
+    observed = ((each, observe(each.signal, stats, settings)) for each in thresholds_of(settings))
+    found = (Met(each, amount_of(each.least, amount.capacity), amount.available) for each, amount in observed)
+    return [met for met in found if met.available < met.least]
+
+
+def first_of(met: Iterable[Met]) -> Met:
+    """Which of them is seen to: memory goes before all others."""
+    return min(met, key=lambda each: each.threshold.resource != MEMORY)
+
+
+TAKEN = {"memory": (NODE_MEMORY, 20 * MIB), "disk": (NODEFS, 20 * MIB), "pids": ("pid.available", 5)}
+"""What can be taken of a node on purpose → its signal, and how much then lacks to the highest threshold."""
+
+
+def excess_of(stats: NodeStats, name: str, settings: Settings) -> int:
+    """How much more has to be used for the node to be just short of it; nothing when it is already."""
+    signal, lack = TAKEN[name]
+    amount = observe(signal, stats, settings)
+    limits = [each.least for each in thresholds_of(settings) if each.resource == SIGNALS[signal]]
+    least = max(amount_of(each, amount.capacity) for each in limits or [DEFAULT_HARD[signal]])
+    return max(0, amount.available - least + lack)

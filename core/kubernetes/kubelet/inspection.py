@@ -1,0 +1,133 @@
+"""Everything about one container of a node, for whoever opens the box: image, layers, mount, `config.json`, system calls.
+
+Computed on demand from the runtime's records, so it shows the container as it was created. Reading it changes nothing.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from posixpath import basename, normpath
+from typing import NamedTuple
+
+from core.kubernetes.kubelet.environment import Find
+from core.kubernetes.kubelet.eviction.outofmemory import adjustment_of
+from core.kubernetes.kubelet.pod.given import Files, files_in, files_of, is_service_account, sources_of
+from core.kubernetes.kubelet.pod.refusals import security_of
+from core.kubernetes.kubelet.redaction import redacted
+from core.kubernetes.kubelet.stats import node_stats
+from core.kubernetes.runtime import oci
+from core.kubernetes.runtime.cgroups import Limits, applied_limits, filesystem_path, limits_of
+from core.kubernetes.runtime.cri import progress
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.machine import counts_of
+from core.kubernetes.runtime.processor import cpu_stat
+from core.kubernetes.runtime.records import Container, StoredLayer
+from core.kubernetes.runtime.snapshots import Mount, mount_of
+from core.kubernetes.runtime.stats import Usage
+from core.kubernetes.runtime.syscalls import Syscall, sequence
+from core.kubernetes.runtime.trees import subtree
+from core.kubernetes.runtime.volume_mounts import PROJECTIONS
+from core.kubernetes.runtime.volumes import Volumes, snapshot_key
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import qos_class, runtime_uid
+from core.linux.kernel.encoding import to_text
+from core.linux.kernel.inodes import DIRECTORY
+
+GROUPS = ("containers", "initContainers", "ephemeralContainers")
+
+
+class Lying(NamedTuple):
+    """A volume that the container has mounted at `path`: its name in the pod, and the files in it, each with its bytes; None
+    where nobody knows them."""
+
+    path: str
+    name: str
+    files: dict[str, int | None] | None
+
+
+@dataclass(frozen=True, slots=True)
+class Inspection:
+    """
+    made     the container as the node's runtime has it
+    layers   of its image, each with the fraction of it that is fetched
+    mount    its root file system;  config  its `config.json`, in the OCI's form
+    asked    its requests and limits
+    cgroup   where its control group lies, `limits` what stands in which file of it, `cpu_stat` what its `cpu.stat` counts
+    calls    the system calls that make and start it
+    mounts   its volumes, and what lies in them
+    """
+
+    made: Container
+    layers: tuple[tuple[StoredLayer, float], ...]
+    mount: Mount
+    config: Obj
+    cgroup: str
+    asked: Limits
+    limits: dict[str, str]
+    cpu_stat: dict[str, int]
+    calls: list[Syscall]
+    usage: Usage
+    mounts: tuple[Lying, ...]
+
+
+def inspect(
+    pod: Obj, name: str, disk: Disk, volumes: Volumes, now: float, find: Find, *, hides_secrets: bool = False
+) -> Inspection | None:
+    """What the node knows of the container `name` of `pod`; None when it was never created there."""
+    uid, spec = runtime_uid(pod), pod["spec"]
+    container = next((each for group in GROUPS for each in spec.get(group) or () if each["name"] == name), None)
+    attempts = [each for each in disk.containers.of_pod(str(key_of(pod))) if (each.pod_uid, each.name) == (uid, name)]
+    stored = disk.images.get(attempts[-1].image_id) or disk.images.get(attempts[-1].image) if attempts else None
+    if container is None or stored is None:
+        return None
+    made, qos = attempts[-1], qos_class(spec)
+    shown = replace(made, config=redacted(made.config, container, find)) if hides_secrets else made
+    limits = replace(applied_limits(made.config), memory_request=limits_of(container).memory_request)
+    oom_score_adj = adjustment_of(made, pod, counts_of(disk.node)["memory"])
+    config = oci.config(shown, stored, spec, security_of(pod, container), qos, oom_score_adj)
+    group, files = filesystem_path(qos, uid, made.id), limits.files()
+    return Inspection(
+        made=shown,
+        layers=tuple(progress(stored, now)),
+        mount=mount_of(made, stored),
+        config=config,
+        cgroup=group,
+        asked=limits,
+        limits=files,
+        cpu_stat=cpu_stat(made, now),
+        calls=sequence(config, mount_of(made, stored), group, files),
+        mounts=tuple(_mounted(pod, made, volumes, find)),
+        usage=node_stats(disk, volumes, now).containers[made.id],
+    )
+
+
+def projected_paths(container: Container, volumes: Volumes) -> Iterator[str]:
+    """Yield the paths of the files that the kubelet has written into a container's volumes."""
+    for index, mount in enumerate(container.config.volume_mounts):
+        if mount.kind in PROJECTIONS:
+            yield from (normpath(f"{mount.path}/{to_text(name)}") for name in _files_of(container, index, volumes))
+
+
+def _mounted(pod: Obj, made: Container, volumes: Volumes, find: Find) -> Iterator[Lying]:
+    """Yield the container's volumes with their files. The service account's token is not issued, so it has no size."""
+    accounts = {each["name"]: each for each in pod["spec"].get("volumes") or () if is_service_account(each)}
+    for index, mount in enumerate(made.config.volume_mounts):
+        if (volume := accounts.get(mount.name)) is not None:
+            tokens = {f"{mount.name}/{source.asked.get('path')}": "" for source in sources_of(volume)}
+            files = files_of(pod, volume, find, tokens) or {}
+        else:
+            files = _files_of(made, index, volumes)
+        sizes = {to_text(name) or basename(mount.path): len(each.data) + each.zeros for name, each in files.items()}
+        known = {name: None if volume and not size else size for name, size in sizes.items()}
+        yield Lying(mount.path, mount.name, known)
+
+
+def _files_of(container: Container, index: int, volumes: Volumes) -> Files:
+    """Return what a mount shows, by relative path. The path of a mounted file is empty."""
+    mount = container.config.volume_mounts[index]
+    key, folder = mount.key, mount.folder
+    if mount.kind in PROJECTIONS:
+        if folder == "/":
+            return files_in(volumes.content(key, "").files) or {}
+        key, folder = snapshot_key(container, index), "/"
+    tree = subtree(volumes.content(key, "").files, folder)
+    return {path[1:]: inode for path, inode in tree.items() if path != "/" or inode.kind != DIRECTORY}

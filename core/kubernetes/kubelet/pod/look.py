@@ -1,0 +1,191 @@
+"""One look at a pod: its spec, what the node has of it, and the moment. A value; everything else follows from it."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+
+from core.kubernetes.runtime.built.registry import EMPTY_REGISTRY, Registry
+from core.kubernetes.runtime.descriptions.configmaps import nothing_found
+from core.kubernetes.runtime.disk import Disk
+from core.kubernetes.runtime.records import Container, Said, Sandbox, State, StoredImage
+from core.kubernetes.runtime.systemd.records import DEFAULT_SETTINGS, Settings
+from core.kubernetes.runtime.volumes import Content
+from core.lib.kube.leniencies import Allows, allows_nothing
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import grace_period, is_sidecar, runtime_uid
+from core.lib.kube.wellknown import NODE_RESOLV_CONF
+
+Find = Callable[[str, str], Obj | None]
+"""(resource, name) → the object in the pod's namespace, or in none if that is where its kind lives."""
+
+
+class Kind(StrEnum):
+    """What a container is in its pod; the value is the list of the spec that it is in."""
+
+    INIT = "initContainers"
+    SIDECAR = "initContainers, restartPolicy Always"
+    MAIN = "containers"
+    EPHEMERAL = "ephemeralContainers"  # added to a running pod to look around in it; it counts for nothing
+
+
+@dataclass(frozen=True, slots=True)
+class Slot:
+    """One container of the spec, with its newest attempt on the node and the one before."""
+
+    spec: Obj
+    kind: Kind
+    record: Container | None = None
+    previous: Container | None = None
+
+    @property
+    def name(self) -> str:
+        """Its own in the pod."""
+        name: str = self.spec["name"]
+        return name
+
+    @property
+    def path(self) -> str:
+        """As Events name it: `spec.containers{web}`."""
+        return f"spec.{self.kind.partition(',')[0]}{{{self.name}}}"
+
+    def state(self, now: float) -> State | None:
+        """Of its newest attempt; None before there is one."""
+        return None if self.record is None else self.record.state(now)
+
+    def runs(self, now: float) -> bool:
+        """Whether it has a process, or one that is about to be."""
+        return self.state(now) in (State.CREATED, State.RUNNING)
+
+
+@dataclass(slots=True)  # read-only, but not frozen: each sync builds several, which would take five times as long
+class Look:
+    """What the rules go by.
+
+    slots        in the order of the spec: init containers and sidecars, containers, ephemeral containers
+    images       the node's, by full name;  said  by topic, what was told of the pod already
+    content      of a volume, by its key: what is in it now; None: nobody knows
+    tokens       of service accounts that are to lie in volumes, by `volume/path`
+    has_room     whether the cluster can store that many more bytes of files
+    find, services   what the pod may refer to, of the API server's objects; asked only if it does
+    find_shared  reads the namespace that holds the cluster's image descriptions
+    """
+
+    pod: Obj
+    now: float
+    node: str
+    sandbox: Sandbox | None
+    slots: tuple[Slot, ...]
+    images: Mapping[str, StoredImage]
+    said: Mapping[str, Said]
+    find: Find
+    services: Callable[[], Iterable[Obj]]
+    content: Callable[[str], Content | None]
+    tokens: Mapping[str, str]
+    has_room: Callable[[int], bool] = lambda size: True
+    settings: Settings = DEFAULT_SETTINGS
+    registry: Registry = EMPTY_REGISTRY
+    find_shared: Find = nothing_found
+    resolv_conf: str = NODE_RESOLV_CONF
+    allows: Allows = allows_nothing
+
+    @property
+    def uid(self) -> str:
+        """The pod's: a namesake is another pod."""
+        return runtime_uid(self.pod)
+
+    @property
+    def key(self) -> str:
+        """The pod's `namespace/name`."""
+        return str(key_of(self.pod))
+
+    @property
+    def grace(self) -> float:
+        """Seconds the spec gives its containers to end."""
+        return float(grace_period(self.pod["spec"]))
+
+    @property
+    def applied(self) -> dict[str, Obj] | None:
+        """The resources that are in effect, by container, while a resize is in progress."""
+        return None if self.sandbox is None else self.sandbox.applied
+
+    def of(self, *kinds: Kind) -> list[Slot]:
+        """The slots of these kinds, in the order of the spec."""
+        return [slot for slot in self.slots if slot.kind in kinds]
+
+    def slot(self, name: str) -> Slot:
+        """The container of this name."""
+        return next(slot for slot in self.slots if slot.name == name)
+
+    def has_said(self, topic: str, at: float) -> bool:
+        """Whether a happening of this kind at `at`, or a later one, was told."""
+        return topic in self.said and self.said[topic].at >= at
+
+    def is_current(self, container: Container) -> bool:
+        """Whether it lives in the pod's present sandbox."""
+        return self.sandbox is not None and container.sandbox_id == self.sandbox.id
+
+
+def look_at(
+    pod: Obj,
+    disk: Disk,
+    now: float,
+    find: Find,
+    services: Callable[[], Iterable[Obj]],
+    said: Mapping[str, Said] | None = None,
+    content: Callable[[str], Content | None] = lambda volume: None,
+    tokens: Mapping[str, str] | None = None,
+    has_room: Callable[[int], bool] = lambda size: True,
+    find_shared: Find = nothing_found,
+) -> Look:
+    """`said`: what was told before there was a sandbox to note it on."""
+    uid, key, spec = runtime_uid(pod), str(key_of(pod)), pod["spec"]
+    sandbox: Sandbox | None = None
+    for each in disk.sandboxes.of_pod(key):
+        if each.pod_uid == uid:
+            sandbox = each
+    attempts: dict[str, list[Container]] = {}
+    for record in disk.containers.of_pod(key):
+        if record.pod_uid == uid:
+            attempts.setdefault(record.name, []).append(record)
+    slots = [
+        _slot(each, Kind.SIDECAR if is_sidecar(each) else Kind.INIT, attempts)
+        for each in spec.get("initContainers") or ()
+    ]
+    slots += [_slot(each, Kind.MAIN, attempts) for each in spec["containers"]]
+    slots += [_slot(each, Kind.EPHEMERAL, attempts) for each in spec.get("ephemeralContainers") or ()]
+    return Look(
+        pod=pod,
+        now=now,
+        node=disk.node,
+        sandbox=sandbox,
+        slots=tuple(slots),
+        images=disk.images.records,
+        said=sandbox.said if sandbox is not None else said or {},
+        find=find,
+        services=services,
+        content=content,
+        tokens=tokens or {},
+        has_room=has_room,
+        settings=disk.settings,
+        registry=disk.registry,
+        find_shared=find_shared,
+        resolv_conf=disk.resolv_conf or "",
+        allows=disk.allows,
+    )
+
+
+def policy_of(look: Look, slot: Slot) -> str:
+    """The restart policy that holds for a container: Always, OnFailure, Never."""
+    if "restartPolicy" in slot.spec:
+        return str(slot.spec["restartPolicy"])
+    of_pod: str = look.pod["spec"].get("restartPolicy", "Always")
+    if slot.kind is Kind.INIT and of_pod == "Always":
+        return "OnFailure"
+    return "Never" if slot.kind is Kind.EPHEMERAL else of_pod
+
+
+def _slot(container: Obj, kind: Kind, attempts: dict[str, list[Container]]) -> Slot:
+    records = attempts.get(container["name"])
+    if not records:
+        return Slot(container, kind)
+    return Slot(container, kind, records[-1], records[-2] if len(records) > 1 else None)

@@ -1,0 +1,56 @@
+"""The registry logins in a Pod's `imagePullSecrets`. Pure.
+
+Reference: kubelet `kubelet_pods.go` (getPullSecretsForPod), and `credentialprovider/keyring.go`.
+"""
+
+import base64
+import json
+from collections.abc import Iterator
+from contextlib import suppress
+from fnmatch import fnmatchcase
+
+from core.kubernetes.kubelet.pod.look import Find
+from core.kubernetes.runtime.images import full_name
+from core.kubernetes.runtime.references import DOCKER_HUB, OLD_DOCKER_HUB
+from core.lib.kube.objects import Obj
+from core.lib.kube.wellknown import REGISTRY_SECRET_KEYS
+
+MALFORMED = (ValueError, TypeError, KeyError, AttributeError, RecursionError)
+
+
+def missing_secrets(pod: Obj, find: Find) -> list[str]:
+    """Return the names of the pull Secrets that the Pod's namespace does not have."""
+    return [name for name in _names(pod) if find("secrets", name) is None]
+
+
+def logins_for(image: str, pod: Obj, find: Find) -> Iterator[str]:
+    """Yield each `user:password` that the Pod has for an image. A malformed Secret has none. Raises PullError."""
+    repository = full_name(image)
+    for name in _names(pod):
+        with suppress(*MALFORMED):
+            yield from (
+                _login(entry) for key, entry in _entries(find("secrets", name) or {}) if _covers(key, repository)
+            )
+
+
+def _names(pod: Obj) -> list[str]:
+    return [each["name"] for each in pod["spec"].get("imagePullSecrets") or () if each.get("name")]
+
+
+def _entries(secret: Obj) -> list[tuple[str, Obj]]:
+    key = REGISTRY_SECRET_KEYS[secret["type"]]
+    config = json.loads(base64.b64decode(secret["data"][key]))
+    return list((config if key == ".dockercfg" else config["auths"]).items())
+
+
+def _login(entry: Obj) -> str:
+    return base64.b64decode(entry["auth"]).decode() if entry.get("auth") else f"{entry['username']}:{entry['password']}"
+
+
+def _covers(key: str, image: str) -> bool:
+    """Return whether a key, such as `*.example.com/team` or `https://index.docker.io/v1/`, applies to an image."""
+    host, _, path = key.rpartition("://")[2].partition("/")
+    registry, _, repository = image.partition("/")
+    host = DOCKER_HUB if host == OLD_DOCKER_HUB else host
+    is_same_host = host.count(".") == registry.count(".") and fnmatchcase(registry, host)
+    return is_same_host and repository.startswith(path.removeprefix("v1/").removeprefix("v2/"))

@@ -1,0 +1,95 @@
+"""A pod's persistent volumes: nothing is made for the pod before each is bound, attached to the node, and known to be in
+use.
+
+The kubelet attaches nothing itself. It says in its Node's status which volumes it needs (`volumesInUse`), waits until the
+attach/detach controller says there that they are attached (`volumesAttached`), and mounts them. So a volume is never
+taken from a node that writes to it. An Event reports an unusable claim at once, and a volume that is not attached every
+2 min 3 s. Reference: kubelet `volumemanager`.
+"""
+
+from collections.abc import Iterator
+
+from core.kubernetes.kubelet.pod.actions import Action, Tell, Wait
+from core.kubernetes.kubelet.pod.look import Find, Look
+from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.storage import (
+    CLAIMS,
+    CSI_DRIVERS,
+    VOLUMES,
+    attached_to,
+    claims_of,
+    driver_of,
+    is_attachable,
+    is_bound,
+    mounted_on,
+    unique_name,
+)
+from core.lib.kube.times import parse_timestamp
+from core.lib.language import noted
+
+PATIENCE = 123.0  # seconds; podAttachAndMountTimeout
+RETRY = 12.0  # seconds until an unusable claim is reported again: backOffPeriod with its jitter
+UNMOUNTED = (
+    "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[{unattached}], "
+    "failed to process volumes=[{unprocessed}]: {why}"
+)
+TIMED_OUT = "context deadline exceeded"
+UNPROCESSED = "error processing PVC {claim}: {why}"
+NO_CLAIM = 'failed to fetch PVC from API server: persistentvolumeclaims "{name}" not found'
+NOT_BOUND, BEING_DELETED = "PVC is not bound", "PVC is being deleted"
+NOT_ATTACHED = noted("volume {volume} is not attached to the node yet")
+
+
+def attach(look: Look) -> Iterator[Action]:
+    """Nothing when all persistent volumes are at hand, or were when the sandbox was made."""
+    claims = claims_of(look.pod) if look.sandbox is None else {}
+    unusable = {volume: why for volume, claim in claims.items() if (why := _unusable(look, claim))}
+    awaited = [volume for volume, claim in claims.items() if volume not in unusable and _is_awaited(look, claim)]
+    if not unusable and not awaited:
+        return
+    started, told = (look.pod.get("status") or {}).get("startTime"), look.said.get("attach")
+    if unusable:
+        due = told.at + RETRY if told else look.now
+    else:
+        due = (told.at if told else parse_timestamp(started) if started else look.now) + PATIENCE
+    why = "; ".join(unusable.values())
+    if look.now >= due:
+        words = {"unattached": " ".join(awaited), "unprocessed": " ".join(unusable), "why": why or TIMED_OUT}
+        text = UNMOUNTED.format(unmounted=" ".join([*awaited, *unusable]), **words)
+        yield Tell("Warning", "FailedMount", text, topic="attach", at=look.now)
+    else:
+        yield Wait(due, why or NOT_ATTACHED.format(volume=awaited[0]))
+
+
+def volumes_needed(pod: Obj, find: Find) -> Iterator[Obj]:
+    """The bound volumes of a pod that have to be attached to its node."""
+    for name in claims_of(pod).values():
+        claim = find(CLAIMS, name)
+        volume = find(VOLUMES, claim["spec"]["volumeName"]) if claim is not None and is_bound(claim) else None
+        if volume is not None and is_attachable(volume, find(CSI_DRIVERS, driver_of(volume))):
+            yield volume
+
+
+def _unusable(look: Look, name: str) -> str:
+    """Why a claim cannot be used at all; '' when it can."""
+    claim = look.find(CLAIMS, name)
+    if claim is None:
+        why = NO_CLAIM.format(name=name)
+    elif is_deleting(claim):
+        why = BEING_DELETED
+    elif not is_bound(claim):
+        why = NOT_BOUND
+    else:
+        return ""
+    return UNPROCESSED.format(claim=f"{key_of(look.pod).namespace}/{name}", why=why)
+
+
+def _is_awaited(look: Look, name: str) -> bool:
+    """Whether the claim's volume is still to be attached, or the node has not said yet that it uses it."""
+    claim, node = look.find(CLAIMS, name), look.find("nodes", look.node)
+    volume = look.find(VOLUMES, claim["spec"]["volumeName"]) if claim is not None else None
+    if volume is None or node is None:
+        return True
+    if not is_attachable(volume, look.find(CSI_DRIVERS, driver_of(volume))):
+        return False
+    return unique_name(volume) not in attached_to(node) or unique_name(volume) not in mounted_on(node)

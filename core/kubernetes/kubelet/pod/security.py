@@ -1,0 +1,124 @@
+"""Turns a container's security context, and the profiles on its node, into the `Security` of its config. Pure.
+
+Reference: kubelet `kuberuntime/security_context.go`, containerd's CRI.
+"""
+
+from collections.abc import Iterator
+
+from core.kubernetes.kubelet.pod.look import Look
+from core.kubernetes.kubelet.pod.refusals import CREATE_ERROR, Refused, security_of
+from core.kubernetes.kubelet.sysctls import sysctls_of
+from core.kubernetes.runtime import seccomp, sysctls
+from core.kubernetes.runtime.capabilities import DEFAULT_CAPABILITIES, kept
+from core.kubernetes.runtime.containerd import RUNC
+from core.kubernetes.runtime.node_files import FileTree
+from core.kubernetes.runtime.records import DEFAULT_SECURITY, Security
+from core.kubernetes.runtime.volume_mounts import NODE
+from core.lib.kube import apparmor
+from core.lib.kube.leniencies import APPARMOR_ANNOTATIONS
+from core.lib.kube.objects import Obj, annotations_of
+from core.lib.kube.pods import serving_containers
+
+RUNTIME_CLASSES = "runtimeclasses.node.k8s.io"
+SECCOMP_DIRECTORY = "/var/lib/kubelet/seccomp"
+APPARMOR_ANNOTATION = "container.apparmor.security.beta.kubernetes.io/"
+NOT_CREATED = "failed to create containerd container: "
+NO_SECCOMP = NOT_CREATED + 'cannot load seccomp profile "{path}": open {path}: no such file or directory'
+BAD_SECCOMP = NOT_CREATED + 'decoding seccomp profile failed "{path}": {why}'
+NO_APPARMOR = (
+    "failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found {name}"
+)
+STATUS_LISTS = ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
+
+
+def security_for(look: Look, container: Obj) -> Security | None:
+    """Return None for a container that has only defaults. Raises Refused."""
+    context = security_of(look.pod, container)
+    syscalls, files = _seccomp_profile(look, container, context), _apparmor_profile(look, container, context)
+    security = Security(
+        added=tuple(name for name in kept(context) if name not in DEFAULT_CAPABILITIES) if context else (),
+        is_privileged=bool(context.get("privileged")),
+        no_new_privileges=context.get("allowPrivilegeEscalation") is False,
+        sysctls={name: sysctls.parse_value(name, value) or "" for name, value in sysctls_of(look.pod).items()},
+        seccomp=syscalls,
+        apparmor=files.name,
+        unreadable=files.unreadable,
+        unwritable=files.unwritable,
+        notices=tuple(_notices(look, syscalls, files.name)),
+    )
+    return None if security == DEFAULT_SECURITY else security
+
+
+def runtime_handler(look: Look) -> str | None:
+    """Return the handler of the Pod's RuntimeClass, or None if that class does not exist."""
+    name = look.pod["spec"].get("runtimeClassName")
+    return (look.find(RUNTIME_CLASSES, name) or {}).get("handler") if name else "runc"
+
+
+def lacks_runtime_handler(look: Look) -> bool:
+    """Return whether the Pod's RuntimeClass names a handler that containerd does not have."""
+    return runtime_handler(look) not in (None, "runc", *look.settings.runtimes)
+
+
+def _seccomp_profile(look: Look, container: Obj, context: Obj) -> str:
+    asked = context.get("seccompProfile") or {}
+    kind = asked.get("type") or (seccomp.RUNTIME_DEFAULT if look.settings.seccomp_default else "Unconfined")
+    if kind == "Unconfined" or context.get("privileged"):
+        return ""
+    if kind != "Localhost" or (files := _node_files(look, container)) is None:
+        return seccomp.RUNTIME_DEFAULT
+    path = f"{SECCOMP_DIRECTORY}/{asked.get('localhostProfile', '')}"
+    if (text := files.read(path)) is None:
+        raise Refused(NO_SECCOMP.format(path=path), CREATE_ERROR)
+    try:
+        seccomp.parse(text)
+    except ValueError as error:
+        raise Refused(BAD_SECCOMP.format(path=path, why=error), CREATE_ERROR) from None
+    return text
+
+
+def _apparmor_profile(look: Look, container: Obj, context: Obj) -> apparmor.Profile:
+    """The deprecated annotation applies unless the container itself has the field."""
+    asked = context.get("appArmorProfile") or {}
+    kind, name = asked.get("type", "").lower(), asked.get("localhostProfile", "")
+    annotation = annotations_of(look.pod).get(APPARMOR_ANNOTATION + container["name"])
+    if annotation and "appArmorProfile" not in (container.get("securityContext") or {}):
+        kind, _, name = annotation.partition("/")
+    if kind != "localhost":
+        is_unconfined = kind == apparmor.UNCONFINED or context.get("privileged")
+        return apparmor.Profile(apparmor.UNCONFINED if is_unconfined else "", (), ())
+    if name == apparmor.DEFAULT_PROFILE or (files := _node_files(look, container)) is None:
+        return apparmor.Profile("", (), ())
+    try:
+        return apparmor.parse(files.read(f"{apparmor.LOADED}/{name}") or "")
+    except ValueError:
+        if asked.get("type") != "Localhost" and look.allows(APPARMOR_ANNOTATIONS):
+            return apparmor.Profile("", (), ())
+        raise Refused(NO_APPARMOR.format(name=name), CREATE_ERROR) from None
+
+
+def _node_files(look: Look, container: Obj) -> FileTree | None:
+    """A look for *Why?* has no files. It repeats the error that the kubelet has reported, if any."""
+    if (content := look.content(NODE + look.node)) is not None:
+        return FileTree(content.files)
+    for status in (each for field in STATUS_LISTS for each in (look.pod.get("status") or {}).get(field) or ()):
+        waiting = (status.get("state") or {}).get("waiting") or {}
+        if status["name"] == container["name"] and waiting.get("reason") == CREATE_ERROR:
+            raise Refused(waiting.get("message", ""), CREATE_ERROR)
+    return None
+
+
+def _notices(look: Look, seccomp_profile: str, apparmor_profile: str) -> Iterator[str]:
+    if seccomp_profile not in ("", seccomp.RUNTIME_DEFAULT):
+        yield seccomp.NOTICE
+    if apparmor_profile not in ("", apparmor.UNCONFINED):
+        yield apparmor.NOTICE
+    if (runtime := look.settings.runtimes.get(runtime_handler(look) or "", RUNC)) != RUNC:
+        yield f"the runtime {runtime} is not simulated, so this container runs with runc"
+    if "limits" in (look.pod["spec"].get("resources") or {}) and len(serving_containers(look.pod["spec"])) > 1:
+        yield "a shared cgroup is not simulated, so the Pod's limits apply to each container, not to their sum"
+    if look.pod["spec"].get("hostPID"):
+        yield "hostPID is not simulated, so this container sees only its own processes"
+    if look.pod["spec"].get("hostIPC"):
+        yield "hostIPC is not simulated, so this container does not share /dev/shm with its node"
+    yield from (sysctls.NO_EFFECT.format(name=name) for name in sysctls_of(look.pod) if name != sysctls.PORT_START)

@@ -1,0 +1,139 @@
+"""A pod's status, written as the real kubelet writes it: a pure function of a look at it and of what it waits for.
+
+Reference: kubelet `kubelet_pods.go` (getPhase, convertStatusToAPIStatus). What others own in the status (conditions of the
+scheduler and of readiness gates, a nominated node) is kept.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from core.kubernetes.kubelet.node import internal_ip
+from core.kubernetes.kubelet.pod.actions import Action
+from core.kubernetes.kubelet.pod.allocation import Resources, with_resources
+from core.kubernetes.kubelet.pod.conditions import FAILED, SUCCEEDED, conditions_of
+from core.kubernetes.kubelet.pod.containerstatus import container_status, unknown_status
+from core.kubernetes.kubelet.pod.look import Kind, Look
+from core.kubernetes.kubelet.pod.rules.end import End, loses_containers
+from core.kubernetes.kubelet.pod.sizes import size_of
+from core.kubernetes.kubelet.pod.standing import ContainerFacts, inits_of, mains_of, standings
+from core.kubernetes.runtime.records import State
+from core.kubernetes.runtime.tasks import SIGKILLED
+from core.lib.kube.conditions import disruption, with_condition
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import qos_class
+from core.lib.kube.times import timestamp
+
+PENDING, RUNNING = "Pending", "Running"
+BY_KUBELET = "TerminationByKubelet"
+KEPT = ("nominatedNodeName", "resourceClaimStatuses")  # fields of others
+
+
+def pod_status(look: Look, waits: Iterable[Action] = (), end: End | None = None) -> Obj:
+    """The whole status. `waits`: what is left of the plan when nothing can be done any more; `end`: why the pod is over."""
+    pod, old, moment = look.pod, look.pod.get("status") or {}, timestamp(look.now)
+    failure = end.failure if end is not None else None
+    every = standings(look, waits)
+    inits, mains = inits_of(every), mains_of(every)
+    if failure and loses_containers(look) and all(each.has_succeeded for each in mains):
+        failure = None
+    phase = FAILED if failure else phase_of([*inits, *mains], done=end is not None)
+    sandbox, host_ip = look.sandbox, internal_ip(look.node)
+    has_sandbox = sandbox is not None and sandbox.is_ready(look.now)
+    is_cut_short = (
+        end is not None and not failure and _is_pending(inits, mains)
+    )  # it fails after its conditions are set
+    conditions = conditions_of(pod, PENDING if is_cut_short else phase, every, moment, has_sandbox=has_sandbox)
+    if sandbox is not None and sandbox.evicted is not None and sandbox.evicted.is_disruption:
+        conditions = with_condition(conditions, disruption(moment, BY_KUBELET, sandbox.evicted.message))
+    status: Obj = {
+        "observedGeneration": pod["metadata"].get("generation", 1),
+        "phase": phase,
+        "conditions": conditions,
+        "hostIP": host_ip,
+        "hostIPs": [{"ip": host_ip}],
+    }
+    if ip := sandbox.ip if sandbox is not None and has_sandbox else old.get("podIP", ""):
+        status["podIP"] = ip
+        status["podIPs"] = [{"ip": ip}]
+    status["startTime"] = old.get("startTime") or moment
+    if failure:
+        status["reason"], status["message"] = failure
+    if inits:
+        status["initContainerStatuses"] = [container_status(each, has_inits=True) for each in inits]
+    ordered = sorted(mains, key=lambda each: each.slot.name)
+    status["containerStatuses"] = [container_status(each, has_inits=bool(inits)) for each in ordered]
+    status["qosClass"] = old.get("qosClass") or qos_class(pod["spec"])
+    if asked := size_of(pod["spec"]).resources:
+        if "requests" in asked:
+            status["allocatedResources"] = asked["requests"]
+        status["resources"] = asked
+    if look.applied is not None:
+        _report_applied(status, pod["spec"], look.applied)
+    if ephemerals := [each for each in every if each.slot.kind is Kind.EPHEMERAL]:
+        status["ephemeralContainerStatuses"] = [container_status(each, has_inits=bool(inits)) for each in ephemerals]
+    if end is not None and inits:
+        status["initContainerStatuses"] = [
+            _final_status(look, each) if "containerID" in each else each for each in status["initContainerStatuses"]
+        ]
+    if end is not None and (not inits or any(each.slot.record for each in mains)):
+        status["containerStatuses"] = [_final_status(look, each) for each in status["containerStatuses"]]
+    return status | {name: old[name] for name in KEPT if name in old}
+
+
+def _report_applied(status: Obj, spec: Obj, applied: Resources) -> None:
+    status["resources"] = size_of(with_resources(spec, applied)).resources
+    for container in (*status.get("initContainerStatuses", ()), *status["containerStatuses"]):
+        container["resources"] = applied.get(container["name"], {})
+
+
+def _is_pending(inits: Sequence[ContainerFacts], mains: Sequence[ContainerFacts]) -> bool:
+    has_failed = any(each.slot.kind is Kind.INIT and each.state and not each.has_succeeded for each in inits)
+    return not has_failed and any(each.state is None for each in mains)
+
+
+def _final_status(look: Look, status: Obj) -> Obj:
+    """An evicted container that outlasts its grace period is removed before the kubelet has read its exit code."""
+    slot = look.slot(status["name"])
+    record = slot.record
+    is_unknown = record is None or (record.kills_at is not None and record.code == SIGKILLED and loses_containers(look))
+    return unknown_status(status, slot.spec["image"]) if is_unknown else status
+
+
+def rejected_status(pod: Obj, reason: str, message: str, now: float) -> Obj:
+    """The status of a pod that never ran here, and will not."""
+    old = pod.get("status") or {}
+    return {
+        "observedGeneration": pod["metadata"].get("generation", 1),
+        "phase": FAILED,
+        "reason": reason,
+        "message": message,
+        "startTime": old.get("startTime") or timestamp(now),
+        "qosClass": old.get("qosClass") or qos_class(pod["spec"]),
+    }
+
+
+def phase_of(every: Sequence[ContainerFacts], *, done: bool) -> str:
+    """getPhase of the real one: what the containers' states together amount to. `done`: none will run again."""
+    waiting = running = stopped = succeeded = 0
+    for each in every:
+        if each.slot.kind is Kind.INIT:
+            if each.has_succeeded:
+                continue
+            return FAILED if done else PENDING
+        if each.slot.kind is Kind.SIDECAR:
+            if not done and not each.started:
+                return PENDING
+            continue
+        if each.state is State.RUNNING:
+            running += 1
+        elif each.state is State.EXITED:
+            stopped += 1
+            succeeded += each.has_succeeded
+        elif each.slot.previous is not None:
+            stopped += 1
+        else:
+            waiting += 1
+    if done:
+        return SUCCEEDED if stopped and succeeded == stopped and not waiting else FAILED
+    if waiting:
+        return PENDING
+    return RUNNING if running or stopped else PENDING

@@ -1,0 +1,470 @@
+"""The pod workers of one kubelet: for each pod bound to the node, what the API server wants meets what the runtime has.
+
+A key is a pod's `namespace/name`. To reconcile it is to look at the pod, plan, and perform, until nothing is left to be done
+now (`core/kubernetes/kubelet/pod`); then one status is written if it differs, and the worker sleeps until the next moment
+at which anything can change by itself. State lives in two places only, the API server and the runtime's records on the
+node's disk, so a kubelet that is killed anywhere goes on where it was. Its memory (who holds what of the node, which
+addresses are given) is rebuilt from the disk.
+
+The worker of a static Pod never calls the API server, which may be down. The key `mirror:namespace/name` publishes it.
+
+Reference: kubelet `kubelet.go` SyncPod / SyncTerminatingPod / SyncTerminatedPod.
+"""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import ClassVar
+
+from core.journal.events import RuntimeCalled
+from core.kubernetes.client import Phase, Reconciler, Result, again
+from core.kubernetes.client.calls import deletion, replacement
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.kubelet.addresses import Addresses
+from core.kubernetes.kubelet.admission import (
+    REJECTED,
+    Demand,
+    Occupancy,
+    Rejection,
+    admit,
+    demand_of,
+    refuse_under_pressure,
+)
+from core.kubernetes.kubelet.eviction.manager import EvictionManager
+from core.kubernetes.kubelet.eviction.thresholds import EVERY, allocatable
+from core.kubernetes.kubelet.node import (
+    BY_NAME,
+    NETWORK_DOWN,
+    by_name,
+    gets_range,
+    node_capacity,
+    node_reference,
+    pressures_of,
+)
+from core.kubernetes.kubelet.pod.actions import Action, StartContainer, UpdateContainer, Wait
+from core.kubernetes.kubelet.pod.allocation import as_allocated
+from core.kubernetes.kubelet.pod.given import refers_to
+from core.kubernetes.kubelet.pod.look import Look, look_at
+from core.kubernetes.kubelet.pod.perform import Performer
+from core.kubernetes.kubelet.pod.plan import has_work, plan
+from core.kubernetes.kubelet.pod.rules.end import end_of
+from core.kubernetes.kubelet.pod.status import pod_status, rejected_status
+from core.kubernetes.kubelet.pod_network import check_cni, check_resolv_conf, missing_network, needs_sandbox
+from core.kubernetes.kubelet.resizes import Resizes
+from core.kubernetes.kubelet.static.mirror import MirrorPods
+from core.kubernetes.kubelet.static.source import StaticPods
+from core.kubernetes.kubelet.sysctls import SYSCTLS_MAX, refuse_sysctls, sysctls_of
+from core.kubernetes.kubelet.volumemanager import VolumeManager
+from core.kubernetes.runtime import NodeContext
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.descriptions.configmaps import SHARED_NAMESPACE
+from core.kubernetes.runtime.node_files import NodeFiles
+from core.kubernetes.runtime.systemd.journal import UnitJournal
+from core.kubernetes.runtime.systemd.records import KUBELET
+from core.kubernetes.runtime.volumes import Content
+from core.lib.kube.errors import ApiError, Conflict, NotFound
+from core.lib.kube.leniencies import SYSCTLS, Leniency
+from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.pods import is_finished, is_mirror, is_updated, runtime_uid
+from core.lib.kube.requests import node_user
+from core.lib.kube.storage import CLAIMS, attached_to, claims_of, is_bound, mounted_on
+from core.lib.kube.times import parse_timestamp
+from core.lib.language import noted
+
+RETRY = 2.0  # seconds until the next attempt while the API server does not answer
+REJECT_AFTER = 1.0
+"""Seconds of age before a pod is rejected. A set whose template names a node it does not fit on makes the next pod at once,
+as in life; there each takes its time on the way, here the moment would never end."""
+LOOKS_MAX = (
+    10_000  # at one pod at one moment; each but the last finds something to do, so more are a fault of the rules
+)
+FILES, MIRROR = "files:", "mirror:"  # the key that reads the node's files, and the prefix of the keys of mirror Pods
+VOLUMES_IN_USE = "volumes:"  # the key that corrects that field of the Node
+BY_NODE = "spec.nodeName"  # as the field selector of a real kubelet's watch
+BY_KEY = "metadata.name"  # of one object in its namespace
+
+
+def by_node(pod: Obj) -> list[str]:
+    """Index function: the node a pod is bound to."""
+    node = pod["spec"].get("nodeName")
+    return [node] if node else []
+
+
+def by_key(obj: Obj) -> list[str]:
+    """Index function: each object by itself."""
+    return [str(key_of(obj))]
+
+
+class PodWorkers(Reconciler):
+    """The pods of one node."""
+
+    context: NodeContext
+    name: ClassVar[str] = "pod-workers"
+    component = "kubelet"
+
+    def __init__(self, context: NodeContext) -> None:
+        self.node = context.node
+        self.user = node_user(context.node)
+        super().__init__(context)
+        self.disk = context.disk
+        self.runtime = Runtime(self.disk, context.profile, self._note, context.volumes, context.tasks)
+        self.allocatable = allocatable(node_capacity(self.disk), self.disk.settings)
+        self.occupancy = Occupancy()
+        self.resizes = Resizes(self.disk, self.occupancy, self.allocatable, self.events, self.wake)
+        self.volumes = VolumeManager(self.node, self.client, self.events, self.informers)
+        self.causes: dict[str, int] = {}  # by Pod, the last revision that another component wrote
+        self.hears_claims = False
+        self.sources: set[tuple[str, str]] = set()
+        self.files = NodeFiles(context.volumes, self.node)
+        journal = UnitJournal(self.disk, KUBELET)
+        self.static = StaticPods(self.files, self.disk.settings.static_pod_path, journal, self.disk.allows)
+        self.mirrors = MirrorPods(self.client, journal, lambda: self.now)
+        self.has_api = not self.disk.settings.api_error
+        if not self.has_api:
+            self.events.send = lambda request, on_failure: None
+
+    def start(self) -> None:
+        """Take up what the disk tells of; pods that are gone by now are swept."""
+        self.runtime.recover(self.now)
+        self.nodes = self.watch("nodes", self._on_node, among=(BY_NAME, self.node), **{BY_NAME: by_name})
+        self.addresses = Addresses(self.disk, lambda: self.nodes.get("", self.node))
+        self.hands = Performer(self.runtime, self.addresses, self.events)
+        self.evictions = EvictionManager(self.runtime, self.events, node_reference(self.node), self._living)
+        self.enqueue(self.node)
+        self.runtime.tasks.usage_watchers[self.node] = self._on_usage
+        self.pods = self.watch("pods", self._on_pod, among=(BY_NODE, self.node), **{BY_NODE: by_node})
+        self.listen(lambda: self.files.watch(lambda: self.enqueue(FILES)))
+        self._read_files()
+        for pod in self._living_or_terminating():
+            if self.disk.sandboxes.of_pod(str(key_of(pod))):
+                self.occupancy.take(pod, demand_of(pod))
+        for sandbox in self.disk.sandboxes:
+            self.enqueue(sandbox.pod)
+
+    def wake(self, key: str) -> None:
+        """Look at a Pod whose containers have changed. That continues the work that its last update caused."""
+        self.enqueue(key, self.causes.get(key, 0))
+
+    async def reconcile(self, key: str) -> Result | None:
+        """Bring one pod as far as it can get now. The node's own name stands for its housekeeping."""
+        if key == FILES:
+            return self._read_files()
+        if key == VOLUMES_IN_USE:
+            await self._say_volumes()
+            return None
+        if key.startswith(MIRROR):
+            return await self._publish(key.removeprefix(MIRROR))
+        if not self.disk.serving:
+            return again(RETRY, noted("the container runtime is not responding"))
+        if key == self.node:
+            return self._keep_house()
+        pod = self._bound(key)
+        if pod is None or is_mirror(pod):
+            if pod is not None or key in self.static:
+                self.enqueue(MIRROR + key, self.causes.get(key, 0))
+            if key in self.static:
+                return self._sync_static(key, pod)
+            pod = None
+        elif not self.has_api:
+            return None
+        elif key in self.static:
+            self.mirrors.log_refusal(key, f'pods "{pod["metadata"]["name"]}" already exists')
+        self._sweep(key, pod["metadata"]["uid"] if pod is not None else "")
+        if pod is None or (is_finished(pod) and not is_deleting(pod)):
+            waits = [] if pod is None else self._stop_finished(pod)
+            await self._say_volumes()
+            return self._sleep(waits)
+        if (waiting := self._wait_for_network(pod)) is not None:
+            return waiting
+        try:
+            return await self._sync(pod)
+        except (Conflict, NotFound):
+            raise  # the cache has the newer state by the time of the retry
+        except ApiError as error:
+            return again(RETRY, error.message)
+
+    async def _sync(self, pod: Obj) -> Result | None:
+        uid = pod["metadata"]["uid"]
+        if uid not in self.occupancy.pods:
+            demand, is_new = demand_of(as_allocated(pod, self.disk)), not is_deleting(pod) and not self._is_known(pod)
+            if is_new and (rejection := self._refuse(pod, demand)) is not None:
+                return await self._reject(pod, rejection)
+            self.occupancy.take(pod, demand)
+        if claims_of(pod):
+            await self._see_to_volumes(pod)
+        self._hear_of_sources(pod)
+        tokens = await self.volumes.tokens(pod, self._content, self.now)
+        if is_updated(pod):
+            look, waits = self._bring_forward(self.resizes.admit(pod, self.now), tokens)
+            look, waits = self.resizes.track(look, waits)
+        else:
+            look, waits = self._bring_forward(pod, tokens)
+        end = None if waits else end_of(look)  # nothing runs any more
+        status = pod_status(look, waits, end)
+        self.hands.report(look)
+        if end is not None:
+            self.occupancy.release(uid)
+            if is_deleting(pod):
+                self._sweep(str(key_of(pod)), "")
+                self.context.volumes.forget_pod(uid)
+                await self._say_volumes()
+                is_unseen = look.sandbox is None and not pod["metadata"].get("finalizers")
+                return await self._delete(pod, None if is_unseen or is_finished(pod) else status)
+        if status != pod.get("status"):
+            await self.client.update_status("pods", {**pod, "status": status})
+        if end is not None:
+            await self._say_volumes()
+        return self._sleep(waits)
+
+    def _stop_finished(self, pod: Obj) -> list[Action]:
+        """Stop what still runs of a Pod whose phase is terminal, as after a rewind. Return what is waited for."""
+        if all(sandbox.stopped_at is not None for sandbox in self.disk.sandboxes.of_pod(str(key_of(pod)))):
+            return []
+        _, waits = self._bring_forward(pod, {})
+        if not waits:
+            self.occupancy.release(pod["metadata"]["uid"])
+        return waits
+
+    def _sync_static(self, key: str, mirror: Obj | None) -> Result | None:
+        """Like `_sync`, with the status in memory. A static Pod is always admitted."""
+        wanted = self.static.wanted.get(key)
+        is_same = mirror and wanted and runtime_uid(mirror) == runtime_uid(wanted) and self._is_known(wanted)
+        pod = self.static.current(key, self.now, mirror.get("status") if mirror and is_same else None)
+        assert pod is not None
+        self._sweep(key, uid := pod["metadata"]["uid"])
+        if is_finished(pod) and not is_deleting(pod):
+            return None
+        if (waiting := self._wait_for_network(pod)) is not None:
+            return waiting
+        self.occupancy.take(pod, demand_of(pod))
+        look, waits = self._bring_forward(pod, {})
+        end = None if waits else end_of(look)
+        self.static.running[key] = {**pod, "status": pod_status(look, waits, end)}
+        self.hands.report(look)
+        if end is not None:
+            self.occupancy.release(uid)
+            if is_deleting(pod):
+                self._sweep(key, "")
+                del self.static.running[key]
+                return again(0.0)
+        return self._sleep(waits)
+
+    async def _publish(self, key: str) -> Result | None:
+        """Make the mirror Pod of this name match its static Pod."""
+        pod = self.static.running.get(key)
+        if not self.has_api or (pod is None and key in self.static):
+            return None
+        return await self.mirrors.sync(key, pod, self._bound(key), self.nodes.get("", self.node))
+
+    def _read_files(self) -> Result | None:
+        """Take up changes of the static Pods' manifests and of the CNI configuration."""
+        wait = self.static.settles_in(self.now) if self.phase is Phase.RUNNING else 0.0
+        changed = [] if wait else self.static.scan(self.now)
+        is_repaired = check_resolv_conf(self.disk, self.files)
+        if check_cni(self.disk, self.files, self.now, is_reload=self.phase is Phase.RUNNING) or is_repaired:
+            changed += [*(str(key_of(pod)) for pod in self._living()), *self.static.wanted]
+        for key in changed:
+            self.enqueue(key)
+        return again(wait) if wait else None
+
+    def _wait_for_network(self, pod: Obj) -> Result | None:
+        if why := missing_network(pod, self.disk, self.addresses.range):
+            self.events.warning(pod, "NetworkNotReady", f"network is not ready: {NETWORK_DOWN}")
+            return Result(note=why)
+        if self.disk.resolv_conf is None and needs_sandbox(pod, self.disk):
+            why = f"Failed to create pod sandbox: open {self.disk.settings.resolv_conf}: no such file or directory"
+            self.events.warning(pod, "FailedCreatePodSandBox", why)
+            return Result(note=why)
+        return None
+
+    def _bound(self, key: str) -> Obj | None:
+        """Return the API server's Pod of this name, if it is bound to this node."""
+        pod: Obj | None = self.pods.by_key(key)
+        return pod if pod is not None and pod["spec"].get("nodeName") == self.node else None
+
+    def _sleep(self, waits: list[Action]) -> Result | None:
+        due = [wait.until for wait in waits if isinstance(wait, Wait) and wait.until is not None and wait.needs_timer]
+        return again(min(due) - self.now) if due else None
+
+    def _find_shared(self, resource: str, name: str) -> Obj | None:
+        return self.informers(resource).get(SHARED_NAMESPACE, name)
+
+    def _bring_forward(self, pod: Obj, tokens: Mapping[str, str]) -> tuple[Look, list[Action]]:
+        """Look, plan, perform, until nothing is left to be done now: the last look, and what is waited for."""
+        services, find, key = self.informers("services"), self.volumes.finder(pod), str(key_of(pod))
+        for _ in range(LOOKS_MAX):
+            look = look_at(
+                pod,
+                self.disk,
+                self.now,
+                find,
+                lambda: services,
+                self.hands.said_of(key, pod["metadata"]["uid"]),
+                self._content,
+                tokens,
+                self.context.volumes.quota.has_room,
+                self._find_shared,
+            )
+            actions = plan(look)
+            if not has_work(actions):
+                return look, actions
+            for action in actions:
+                self.hands.perform(look, action)
+                if isinstance(action, StartContainer | UpdateContainer):
+                    self._on_usage()
+            self.runtime.tasks.run_briefly(self.now, key)
+        raise AssertionError(f"there is always something to do for {key}: {actions}")
+
+    def _check_volumes(self, node: Obj) -> None:
+        """A write from before a restart can be committed after its Pod is gone."""
+        reported = set(mounted_on(node))
+        if reported and reported - self.volumes.needed_by(self.pods.indexed(BY_NODE, self.node)):
+            self.enqueue(VOLUMES_IN_USE)
+
+    async def _say_volumes(self) -> None:
+        """Of a pod that is over the volumes are free, if it had any."""
+        node = self.nodes.get("", self.node)
+        if node is not None and mounted_on(node) and self.has_api:
+            await self.volumes.report(self.pods.indexed(BY_NODE, self.node), self.occupancy.pods)
+
+    async def _see_to_volumes(self, pod: Obj) -> None:
+        """A node hears of claims from the first pod on that has one."""
+        if not self.hears_claims:
+            self.hears_claims = True
+            self.watch(CLAIMS, self._on_claim)
+        await self.volumes.report(self.pods.indexed(BY_NODE, self.node), self.occupancy.pods)
+        if self._is_known(pod):
+            await self.volumes.grow(pod, lambda key, size: self.runtime.resize_volume(key, size, self.now))
+
+    def _content(self, volume: str) -> Content:
+        """What lies in a volume."""
+        return self.context.volumes.content(volume, self.node)
+
+    def _hear_of_sources(self, pod: Obj) -> None:
+        """A node hears of each ConfigMap and Secret that a volume on it is made of, and of no other."""
+        for source in refers_to(pod):
+            if source not in self.sources:
+                self.sources.add(source)
+                resource, key = source
+                self.watch(resource, self._on_source, among=(BY_KEY, key), **{BY_KEY: by_key})
+
+    def _keep_house(self) -> Result | None:
+        """See to what is used on the node; not again before something starts, if nothing here can ever be too much."""
+        for pod in self.evictions.look(self.now):
+            self.enqueue(key_of(pod))
+        wait = self.evictions.next_look(self.now)
+        return None if wait is None else again(wait)
+
+    def _living(self) -> list[Obj]:
+        """The pods of the node that are not over, nor to be."""
+        return [pod for pod in self._living_or_terminating() if not is_deleting(pod)]
+
+    def _living_or_terminating(self) -> list[Obj]:
+        bound = (as_allocated(pod, self.disk) for pod in self.pods.indexed(BY_NODE, self.node) if not is_mirror(pod))
+        return [pod for pod in (*bound, *self.static.running.values()) if not is_finished(pod)]
+
+    def _refuse(self, pod: Obj, demand: Demand) -> Rejection | None:
+        forbidden = refuse_sysctls(pod, self.disk.settings.unsafe_sysctls)
+        if forbidden and (len(sysctls_of(pod)) > SYSCTLS_MAX or not self.disk.allows(SYSCTLS)):
+            return forbidden
+        under_pressure = refuse_under_pressure(pod, pressures_of(self.disk, self.now))
+        node, allows = self.nodes.get("", self.node), partial(self._apply_leniency, pod)
+        return under_pressure or admit(pod, demand, node, self.allocatable, self.occupancy, allows)
+
+    def _apply_leniency(self, pod: Obj, leniency: Leniency) -> bool:
+        if is_allowed := self.disk.allows(leniency):
+            self.events.warning(pod, "NotSimulated", leniency.notice)
+        return is_allowed
+
+    async def _reject(self, pod: Obj, rejection: Rejection) -> Result | None:
+        age = self.now - parse_timestamp(pod["metadata"]["creationTimestamp"])
+        if age < REJECT_AFTER:
+            return again(REJECT_AFTER - age)
+        self.events.warning(pod, rejection.reason, rejection.message)
+        status = rejected_status(pod, rejection.reason, REJECTED + rejection.message, self.now)
+        await self.client.update_status("pods", {**pod, "status": status})
+        return None
+
+    async def _delete(self, pod: Obj, status: Obj | None) -> Result | None:
+        """The final status and the object's removal; a finalizer may still hold it, then this was our part."""
+        meta = pod["metadata"]
+        requests = []
+        if status is not None and status != pod.get("status"):
+            unconditional = {name: value for name, value in meta.items() if name != "resourceVersion"}
+            requests.append(replacement("pods", {**pod, "metadata": unconditional, "status": status}, "status"))
+        if meta.get("deletionGracePeriodSeconds") != 0 or not meta.get("finalizers"):
+            precondition = {"uid": meta["uid"]}
+            requests.append(
+                deletion("pods", meta["namespace"], meta["name"], gracePeriodSeconds=0, preconditions=precondition)
+            )
+        if not requests:
+            return None
+        for answer in await self.client.batch(requests):
+            if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
+                raise answer
+        return None
+
+    def _sweep(self, key: str, uid: str) -> None:
+        """Remove what the node has of pods named `key` other than `uid`: force-deleted, or replaced by a namesake."""
+        self.occupancy.release_others(key, uid)
+        if not uid:
+            self.hands.forget(key)
+            self.causes.pop(key, None)
+        for container in self.disk.containers.of_pod(key):
+            if container.pod_uid != uid:
+                self.runtime.remove_container(container, self.now)
+        for sandbox in self.disk.sandboxes.of_pod(key):
+            if sandbox.pod_uid != uid:
+                self.occupancy.release(sandbox.pod_uid)
+                self.hands.stop_sandbox(sandbox, self.now)
+                self.runtime.remove_pod_sandbox(sandbox)
+                self.context.volumes.forget_pod(sandbox.pod_uid)
+
+    def _is_known(self, pod: Obj) -> bool:
+        """Whether the node has a sandbox of this very pod: then it was admitted once."""
+        return any(each.pod_uid == pod["metadata"]["uid"] for each in self.disk.sandboxes.of_pod(str(key_of(pod))))
+
+    def _on_usage(self) -> None:
+        """Have the eviction manager look at its next interval."""
+        self.queue.add_after(self.node, EVERY - self.now % EVERY)
+
+    def _on_node(self, event: WatchEvent) -> None:
+        """Pods that waited for a network have one; others wait for volumes to be attached to the node."""
+        if gets_range(event):
+            for pod in self.pods.indexed(BY_NODE, self.node):
+                self.enqueue(key_of(pod), event.revision)
+        if event.old is None or gets_range(event):
+            for key in self.static.wanted:
+                self.enqueue(key, event.revision)
+        before = event.old or {}
+        if attached_to(before) != attached_to(event.object) or mounted_on(before) != mounted_on(event.object):
+            self._wake_users(event)
+            self._check_volumes(event.object)
+
+    def _on_pod(self, event: WatchEvent) -> None:
+        # What this kubelet wrote itself tells it nothing new, unless a static Pod has waited for the name.
+        is_freed = event.type == "DELETED" and str(event.key) in self.static and not is_mirror(event.object)
+        if event.actor != self.user.name or is_freed:
+            self.causes[str(event.key)] = event.revision
+            self.enqueue(event.key, event.revision)
+
+    def _on_claim(self, event: WatchEvent) -> None:
+        """A pod may wait for its claim, and a claim that has grown for its pod."""
+        if is_bound(event.object):
+            self._wake_users(event, event.key.name)
+
+    def _on_source(self, event: WatchEvent) -> None:
+        """The files that are made of it may be others now."""
+        source = (event.resource, str(event.key))
+        for pod in self.pods.indexed(BY_NODE, self.node):
+            if source in refers_to(pod):
+                self.enqueue(key_of(pod), event.revision)
+
+    def _wake_users(self, event: WatchEvent, claim: str = "") -> None:
+        """The pods here that have volumes of claims, or one of this claim."""
+        for pod in self.pods.indexed(BY_NODE, self.node):
+            if claim in claims_of(pod).values() if claim else claims_of(pod):
+                self.enqueue(key_of(pod), event.revision)
+
+    def _note(self, call: str, subject: str, detail: str, took: float) -> None:
+        if self.context.is_watched():
+            self.context.record(RuntimeCalled(self.node, call, subject, detail, took=took))

@@ -1,0 +1,145 @@
+"""The rules of a cluster's Services, worked out once for all the kube-proxies of a process.
+
+Every node has the same rules but for Services that prefer endpoints of the same node, so what is rendered for one node
+serves the others: per Service, kept until it or its slices change; and as a whole text, for all nodes that agree in which
+endpoints are theirs. Each kube-proxy still decides for itself when it syncs, and writes its own node's table: a proxy that
+does not run leaves its node with the rules of the past.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+from core.kubernetes.client import Informer, Informers
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.proxy.iptables import Rules, count_rules, rules_of, table_text
+from core.kubernetes.proxy.services import ServicePort, service_of_slice, service_ports
+from core.lib.kube.objects import Obj, key_of
+
+SERVICES, SLICES = "services", "endpointslices.discovery.k8s.io"
+OF_SERVICE = "kube-proxy: slices of a service"  # an index; its name is shared with every component of the process
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    """What one node's kernel is given."""
+
+    text: str
+    rules: int
+    services: int
+
+
+@dataclass(slots=True)
+class Rendered:
+    """One Service's ports. `shared` are the rules of those that are the same on each node."""
+
+    shared: list[Rules] = field(default_factory=list)
+    by_node: list[ServicePort] = field(default_factory=list)
+
+
+class Rulebook:
+    """Listens while at least one proxy does."""
+
+    def __init__(self, informers: Informers) -> None:
+        self._informers = informers
+        self._services: Informer = informers(SERVICES)
+        self._slices: Informer = informers(SLICES, **{OF_SERVICE: _by_service})
+        self._rendered: dict[str, Rendered] = {}
+        self._stale: set[str] = set()
+        self._tables: dict[tuple[Any, ...], Table] = {}
+        self._proxies: dict[str, Callable[[int], None]] = {}  # how to wake each
+        self._current: dict[str, Callable[[int], None]] = {}  # those of them that know of no change yet
+        self._subscriptions: list[Callable[[], None]] = []
+
+    def subscribe(self, proxy: str, wake: Callable[[int], None]) -> Callable[[], None]:
+        """Call `wake` with the revision of a change, once until `proxy` asked for its table; answers how to end it."""
+        if not self._proxies:
+            self._subscriptions = [
+                self._services.on_event(self._on_service),
+                self._slices.on_event(self._on_slice),
+            ]
+        self._proxies[proxy] = self._current[proxy] = wake
+        return lambda: self._unsubscribe(proxy)
+
+    def table(self, node: str, proxy: str = "") -> Table:
+        """The table of `node` as of now; `proxy`, if it subscribed, is told of the next change again."""
+        self._is_current(proxy)
+        self._refresh()
+        local = tuple(self._local_endpoints(node))
+        table = self._tables.get(local)
+        if table is None:
+            text = table_text(self._parts(node))
+            table = self._tables[local] = Table(text, count_rules(text), len(self._rendered))
+        return table
+
+    def ports(self, proxy: str) -> Iterator[ServicePort]:
+        """Every port of every Service as of now, for who writes other rules of them; `proxy` as in `table`."""
+        self._is_current(proxy)
+        for service in sorted(self._services, key=key_of):
+            yield from service_ports(service, self._slices.indexed(OF_SERVICE, str(key_of(service))))
+
+    def _is_current(self, proxy: str) -> None:
+        if proxy in self._proxies:
+            self._current[proxy] = self._proxies[proxy]
+
+    def _refresh(self) -> None:
+        for key in self._stale:
+            service = self._services.by_key(key)
+            ports = service_ports(service, self._slices.indexed(OF_SERVICE, key)) if service else ()
+            rendered = Rendered()
+            for port in ports:
+                if port.depends_on_node:
+                    rendered.by_node.append(port)
+                else:
+                    rendered.shared.append(rules_of(port, ""))
+            if rendered.shared or rendered.by_node:
+                self._rendered[key] = rendered
+            else:
+                self._rendered.pop(key, None)
+        if self._stale:
+            self._stale.clear()
+            self._tables.clear()
+
+    def _local_endpoints(self, node: str) -> Iterator[tuple[Any, ...]]:
+        """In what this node's rules may differ from another's."""
+        for rendered in self._rendered.values():
+            for port in rendered.by_node:
+                local = port.local(node)
+                if local:
+                    yield (port.name, port.protocol, *local)
+
+    def _parts(self, node: str) -> Iterator[Rules]:
+        for _, rendered in sorted(self._rendered.items()):
+            yield from rendered.shared
+            for port in rendered.by_node:
+                yield rules_of(port, node)
+
+    def _on_service(self, event: WatchEvent) -> None:
+        self._changed(event, str(event.key))
+
+    def _on_slice(self, event: WatchEvent) -> None:
+        services = (service_of_slice(obj) for obj in (event.object, event.old) if obj)
+        self._changed(event, *filter(None, services))
+
+    def _changed(self, event: WatchEvent, *services: str) -> None:
+        if self._informers.delivery is not None:
+            self._informers.delivery.note(self._proxies, event)
+        if services:
+            self._stale.update(services)
+            current, self._current = self._current, {}
+            for wake in current.values():
+                wake(event.revision)
+
+    def _unsubscribe(self, proxy: str) -> None:
+        self._proxies.pop(proxy, None)
+        self._current.pop(proxy, None)
+        if not self._proxies:
+            for end in self._subscriptions:
+                end()
+            self._rendered.clear()
+            self._tables.clear()
+
+
+def _by_service(obj: Obj) -> Iterable[str]:
+    key = service_of_slice(obj)
+    return [key] if key else []

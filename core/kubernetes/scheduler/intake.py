@@ -1,0 +1,104 @@
+"""What the informers tell, as the scheduler keeps it: pods without a node wait in the queue, pods with one count on their
+node in the cache, and changes of nodes, volumes and pods wake those that may now fit.
+
+Reference: `pkg/scheduler/eventhandlers.go`.
+"""
+
+from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.scheduler.cache import Cache
+from core.kubernetes.scheduler.changes import node_change, pod_change
+from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, VOLUME, Action, ClusterEvent
+from core.kubernetes.scheduler.podinfo import pod_info
+from core.kubernetes.scheduler.queue import QueuedPod, SchedulingQueue
+from core.lib.kube.objects import Obj, is_deleting, labels_of
+from core.lib.kube.pods import is_finished
+
+
+class Intake:
+    """Handlers of watch events, one a resource. `scheduler_name`: pods that ask for another scheduler do not wait here."""
+
+    def __init__(self, cache: Cache, queue: SchedulingQueue, scheduler_name: str) -> None:
+        self.cache = cache
+        self.queue = queue
+        self.scheduler_name = scheduler_name
+        self.namespace_labels: dict[str, dict[str, str]] = {}
+
+    def on_namespace(self, event: WatchEvent) -> None:
+        """Keep its labels, by which affinity terms select namespaces."""
+        if event.type == "DELETED":
+            self.namespace_labels.pop(event.key.name, None)
+        else:
+            self.namespace_labels[event.key.name] = labels_of(event.object)
+
+    def on_volume(self, event: WatchEvent) -> None:
+        """Any change of a claim, a volume or a class may be what a pod waits for."""
+        self.queue.move(ClusterEvent(VOLUME, Action.ADD, event.old, event.object))
+
+    def on_node(self, event: WatchEvent) -> None:
+        """A heartbeat changes nothing that matters here, and wakes nobody."""
+        name = event.key.name
+        if event.type == "DELETED":
+            if name in self.cache.nodes:
+                self.cache.remove_node(name)
+            self.queue.move(ClusterEvent(NODE, Action.DELETE, event.object, None))
+            return
+        known = self.cache.nodes.get(name)
+        old = known.node if known else None
+        action = node_change(old, event.object)
+        if action:
+            self.cache.set_node(event.object)
+            self.queue.move(ClusterEvent(NODE, action, old, event.object))
+
+    def on_pod(self, event: WatchEvent) -> None:
+        """A pod is waiting, placed or gone; here it passes from one to the next."""
+        pod, key = event.object, str(event.key)
+        uid = pod["metadata"]["uid"]
+        is_gone = event.type == "DELETED" or is_finished(pod)
+        if event.old is not None and event.old["metadata"]["uid"] != uid:
+            # Deleted and made anew under its name while nobody was looking: a re-list tells of the new one only.
+            self._gone(event.old, event.old["metadata"]["uid"])
+        waiting = self.queue.pods.get(key)
+        if waiting is not None and (is_gone or waiting.info.uid != uid or pod["spec"].get("nodeName")):
+            self.cache.withdraw(key)
+            self.queue.remove(key)
+            waiting = None
+        if is_gone:
+            self._gone(pod, uid)
+        elif pod["spec"].get("nodeName"):
+            self._placed(pod, uid)
+        elif (
+            pod["spec"].get("schedulerName", self.scheduler_name) == self.scheduler_name and uid not in self.cache.pods
+        ):
+            self._waiting(pod, waiting, event.revision)
+
+    def _gone(self, pod: Obj, uid: str) -> None:
+        if self.cache.remove_pod(uid) is not None:
+            self.queue.move(ClusterEvent(ASSIGNED_POD, Action.DELETE, pod, None))
+
+    def _placed(self, pod: Obj, uid: str) -> None:
+        placed = self.cache.pods.get(uid)
+        old = placed.info.pod if placed else None
+        was_assumed = placed is not None and placed.is_assumed
+        if self.cache.confirm(pod):
+            assert old is not None
+            action = pod_change(old, pod)
+            if action or is_deleting(old) != is_deleting(pod):
+                self.cache.add_pod(pod_info(pod), pod["spec"]["nodeName"])
+            if was_assumed:
+                action |= Action.ADD
+            if action:
+                self.queue.move(ClusterEvent(ASSIGNED_POD, action, old, pod))
+        else:
+            self.cache.add_pod(pod_info(pod), pod["spec"]["nodeName"])
+            self.queue.move(ClusterEvent(ASSIGNED_POD, Action.ADD, None, pod))
+
+    def _waiting(self, pod: Obj, waiting: QueuedPod | None, cause: int) -> None:
+        info = pod_info(pod)
+        nominated = (pod.get("status") or {}).get("nominatedNodeName")
+        if nominated:
+            self.cache.nominate(info, nominated)
+        if waiting is None:
+            self.queue.add(info, cause)
+        else:
+            action = pod_change(waiting.info.pod, pod)
+            self.queue.update(info, ClusterEvent(THIS_POD, action, waiting.info.pod, pod), cause)

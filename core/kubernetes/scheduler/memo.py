@@ -1,0 +1,42 @@
+"""Results that depend only on one node and its Pods, kept until that node changes.
+
+A cycle looks at hundreds of nodes in a large cluster, and the previous cycle has changed one of them.
+"""
+
+from collections.abc import Callable, Hashable
+from typing import Any, TypeVar
+
+from core.kubernetes.scheduler.nodeinfo import NodeInfo
+
+FUNCTIONS_MAX = 32
+
+T = TypeVar("T")
+
+
+class _Results(dict[NodeInfo, Any]):
+    def __init__(self, function: Callable[[NodeInfo], Any]) -> None:
+        self.function = function
+
+    def __missing__(self, node: NodeInfo) -> Any:
+        self[node] = self.function(node)
+        return self[node]
+
+
+class NodeMemo:
+    """The memoized functions of one scheduler cache."""
+
+    def __init__(self) -> None:
+        self._results: dict[Hashable, _Results] = {}
+
+    def memoize(self, key: Hashable, function: Callable[[NodeInfo], T]) -> Callable[[NodeInfo], T]:
+        """`key` identifies the function, and everything that it reads besides the node."""
+        if key not in self._results:
+            if len(self._results) >= FUNCTIONS_MAX:
+                self._results.clear()
+            self._results[key] = _Results(function)
+        return self._results[key].__getitem__
+
+    def invalidate(self, node: NodeInfo) -> None:
+        """Discard the results for a node that has changed."""
+        for results in self._results.values():
+            results.pop(node, None)

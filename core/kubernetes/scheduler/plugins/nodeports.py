@@ -1,0 +1,38 @@
+"""NodePorts: two pods of a node cannot have the same host port on the same address and protocol."""
+
+from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, Action, ClusterEvent, Interest
+from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Status
+from core.kubernetes.scheduler.handle import Handle
+from core.kubernetes.scheduler.nodeinfo import NodeInfo
+from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.objects import Obj
+from core.lib.kube.pods import host_ports
+
+ERR_REASON = "node(s) didn't have free ports for the requested pod ports"
+
+
+def _had_host_port(pod: PodInfo, event: ClusterEvent) -> bool:
+    gone: Obj = event.old or {"spec": {"containers": []}}
+    wanted = {port for *_, port in pod.host_ports}
+    return any(port in wanted for *_, port in host_ports(gone["spec"]))
+
+
+class NodePorts(PreFilter, Filter):
+    """Rejects for now: the port is free again when its pod goes."""
+
+    name = "NodePorts"
+    interests = (Interest(NODE, Action.ADD), Interest(ASSIGNED_POD, Action.DELETE, _had_host_port))
+    REJECTED = Status(Code.UNSCHEDULABLE, (ERR_REASON,), name)
+
+    def __init__(self, handle: Handle) -> None:
+        """Needs nothing of the handle."""
+
+    def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
+        """Left out for pods without host ports."""
+        return None if pod.host_ports else SKIP
+
+    def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
+        """An address of 0.0.0.0 collides with every other."""
+        if any(node.has_conflict(*port) for port in pod.host_ports):
+            return self.REJECTED
+        return None

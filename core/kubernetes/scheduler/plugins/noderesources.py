@@ -1,0 +1,118 @@
+"""NodeResourcesFit and NodeResourcesBalancedAllocation: does the pod fit, and where does it fit best?
+
+The filter compares what is requested with what is allocatable; use plays no part, only promises do. Two scores:
+- *LeastAllocated*: the emptier the node after the pod, the better; so pods spread. Pods that ask for nothing are taken to
+  use 100m and 200Mi here, or they would all go to one node.
+- *BalancedAllocation*: the closer CPU and memory are to being used to the same degree, the better; so neither is left over.
+"""
+
+from collections.abc import Callable, Sequence
+
+from core.kubernetes.scheduler.events import ASSIGNED_POD, NODE, THIS_POD, Action, ClusterEvent, Interest
+from core.kubernetes.scheduler.framework import SCORE_MAX, SKIP, Code, CycleState, Filter, PreScore, Score, Status
+from core.kubernetes.scheduler.handle import Handle
+from core.kubernetes.scheduler.nodeinfo import NodeInfo
+from core.kubernetes.scheduler.podinfo import PodInfo
+from core.kubernetes.scheduler.resources import CPU, MEMORY
+from core.lib.kube.quantities import counts
+
+TOO_MANY_PODS = "Too many pods"
+INSUFFICIENT = "Insufficient {resource}"
+
+
+def insufficient(pod: PodInfo, node: NodeInfo) -> tuple[list[str], bool]:
+    """The reasons why the pod does not fit, and whether it would not even fit on the empty node."""
+    reasons, never = [], False
+    if len(node.pods) + 1 > node.pods_max:
+        reasons.append(TOO_MANY_PODS)
+    allocatable, requested = node.allocatable, node.requested
+    for resource, wanted in pod.demand.amounts.items():
+        most = allocatable.get(resource, 0)
+        if wanted > most - requested.get(resource, 0):
+            reasons.append(INSUFFICIENT.format(resource=resource))
+            never = never or wanted > most
+    return reasons, never
+
+
+def _could_fit(pod: PodInfo, event: ClusterEvent) -> bool:
+    allocatable = counts(((event.new or {}).get("status") or {}).get("allocatable"))
+    return all(wanted <= allocatable.get(resource, 0) for resource, wanted in pod.demand.amounts.items())
+
+
+class NodeResourcesFit(Filter, Score):
+    """Filters by what is free, and scores by LeastAllocated."""
+
+    name = "NodeResourcesFit"
+    interests = (
+        Interest(NODE, Action.ADD | Action.ALLOCATABLE, _could_fit),
+        Interest(ASSIGNED_POD, Action.DELETE | Action.SCALE_DOWN),
+        Interest(THIS_POD, Action.SCALE_DOWN),
+    )
+
+    def __init__(self, handle: Handle) -> None:
+        self.handle = handle
+
+    def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
+        """Names everything there is too little of, as `Insufficient cpu`."""
+        reasons, never = insufficient(pod, node)
+        if not reasons:
+            return None
+        return Status(Code.UNRESOLVABLE if never else Code.UNSCHEDULABLE, tuple(reasons), self.name)
+
+    def filter_for(self, state: CycleState, pod: PodInfo) -> Callable[[NodeInfo], Status | None]:
+        """Pods with the same requests share their results."""
+        return self.handle.cache.memo.memoize((self.name, *pod.demand.amounts.items()), super().filter_for(state, pod))
+
+    def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
+        """LeastAllocated over CPU and memory, both of weight 1."""
+        return _scores(self.handle, least_allocated, nodes, pod.demand.scored_cpu, pod.demand.scored_memory)
+
+
+def _scores(
+    handle: Handle, score: Callable[[NodeInfo, int, int], int], nodes: Sequence[NodeInfo], cpu: int, memory: int
+) -> list[int]:
+    score_of = handle.cache.memo.memoize((score, cpu, memory), lambda node: score(node, cpu, memory))
+    return list(map(score_of, nodes))
+
+
+def least_allocated(node: NodeInfo, cpu: int, memory: int) -> int:
+    """How much of the node is free beside its pods and one more, in percent: the mean of CPU and memory."""
+    total = kinds = 0
+    for most, taken in (
+        (node.allocatable.get(CPU, 0), node.scored_cpu + cpu),
+        (node.allocatable.get(MEMORY, 0), node.scored_memory + memory),
+    ):
+        if most:
+            kinds += 1
+            total += max(most - taken, 0) * SCORE_MAX // most
+    return total // kinds if kinds else 0
+
+
+class NodeResourcesBalancedAllocation(PreScore, Score):
+    """Scores only: an unbalanced node is still a node."""
+
+    name = "NodeResourcesBalancedAllocation"
+
+    def __init__(self, handle: Handle) -> None:
+        self.handle = handle
+
+    def pre_score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Status | None:
+        """Needed only for pods that ask for CPU or memory."""
+        # A pod that asks for nothing leaves every node as balanced as it was.
+        return None if pod.demand.amounts else SKIP
+
+    def score(self, state: CycleState, pod: PodInfo, nodes: Sequence[NodeInfo]) -> list[int]:
+        """100 when both would be used to the same degree, less by half the distance."""
+        asked = pod.demand.amounts
+        return _scores(self.handle, balanced, nodes, asked.get(CPU, 0), asked.get(MEMORY, 0))
+
+
+def balanced(node: NodeInfo, cpu: int, memory: int) -> int:
+    """How close CPU and memory would be to being used to the same degree, in percent."""
+    cpu_max, memory_max = node.allocatable.get(CPU, 0), node.allocatable.get(MEMORY, 0)
+    if not cpu_max or not memory_max:
+        return SCORE_MAX  # one kind of resource cannot be out of balance
+    by_cpu = min((node.requested[CPU] + cpu) / cpu_max, 1.0)
+    by_memory = min((node.requested[MEMORY] + memory) / memory_max, 1.0)
+    # The standard deviation of two numbers is half their distance.
+    return int((1 - abs(by_cpu - by_memory) / 2) * SCORE_MAX)

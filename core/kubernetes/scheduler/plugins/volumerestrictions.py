@@ -1,0 +1,44 @@
+"""VolumeRestrictions: a claim that only one pod may have (ReadWriteOncePod) is no other's, on whatever node.
+
+Reference: `pkg/scheduler/framework/plugins/volumerestrictions`; its rules for disks named in the pod itself concern built-in
+drivers of clouds that are not here.
+"""
+
+from core.kubernetes.scheduler.events import ASSIGNED_POD, VOLUME, Action, Interest
+from core.kubernetes.scheduler.framework import SKIP, Code, CycleState, Filter, PreFilter, Status
+from core.kubernetes.scheduler.handle import Handle
+from core.kubernetes.scheduler.nodeinfo import NodeInfo
+from core.kubernetes.scheduler.podinfo import PodInfo
+from core.lib.kube.storage import CLAIMS, ONE_POD_ONLY
+
+IN_USE = (
+    "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod"
+)
+
+
+class VolumeRestrictions(PreFilter, Filter):
+    """Rejects for now: evicting the other pod would help."""
+
+    name = "VolumeRestrictions"
+    interests = (Interest(ASSIGNED_POD, Action.DELETE), Interest(VOLUME, Action.ADD))
+    REJECTED = Status(Code.UNSCHEDULABLE, (IN_USE,), name)
+
+    def __init__(self, handle: Handle) -> None:
+        self.handle = handle
+
+    def pre_filter(self, state: CycleState, pod: PodInfo) -> Status | None:
+        """Whether anybody has a claim that the pod wants for itself alone."""
+        exclusive = {key for key in pod.claims if self._is_exclusive(pod.namespace, key.partition("/")[2])}
+        if not exclusive:
+            return SKIP
+        nodes = self.handle.cache.nodes.values()
+        state.data[self.name] = any(exclusive & node.claims.keys() for node in nodes)
+        return None
+
+    def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
+        """The same on every node."""
+        return self.REJECTED if state.data[self.name] else None
+
+    def _is_exclusive(self, namespace: str, name: str) -> bool:
+        claim = self.handle.lookup(CLAIMS, namespace, name)
+        return claim is not None and ONE_POD_ONLY in claim["spec"]["accessModes"]

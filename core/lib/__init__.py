@@ -1,0 +1,4 @@
+"""Helpers that need neither Django nor a cluster.
+
+Start with: `kube/resources.py`.
+"""

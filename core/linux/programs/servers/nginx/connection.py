@@ -1,0 +1,175 @@
+"""A worker's thread, which serves one request and logs it."""
+
+from contextlib import suppress
+from dataclasses import replace
+from posixpath import join
+
+from core.linux.kernel.calls import System
+from core.linux.kernel.errors import SystemCallError
+from core.linux.programs.http import REASONS, HttpError, Request, Response
+from core.linux.programs.servers import static, web
+from core.linux.programs.servers.lifecycle import publish, published
+from core.linux.programs.servers.nginx import content, proxy
+from core.linux.programs.servers.nginx.config import Block
+from core.linux.programs.servers.nginx.context import Context, Redirect, Status, socket_values
+from core.linux.programs.servers.nginx.loading import ACCESS_LOG, PREFIX, TO_FILE, config_of
+from core.linux.programs.servers.nginx.main import write_log
+from core.linux.programs.servers.nginx.routing import REDIRECTS, find_location, find_server, run_script
+from core.linux.programs.servers.nginx.values import bytes_of
+
+REDIRECTS_MAX = 10
+NO_RESPONSE = 444
+OWN_REASONS = {
+    302: "Moved Temporarily",
+    405: "Not Allowed",
+    503: "Service Temporarily Unavailable",
+    504: "Gateway Time-out",
+}
+TITLES = REASONS | OWN_REASONS | {302: "Found", 401: "Authorization Required"}
+WITH_ADDED_HEADERS = (200, 201, 204, 206, 304, *REDIRECTS)
+
+
+def main(system: System) -> None:
+    """Serve the connection as the workers' user."""
+    if (request := web.receive(system, _refusal)) is None:
+        return
+    loaded, values = published(system, "loaded"), socket_values(system)
+    config, port = config_of(system, loaded), int(values["server_port"])
+    socket = config.sockets.get((values["server_addr"], port)) or config.sockets.get(("0.0.0.0", port))
+    if socket is None:
+        return  # a reload has removed it
+    logs = {}
+    for path in (path for path, where in loaded["logs"].items() if where == TO_FILE):
+        with suppress(SystemCallError):
+            logs[path] = system.open(join(PREFIX, path), "a")
+    if loaded["worker"]:
+        system.set_identity(*loaded["worker"])
+    values |= {"uri": (uri := static.normalized(request.path)) or "/", "args": request.query}
+    context = Context(system, loaded, config, request, socket.servers[0], socket.servers[0], logs, values)
+    context.server = context.block = find_server(context, socket)
+    if socket.is_tls and values["scheme"] == "http":
+        response = _page(400, _signature(context), "The plain HTTP request was sent to HTTPS port")
+    elif not uri or (request.version == "HTTP/1.1" and not request.header("Host")):
+        response = _page(400, _signature(context))
+    else:
+        response = _respond(context)
+    _finish(context, response)
+
+
+def _refusal(error: HttpError) -> Response:
+    return _page(413, "nginx", str(error)) if error.status == 413 else _page(400, "nginx")
+
+
+def _respond(context: Context) -> Response:
+    """Return the response, or the error page for its status."""
+    try:
+        return _follow(context, context.uri)
+    except Status as status:
+        code, headers = status.code, status.headers
+    page = next((each.args for each in context.block.inherited("error_page") if str(code) in each.args[:-1]), None)
+    if page is not None:
+        target, changed = context.expand(page[-1]), page[-2][1:] if page[-2].startswith("=") else str(code)
+        try:
+            if not target.startswith(("/", "@")):
+                raise Status(int(changed) if changed in map(str, REDIRECTS) else 302, [("Location", target)])
+            context.is_internal, original = True, context.request
+            context.request = (
+                original if target[0] == "@" or original.method == "HEAD" else replace(original, method="GET")
+            )
+            response = _follow(context, target)
+            context.request = original
+            return replace(response, status=int(changed or response.status), headers=[*response.headers, *headers])
+        except Status as status:
+            context.request = original if target.startswith(("/", "@")) else context.request
+            code, headers = status.code, status.headers
+    response = _page(code, _signature(context))
+    return replace(response, headers=[*response.headers, *headers])
+
+
+def _follow(context: Context, target: str) -> Response:
+    """Serve a URI or a named location, and follow internal redirects. Raises Status."""
+    for number in range(REDIRECTS_MAX + 1):
+        try:
+            if target.startswith("@"):
+                context.block = _named_location(context, target)
+            else:
+                if context.is_internal:
+                    uri, has_query, query = target.partition("?")
+                    context.values |= {"uri": uri, "args": query if has_query else context.values["args"]}
+                context.block = context.server
+                if not number and (response := run_script(context, context.server)) is not None:
+                    return response
+                context.block = find_location(context, context.server)
+            return _serve_location(context)
+        except Redirect as redirect:
+            target, context.is_internal = redirect.uri, True
+    context.log_error(f'rewrite or internal redirection cycle while internally redirecting to "{target[:300]}"')
+    raise Status(500)
+
+
+def _named_location(context: Context, name: str) -> Block:
+    found = next((each for each in context.server.locations if each.selector[1] == name), None)
+    if found is None:
+        context.log_error(f'could not find named location "{name}"')
+        raise Status(500)
+    return found
+
+
+def _serve_location(context: Context) -> Response:
+    location, request = context.block, context.request
+    if "internal" in location.settings and not context.is_internal:
+        raise Status(404)
+    if (
+        0 < (bytes_of(location.value("client_max_body_size", "1m")) or 0) < len(request.body)
+        and not context.is_internal
+    ):
+        context.log_error(f"client intended to send too large body: {len(request.body)} bytes")
+        raise Status(413)
+    if location is not context.server and (response := run_script(context, location)) is not None:
+        return response
+    content.check_access(context)
+    content.try_files(context)
+    if passes := context.block.settings.get("proxy_pass") or location.settings.get("proxy_pass"):
+        return proxy.forward(context, passes[0].args[0])
+    if location.inherited("stub_status"):
+        count = (published(context.system, "requests") or 0) + 1
+        counts = f"server accepts handled requests\n {count} {count} {count} "
+        return web.text(f"Active connections: 1 \n{counts}\nReading: 0 Writing: 1 Waiting: 0 \n", kind="text/plain")
+    return content.serve(context)
+
+
+def _finish(context: Context, response: Response) -> None:
+    system, block, request = context.system, context.block, context.request
+    size = 0 if request.method == "HEAD" or response.status == NO_RESPONSE else len(response.body)
+    context.values |= {"status": str(response.status), "body_bytes_sent": str(size), "bytes_sent": str(size)}
+    added = [each.args for each in block.inherited("add_header")]
+    added = [each for each in added if response.status in WITH_ADDED_HEADERS or each[2:] == ["always"]]
+    headers = [("Server", _signature(context)), *response.headers]
+    headers += [(name, value) for name, text, *_ in added if (value := context.expand(text))]
+    if response.status != NO_RESPONSE:
+        reason = response.reason or OWN_REASONS.get(response.status, "")
+        web.send(system, request, replace(response, headers=headers, reason=reason))
+    if "stub_status" in context.config.all and not _is_probe(request):
+        publish(system, requests=(published(system, "requests") or 0) + system.process.weight)
+    for path, *options in [each.args for each in block.inherited("access_log")] or [[ACCESS_LOG]]:
+        condition = next((context.expand(each[3:]) for each in options if each.startswith("if=")), "1")
+        if path != "off" and condition not in ("", "0"):
+            line = context.expand(context.config.formats.get("".join(options[:1]) or "combined", ""), "-")
+            write_log(system, context.loaded, path, f"{line}\n", context.logs)
+
+
+def _is_probe(request: Request) -> bool:
+    """Counting a probe would change the server's state, so that an idle Pod could never rest."""
+    return request.header("User-Agent").startswith("kube-probe/")
+
+
+def _signature(context: Context) -> str:
+    return "nginx" if context.block.value("server_tokens") == "off" else f"nginx/{context.variable('nginx_version')}"
+
+
+def _page(status: int, signature: str, detail: str = "") -> Response:
+    title = f"{status} {TITLES.get(status, '')}"
+    lines = ["<html>", f"<head><title>{f'{status} {detail}' if detail else title}</title></head>", "<body>"]
+    lines += [f"<center><h1>{title}</h1></center>", *[f"<center>{detail}</center>"] * bool(detail)]
+    lines += [f"<hr><center>{signature}</center>", "</body>", "</html>", ""]
+    return web.text("\r\n".join(lines), status, web.HTML)

@@ -1,8 +1,0 @@
-"""The operating system processes of an instance: the supervisor, the web server, the Celery workers and Redis.
-
-A commit is announced to the other processes, which wakes the worker for the affected role. The worker then calls
-`core.engine`. All code that uses Celery or Redis is in this package.
-
-May import: `apimachinery`, `apiserver`, `client`, `engine`, `etcd`, `journal`, `kube`, `language`, `models`.
-Start with: `tasks.py`.
-"""

@@ -1,9 +1,0 @@
-"""Read-only views of a cluster at one point in time, for the dashboard, the labs and the command line.
-
-`cluster_view.py` takes a cluster and a time, and returns its objects, components and status. `history.py` and
-`fault_records.py` read earlier versions and faults. `packets.py` sends simulated packets.
-`hidden_components.py` removes what a lab or a blind drill hides.
-
-May import: `apimachinery`, `apiserver`, `controllers`, `engine`, `impairments`, `journal`, `kernel`, `kube`,
-`language`, `models`, `network`, `programs`, `runtime`, `scheduler`, `why`. Start with: `cluster_view.py`.
-"""

@@ -1,0 +1,67 @@
+"""Repeats a scheduling decision on changed objects.
+
+This module runs the real scheduler class on a fixed set of objects, with the same plugins in the same order, and
+discards its writes.
+"""
+
+import random
+from collections.abc import Iterable
+from typing import Protocol
+
+from core.journal.events import Decided
+from core.kubernetes.client import Agenda, Context, Informers, LoopId, Reconciler
+from core.kubernetes.scheduler.scheduler import Scheduler
+from core.lib.kube.objects import Obj
+from core.models import Cluster
+from core.simulator.engine.analysis.watches import EmptyTransport
+
+
+class Listed(Protocol):
+    """Objects that can be listed; a watch cache is one."""
+
+    def all(self, resource: str) -> list[Obj]:
+        """Every object of `resource`."""
+
+
+class FixedTransport(EmptyTransport):
+    """The transport to a cluster whose objects never change."""
+
+    def __init__(self, objects: Listed) -> None:
+        self.objects = objects
+
+    def list_all(self, resource: str) -> tuple[list[Obj], int]:
+        """As of no revision: none is ever newer."""
+        return self.objects.all(resource), 0
+
+
+def decide_again(objects: Listed, decision: Decided, now: float, before: Iterable[Decided] = ()) -> Decided | None:
+    """The `decision` made anew on `objects`, in which its pod has no node yet; None if it would not be tried there.
+    `before`: what was decided with the same knowledge, the oldest first, for the scheduler counts on it at once."""
+    agenda: Agenda[Reconciler] = Agenda(now)
+    scheduler = Scheduler(
+        Context(
+            agenda=agenda,
+            informers=Informers(FixedTransport(objects)),
+            random=random.Random(decision.pod),
+            send=lambda request, failed: None,
+            record=lambda happening: None,
+            is_watched=lambda: False,
+            id=LoopId(Scheduler.name, "", Scheduler.name),
+            profile=Cluster.Profile.INSTANT,
+            starts=1,
+            is_driven=True,
+        )
+    )
+    scheduler.start()
+    scheduler.open()
+    waiting = scheduler.queue.pods.get(decision.pod)
+    if waiting is None:
+        return None
+    for one in before:
+        known = scheduler.queue.pods.get(one.pod)
+        if known is not None and one.winner:
+            scheduler.cache.assume(known.info, one.winner)
+        elif known is not None and one.promised:
+            scheduler.cache.nominate(known.info, one.promised)
+    scheduler.cycle.start, scheduler.cycle.turn = decision.start, decision.turn
+    return scheduler.cycle.decide(waiting.info).told()

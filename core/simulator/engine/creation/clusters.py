@@ -1,0 +1,210 @@
+"""Creates and deletes clusters, including their initial rows, bootstrap objects and kubeconfig."""
+
+import secrets
+import threading
+from collections.abc import Collection, Iterable
+from contextlib import suppress
+from functools import lru_cache
+
+from django.conf import settings
+from django.db import IntegrityError, transaction
+
+from core.journal import announce_creation, announce_end
+from core.kubernetes.apiserver.access.bootstrap import bootstrap_objects
+from core.kubernetes.apiserver.http.certificates import authority_pem
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.etcd.members import founders
+from core.kubernetes.runtime.descriptions.configmaps import KIT, SERVER, shared_configmaps
+from core.lib.kube.addons import ADDONS
+from core.lib.kube.aliases import Aliases, aliases_in
+from core.lib.kube.controlplane import API_ADDRESS
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import APISERVER, Request
+from core.lib.kubeadm.objects import init_objects
+from core.lib.language import noted
+from core.models import ArchivedRun, Cluster, Component, EtcdMember, maker
+from core.models.store import store
+from core.models.turns import turn
+from core.simulator.engine import pacing
+from core.simulator.engine.clock import Clock, ManualClock, WallClock, wall_time
+from core.simulator.engine.creation import kubeadm_init, prepared
+from core.simulator.engine.creation.server_images import read_descriptions
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.lifecycle import kubeconfigs
+from core.simulator.engine.lifecycle.checkpoint import empty
+from core.simulator.engine.lifecycle.shape import (
+    CONTROL_PLANE,
+    MEMBERS,
+    NAME_MAX,
+    NAME_PATTERN,
+    SEEDS,
+    TAKEN,
+    WORKERS,
+    BadCluster,
+    check_name,
+    check_shape,
+    control_plane_rows,
+    worker_rows,
+)
+from core.simulator.engine.nodes.provisioning import config_of
+
+__all__ = [
+    "CONTROL_PLANE", "MEMBERS", "NAME_MAX", "NAME_PATTERN", "SEEDS", "TAKEN", "WORKERS",
+    "BadCluster", "check", "check_name", "check_shape", "create", "delete",
+]  # fmt: skip
+
+BAD_ADDON = noted("unknown add-on {addon!r}; choose from: {names}")
+PREPARED_MAX = 16  # shapes whose prepared state a process keeps
+
+_preparing = threading.Lock()
+
+
+def create(
+    name: str,
+    *,
+    members: int = 3,
+    workers: int = 3,
+    profile: str = "classroom",
+    seed: int = 0,
+    layout: str = "managed",
+    without: Collection[str] = (),
+    start: float | None = None,
+    clock: Clock | None = None,
+    has_kubeconfig: bool = True,
+    known_images_only: bool = False,
+    configmaps: Iterable[Obj] = (),
+    leniencies: Collection[str] = (),
+    is_prepared: bool = False,
+) -> Cluster:
+    """A new cluster with its etcd members, components and first objects. Raises BadCluster.
+
+    without   add-ons to leave out (`core.lib.kube.addons`)
+    start     virtual time it begins at (seconds since the Unix epoch); default: the wall clock
+    known_images_only  an image that is neither in the catalog nor described cannot be pulled
+    configmaps  more ConfigMaps that it starts with
+    leniencies  the names of those that its exercise needs (`core.lib.kube.leniencies`)
+    is_prepared  a `managed` cluster starts from the prepared state of its shape (`prepared.py`)
+    """
+    check(name, members, workers, profile, seed, layout)
+    _check_addons(without)
+    shared = shared_configmaps(SERVER, read_descriptions(settings.IMAGES), known_images_only=known_images_only)
+    images = [("configmaps", configmap) for configmap in (*shared, *configmaps)]
+    fields = {
+        "profile": profile,
+        "without": ",".join(addon for addon in ADDONS if addon in without),
+        "leniencies": ",".join(sorted(leniencies)),
+    }
+    state = None
+    if is_prepared and layout == Cluster.Layout.MANAGED and not _aliases(images).nodes:
+        with turn(), _preparing:  # in this order, because a caller can hold the turn
+            state = _prepare(workers, authority_pem(settings.DATA_DIR), **fields)
+    wall = wall_time()
+    begins = wall if start is None else start
+    with turn(), transaction.atomic():  # a worker that saw only some of the first objects would create the others too
+        cluster = _create_row(name, layout, seed, begins, wall, **fields)
+        if clock is None:
+            pacing.begin(cluster, wall)
+        if state is None:
+            _bootstrap(cluster, members, workers, images, clock or WallClock())
+        else:
+            EtcdMember.objects.bulk_create(founders(cluster, members))
+            state.apply(cluster)
+            _create_objects(cluster, images, clock or WallClock())
+    if cluster.is_kubeadm:
+        _init_with_kubeadm(cluster, members, workers, clock, images)
+    cluster.refresh_from_db()
+    announce_creation(cluster)
+    if has_kubeconfig:
+        kubeconfigs.keep_quietly(cluster)
+    return cluster
+
+
+def _create_row(name: str, layout: str, seed: int, begins: float, wall: float, **fields: str) -> Cluster:
+    try:
+        return Cluster.objects.create(
+            name=name,
+            owner_id=maker.get(),
+            layout=layout,
+            seed=seed,
+            started=begins,
+            clock_base=begins,
+            clock_anchor=wall,
+            paused=layout == Cluster.Layout.KUBEADM,
+            **fields,
+        )
+    except IntegrityError:
+        raise BadCluster(TAKEN.format(name=name)) from None  # another request has just created it
+
+
+@lru_cache(PREPARED_MAX)
+def _prepare(workers: int, authority: bytes, **fields: str) -> prepared.PreparedState:
+    """Boot a cluster that no other transaction sees. `authority` is in the cache key because `kube-root-ca.crt` has it."""
+    with transaction.atomic():
+        cluster = _create_row(secrets.token_hex(16), Cluster.Layout.MANAGED, 0, prepared.TIME, wall_time(), **fields)
+        _bootstrap(cluster, 1, workers, [], ManualClock(prepared.TIME))
+        state = prepared.PreparedState(cluster)
+        delete(cluster)
+    return state
+
+
+def _bootstrap(cluster: Cluster, members: int, workers: int, images: Iterable[tuple[str, Obj]], clock: Clock) -> None:
+    EtcdMember.objects.bulk_create(founders(cluster, members))
+    Component.objects.bulk_create(control_plane_rows(cluster, members))
+    if not cluster.is_kubeadm:
+        Component.objects.bulk_create(worker_rows(cluster, workers, _aliases(images)))
+        _create_objects(cluster, [*bootstrap_objects(without=cluster.missing_addons), *images], clock)
+
+
+def _aliases(images: Iterable[tuple[str, Obj]]) -> Aliases:
+    return aliases_in(next((obj for _, obj in images if obj["metadata"]["name"] == KIT), None))
+
+
+def _check_addons(without: Collection[str]) -> None:
+    for addon in without:
+        if addon not in ADDONS:
+            raise BadCluster(BAD_ADDON.format(addon=addon[:NAME_MAX], names=", ".join(ADDONS)))
+
+
+def _init_with_kubeadm(
+    cluster: Cluster, members: int, workers: int, clock: Clock | None, images: Iterable[tuple[str, Obj]]
+) -> None:
+    """Boot the control plane of a paused cluster, add the workers, and start the clock."""
+    config = config_of(cluster)
+    try:
+        objects = [*bootstrap_objects(API_ADDRESS, without=cluster.missing_addons), *init_objects(config), *images]
+        _create_objects(cluster, objects, ManualClock(config.created))
+        kubeadm_init.boot(cluster, members, (clock or WallClock()).wall)
+        kubeadm_init.start(cluster, workers, _aliases(images))
+    except BaseException:
+        delete(cluster)
+        raise
+    if clock is None:  # so that *Reset* can undo the very first edit on a node
+        checkpoints.keep(cluster, checkpoints.Why.BEGUN)
+
+
+def _create_objects(cluster: Cluster, objects: Iterable[tuple[str, Obj]], clock: Clock) -> None:
+    requests = [
+        Request("create", resource, obj["metadata"].get("namespace", ""), body=obj, user=APISERVER)
+        for resource, obj in objects
+    ]
+    for answer in ApiServer(cluster.pk, clock.now).execute(requests) if requests else ():
+        if isinstance(answer, ApiError):
+            raise answer
+
+
+def check(name: str, members: int, workers: int, profile: str, seed: int = 0, layout: str = "managed") -> None:
+    """Raise BadCluster with one clear sentence when such a cluster cannot be: for the form, the command line and the API."""
+    check_name(name)
+    check_shape(members, workers, profile, seed, layout)
+
+
+def delete(cluster: Cluster) -> None:
+    """Delete a cluster and everything in it, at one stroke: nobody writes into it meanwhile, or sees half of it."""
+    pk = cluster.pk
+    with suppress(Cluster.DoesNotExist), store.transaction(pk):
+        ArchivedRun.archive(pk, wall_time())
+        empty(cluster)
+        cluster.delete()
+    kubeconfigs.drop(cluster.name)
+    announce_end(pk)

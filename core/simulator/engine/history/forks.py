@@ -1,0 +1,160 @@
+"""Forks, resets, exports and imports clusters.
+
+`core.simulator.engine.lifecycle.checkpoint` copies the rows, and this module notifies the other processes. Workers pick
+up a fork like any new cluster. After a reset, they drop their caches, and open pages and API clients relist. Both
+operations are safe while workers run, because taking or restoring a checkpoint is one transaction.
+"""
+
+from functools import partial
+
+from django.db import IntegrityError, transaction
+
+from core.journal import announce
+from core.journal.events import Continued
+from core.kubernetes.etcd import Group, Transaction
+from core.lib.language import noted
+from core.models import Cluster, SavedCheckpoint, Student
+from core.models.turns import turn
+from core.simulator.engine import pacing
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.history.clusterfile import BadFile, Header, Source, examine, read, write
+from core.simulator.engine.history.credentials import put_with_own_credentials, without_credentials
+from core.simulator.engine.history.past import Forgotten
+from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.lifecycle import kubeconfigs
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Restrict, put_back, take
+from core.simulator.engine.lifecycle.shape import TAKEN, BadCluster, check_name
+from core.simulator.engine.lifecycle.upgrade import upgrade_checkpoint
+from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
+
+NO_DISKS = -1.0
+TOO_OLD = noted(
+    "that time is no longer available: the earliest time that you can go back to is {seconds:.0f} s after the start"
+)
+NOTHING_KEPT = noted("there is no checkpoint yet: the first one is saved once the cluster has settled")
+GONE = noted("this checkpoint no longer exists")
+CONTRADICTS = noted("the file is inconsistent: two rows have the same name or number")
+
+
+class NoCheckpoint(LookupError):
+    """The checkpoint to restore does not exist."""
+
+
+def fork(cluster: Cluster, name: str, *, at: float | None = None, by: str = "") -> Cluster:
+    """Create an independent copy of `cluster` as it is now, or as it was at the virtual time `at`. Raises BadCluster."""
+    check_name(name)
+    if at is None:
+        return begin(take(cluster), name, Continued("fork", cluster.name, by), cluster)
+    try:
+        then = rewound(cluster, at)
+    except Forgotten as error:
+        raise BadCluster(TOO_OLD.format(seconds=error.earliest - cluster.started)) from None
+    disks = NO_DISKS if then.disks is None else at - then.disks
+    return begin(then.checkpoint, name, Continued("fork", cluster.name, by, disks), cluster)
+
+
+def pack(cluster: Cluster) -> bytes:
+    """The cluster as a file, with its whole history."""
+    return write(without_credentials(take(cluster)), Header(cluster.name))
+
+
+def unpack(file: Source, name: str = "", *, by: str = "", restrict: Restrict | None = None) -> Cluster:
+    """A new cluster that goes on where that of the file was left; called `name`, or as there. Raises BadCluster, of which
+    BadFile is one."""
+    header, checkpoint = read(file)
+    check_name(name or header.name)
+    checkpoint = upgrade_nodes(checkpoint)
+    try:
+        examine(checkpoint)
+    except BadFile:  # it may hold rows of an earlier version, which take time to convert
+        checkpoint = upgrade_checkpoint(checkpoint)
+        examine(checkpoint)
+    try:
+        return begin(checkpoint, name or header.name, Continued("file", header.name, by), restrict=restrict)
+    except IntegrityError:
+        raise BadFile(CONTRADICTS) from None
+
+
+def begin(
+    checkpoint: Checkpoint, name: str, how: Continued, origin: Cluster | None = None, restrict: Restrict | None = None
+) -> Cluster:
+    """A new cluster that goes on from a checkpoint, with a kubeconfig of its own. Raises BadCluster; IntegrityError when the
+    rows of the checkpoint contradict each other. By default, it has the restrictions of its `origin`."""
+    if origin is not None and restrict is None:
+        restrict = partial(_keep_within_class, origin=origin)
+    try:
+        cluster = put_with_own_credentials(checkpoint, name, restrict)
+    except IntegrityError:
+        if Cluster.objects.filter(name=name).exists():  # by somebody else, a moment ago
+            raise BadCluster(TAKEN.format(name=name)) from None
+        raise
+    activate(cluster, how, origin)
+    return cluster
+
+
+def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) -> None:
+    """Start a cluster that `put` has just committed: note its origin, write its kubeconfig and announce it."""
+    cluster.forked_from, cluster.forked_at = origin, cluster.clock_base if origin else None
+    with turn():
+        cluster.save(update_fields=["forked_from", "forked_at"])
+    kubeconfigs.keep_quietly(cluster)
+    section = _record_continuation(cluster, how)
+    try:
+        checkpoints.keep(cluster, SavedCheckpoint.Why.BEGUN)
+    finally:
+        _announce(section)  # last, because the workers then compete for the write lock
+
+
+def restrict_older_forks() -> None:
+    """Give the forks of 0.1.0 the class of their original. The oldest go first, so that forks of forks get it too."""
+    unassigned = Cluster.objects.filter(forked_from__isnull=False, forked_in=None, student=None)
+    with turn():
+        for cluster in unassigned.select_related("forked_from").order_by("pk"):
+            assert cluster.forked_from is not None, "the query selects forks"
+            _keep_within_class(cluster, cluster.forked_from)
+
+
+def _keep_within_class(cluster: Cluster, origin: Cluster) -> None:
+    """A fork stays within the staff of its class, even if the original is deleted."""
+    student = Student.owning(origin.pk)
+    cluster.forked_in.add(*([student.classroom.course] if student else origin.forked_in.all()))
+    cluster.instructors.add(*origin.instructors.all())
+    Cluster.read(origin.pk)  # raises if it was deleted, because the lookups may then have found nothing
+
+
+def go_back(cluster: Cluster, to: int | None = None, *, by: str = "") -> SavedCheckpoint:
+    """Restore the checkpoint with the ID `to`, or the first one, and return it. Raises NoCheckpoint.
+
+    The current state is saved as a checkpoint first.
+    """
+    kept = SavedCheckpoint.objects.filter(cluster=cluster)
+    found = (kept if to is None else kept.filter(pk=to)).order_by("id").first()
+    if found is None:
+        raise NoCheckpoint(NOTHING_KEPT if to is None else GONE)
+    checkpoints.keep(cluster, SavedCheckpoint.Why.RESET)
+    reset(cluster, checkpoints.opened(found), by=by)
+    return found
+
+
+def reset(cluster: Cluster, checkpoint: Checkpoint, *, by: str = "") -> None:
+    """Restore the checkpoint. The cluster keeps its name and its kubeconfig."""
+    put_back(checkpoint, cluster)
+    announce_continuation(cluster, Continued("reset", cluster.name, by))
+
+
+def announce_continuation(cluster: Cluster, how: Continued) -> None:
+    """Journal that the cluster continues from a checkpoint, and tell every process to drop its caches of it."""
+    _announce(_record_continuation(cluster, how))
+
+
+def _record_continuation(cluster: Cluster, how: Continued) -> Transaction:
+    with Group(cluster.pk, WallClock().now).transaction() as section:
+        section.record(how)
+        pacing.begin(section.cluster, WallClock().wall())
+    cluster.refresh_from_db()
+    return section
+
+
+def _announce(section: Transaction) -> None:
+    transaction.on_commit(partial(announce, section, topology=True))

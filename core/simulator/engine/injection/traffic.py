@@ -1,0 +1,118 @@
+"""Steady load from outside the cluster: the `load` fault, and the users that an annotation declares.
+
+This only tells the kernel which flows there are (`core.linux.kernel.load`). Requests to a Service enter at the running
+nodes and follow their iptables rules. Requests to an Ingress go to the ingress controller.
+"""
+
+from collections.abc import Callable, Iterator
+from math import floor
+
+from core.kubernetes.client import Agenda, Informers, Reconciler
+from core.lib.kube import users
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.objects import Key, Obj, annotations_of, key_of
+from core.lib.kube.rates import parse_rate
+from core.linux.kernel.clock import microseconds
+from core.linux.kernel.load_state import Call, Flow
+from core.linux.kernel.scheduler import Kernel
+from core.linux.network.servers import INGRESS
+from core.linux.programs.http import Request
+from core.models import LOAD, Fault
+from core.simulator.engine.injection.user_arrival import UserArrival
+
+TIMEOUT = 1.0  # virtual seconds that the clients wait
+NOT_HTTP = frozenset({53, 3306, 5432, 5672, 6379, 9092, 11211, 27017})  # ports to which the clients only connect
+HTTP, HTTPS = 80, 443
+WITH_USERS = "with users"
+
+
+class Traffic:
+    """The flows from outside of one cluster. It does nothing until the nodes role calls `follow`."""
+
+    def __init__(
+        self,
+        cluster_id: int,
+        informers: Informers,
+        kernel: Kernel,
+        agenda: Agenda[Reconciler],
+        now: Callable[[], float],
+    ) -> None:
+        self.cluster_id = cluster_id
+        self.informers = informers
+        self.kernel = kernel
+        self.agenda = agenda
+        self.now = now
+        self._faults: list[tuple[str, str, float]] | None = None
+        self._is_outdated = False
+        self._arrival = UserArrival(informers, now)
+        self._next_check = 0
+
+    def follow(self) -> None:
+        """Read the faults again."""
+        for resource in users.RESOURCES if self._faults is None else ():
+            self.informers(resource, **{WITH_USERS: _with_users}).on_event(self._note_change)
+        rows = sorted(Fault.active(self.cluster_id, LOAD), key=lambda row: row.target)
+        self._faults = [(row.target, row.peer, row.since) for row in rows]
+        self._set_flows()
+
+    def update(self) -> None:
+        """Follow the changes of Services and Ingresses."""
+        if self._is_outdated:
+            self._set_flows()
+
+    def _note_change(self, event: object) -> None:
+        self._is_outdated = True
+
+    def _set_flows(self) -> None:
+        self._is_outdated = False
+        self._check_arrivals()
+        if (flows := [*self._of_faults(), *self._of_users()]) != self.kernel.load.outside:
+            self.kernel.load.outside = flows
+            self.kernel.load.invalidate(microseconds(self.now()))
+
+    def _check_arrivals(self) -> None:
+        self._arrival.update(obj for resource in users.RESOURCES for obj in self._annotated(resource))
+        if self._arrival.waiting and self._next_check <= self.now():
+            self._next_check = floor(self.now()) + 1
+            self.agenda.at(self._next_check, self._set_flows)
+
+    def _annotated(self, resource: str) -> list[Obj]:
+        return sorted(self.informers(resource).indexed(WITH_USERS, WITH_USERS), key=key_of)
+
+    def _of_faults(self) -> Iterator[Flow]:
+        for target, rate, since in self._faults or ():
+            yield Flow([self._service_call(Key(*target.split("/")[1:]), "/")], microseconds(since), parse_rate(rate))
+
+    def _of_users(self) -> Iterator[Flow]:
+        for resource in users.RESOURCES:
+            for obj in self._annotated(resource):
+                if obj["metadata"]["uid"] in self._arrival.waiting:
+                    continue
+                for stages, path in users.users_of(obj):
+                    is_ingress = resource == INGRESSES
+                    call = self._ingress_call(obj, path) if is_ingress else self._service_call(key_of(obj), path)
+                    yield Flow([call], stages=stages)
+
+    def _service_call(self, key: Key, path: str) -> Call:
+        service = self.informers("services").get(*key) or {"spec": {}}
+        port: Obj = next(iter(service["spec"].get("ports") or ()), {})
+        is_http = NOT_HTTP.isdisjoint((port.get("port"), port.get("targetPort")))
+        return Call(str(key), 0, _request(key.name, path) if is_http else "", timeout=TIMEOUT)
+
+    def _ingress_call(self, ingress: Obj, path: str) -> Call:
+        """The users ask for the host of the first rule, at the Ingress's address."""
+        published = ((ingress.get("status") or {}).get("loadBalancer") or {}).get("ingress") or [{}]
+        address = published[0].get("ip") or INGRESS.peer.address
+        rule: Obj = next(iter(ingress["spec"].get("rules") or ()), {})
+        host = rule.get("host", address).replace("*", "www")
+        tls = host if ingress["spec"].get("tls") else None
+        owners = (str(key_of(each)) for each in self.informers("services") if each["spec"].get("clusterIP") == address)
+        return Call(next(owners, address), HTTPS if tls else HTTP, _request(host, path), tls, TIMEOUT)
+
+
+def _request(host: str, path: str) -> str:
+    return Request("GET", path, (("Host", host), ("User-Agent", "cluster-viz-load"))).encode()
+
+
+def _with_users(obj: Obj) -> list[str]:
+    return [WITH_USERS] * (users.USERS in annotations_of(obj))

@@ -1,0 +1,130 @@
+"""Suspends idle clusters, so that they use no CPU time or memory.
+
+The clock of a suspended cluster is stopped: no Lease expires, no CronJob is late, and a chaos experiment waits. No
+worker drives it, and every process drops its caches of it (`Announcement.is_idle`). Any access calls `touch`, which
+resumes it: a page, a WebSocket, kubectl or a command. A dashboard counts as activity while it is in the foreground, and
+a watch while it is open.
+
+While the host is off or asleep, no worker reports progress, so the clocks wait (`core.simulator.engine.pacing`).
+"""
+
+from collections.abc import Callable, Collection
+from contextlib import suppress
+from math import inf
+
+from django.conf import settings
+from django.db.models import Max, QuerySet
+
+from core.journal import announce
+from core.journal.events import ClockSet
+from core.kubernetes.etcd import Group
+from core.models import Cluster, JournalEntry, Revision, RoleState
+from core.models.cluster import CLOCK_FIELDS
+from core.models.prepared import prepared
+from core.models.refusals import NotWritable
+from core.models.store import store
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+
+GUESTS_SLEEP = 600.0  # wall seconds without anybody; other clusters sleep only if a setting says after how long
+NOTED_EVERY = 10.0  # wall seconds between two notes that somebody is here
+OFF = 30.0  # wall seconds without any drive after which the machine was off: the sweep wakes what is due every three
+
+
+def touch(cluster: Cluster) -> None:
+    """Record activity, and resume the cluster if it is suspended. A read-only database is not an error."""
+    wall = WallClock().wall()
+    with suppress(NotWritable):
+        if cluster.asleep is not None:
+            _turn(cluster, lambda row: row.asleep is not None, falls=False)
+        if wall - cluster.touched > NOTED_EVERY:
+            with turn():
+                Cluster.objects.filter(pk=cluster.pk).update(touched=wall)
+            cluster.touched = wall
+
+
+def keep_awake(cluster_id: int) -> None:
+    """Call `touch` by cluster ID. The cluster may have been deleted."""
+    with suppress(Cluster.DoesNotExist):
+        touch(Cluster.read(cluster_id))
+
+
+def touch_all(cluster_ids: Collection[int]) -> None:
+    """Record activity in several clusters with one write. Raises NotWritable."""
+    with turn():
+        Cluster.note(cluster_ids, touched=WallClock().wall())
+    for cluster in Cluster.objects.filter(pk__in=cluster_ids).exclude(asleep=None):
+        keep_awake(cluster.pk)
+
+
+def suspend(cluster: Cluster) -> None:
+    """Suspend the cluster now, even if it was just used."""
+    _turn(cluster, lambda row: row.asleep is None, falls=True)
+
+
+@prepared
+def _awake() -> QuerySet[Cluster]:
+    return Cluster.objects.filter(asleep=None).defer("created_at", "signing_key", "admission", "etcd")
+
+
+def suspend_idle() -> list[Cluster]:
+    """Suspend the clusters that are idle. Return all that were awake, as they are now."""
+    wall, clusters = WallClock().wall(), _awake()
+    for cluster in clusters:
+        if is_idle(cluster, wall):
+            _turn(cluster, lambda row: is_idle(row, wall), falls=True)  # somebody may have come meanwhile
+    return clusters
+
+
+def is_idle(cluster: Cluster, wall: float) -> bool:
+    """Return whether the cluster's idle timeout has passed. Creating it or changing its clock counts as activity."""
+    last = max(cluster.touched, cluster.clock_anchor)
+    return cluster.asleep is None and wall - last > idle_timeout(cluster)
+
+
+def idle_timeout(cluster: Cluster) -> float:
+    """Return the cluster's idle timeout in wall seconds."""
+    return min(GUESTS_SLEEP if cluster.guest else inf, settings.SLEEP_AFTER)
+
+
+def _turn(cluster: Cluster, is_wanted: Callable[[Cluster], bool], *, falls: bool) -> None:
+    """Have it fall asleep or wake, if `is_wanted` still holds when its row is ours."""
+    wall = WallClock().wall()
+    with Group(cluster.pk, WallClock().now).transaction() as section:
+        row = section.cluster
+        if is_turned := is_wanted(row):
+            row.anchor(wall)
+            row.asleep = wall if falls else None
+            row.topology += 1
+            row.save(update_fields=["asleep", "topology", *CLOCK_FIELDS])
+            section.record(ClockSet(row.paused, row.speed, asleep=falls))
+    if is_turned:
+        announce(section, topology=True)
+    cluster.refresh_from_db()
+
+
+# -- When the machine was away ----------------------------------------------------------------------------------------------
+
+
+def resume_clocks() -> None:
+    """At startup, let the clocks continue from the last time that any cluster was driven."""
+    last = RoleState.objects.aggregate(last=Max("driven_at"))["last"]
+    if last and WallClock().wall() - last > OFF:
+        skip_downtime(last)
+
+
+def skip_downtime(since: float) -> None:
+    """Drop the time since the wall time `since` from clocks that have no limit yet, as in data of an earlier release."""
+    unlimited = Cluster.objects.filter(asleep=None, nodes_until=None, clock_anchor__lt=since)
+    for pk in unlimited.values_list("pk", flat=True):
+        with suppress(Cluster.DoesNotExist), store.transaction(pk) as row:
+            if row.clock_anchor < since:
+                row.anchor(WallClock().wall(), now=max(row.virtual_time(since), _newest(row)))
+                row.save(update_fields=["clock_base", "clock_anchor"])
+
+
+def _newest(cluster: Cluster) -> float:
+    """When something was written last: nothing may come to be older than what was before it."""
+    revisions = Revision.objects.filter(cluster=cluster).order_by("-index")
+    entries = JournalEntry.objects.filter(cluster=cluster).order_by("-seq")
+    return max(rows.values_list("time", flat=True).first() or 0.0 for rows in (revisions, entries))

@@ -1,0 +1,69 @@
+"""The transaction in which a cluster's clock changes, and the skips that change it back.
+
+A skip runs the clock fast until a given time, so every timer on the way fires as usual. Its `ClockSet` journal event holds
+that time and the clock to return to. The cluster's worker ends the skip, and so does any other change of the clock.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from core.journal import announce
+from core.journal.events import Before, ClockSet
+from core.journal.reading import newest
+from core.kubernetes.client import Agenda, Reconciler
+from core.kubernetes.etcd import Group, Transaction
+from core.lib.language import noted
+from core.models import Cluster
+from core.models.cluster import CLOCK_FIELDS
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history.skips import active_skip
+
+SKIP_SPEED_MAX = 60
+SKIP_WALL_SECONDS = 2  # a short skip runs more slowly, so that a late worker does not carry it far past its end
+SKIP_SECONDS_MAX = 3600
+
+
+@contextmanager
+def changing_clock(cluster: Cluster) -> Iterator[Transaction]:
+    """Lock the cluster and end its skip. The caller changes the row `section.cluster` and records a `ClockSet`."""
+    clock = WallClock()
+    with Group(cluster.pk, clock.now).transaction() as section:
+        row = section.cluster
+        section.record(Before("cluster", {"clock": {"paused": row.paused, "speed": row.speed}}))
+        row.anchor(clock.wall())
+        if skip := active_skip(row):
+            row.speed = skip.speed_after
+        yield section
+        row.topology += 1
+        row.save(update_fields=["paused", "speed", "topology", *CLOCK_FIELDS])
+    announce(section, topology=True)
+    cluster.refresh_from_db()
+
+
+def skip_to(cluster: Cluster, time: float, *, by: str = "") -> None:
+    """Run the clock fast until the virtual `time`. Raises ValueError if that is not within the next hour."""
+    seconds = time - WallClock().now(cluster)
+    if not 0 < seconds <= SKIP_SECONDS_MAX:
+        raise ValueError(noted("you can skip only to a time within the next hour of cluster time"))
+    with changing_clock(cluster) as section:
+        row = section.cluster
+        earlier = newest(row.pk, [ClockSet], 1)
+        was_paused = row.paused or any(entry.event.paused_after for entry in earlier)
+        speed = max(2, row.speed, min(SKIP_SPEED_MAX, seconds // SKIP_WALL_SECONDS))
+        section.record(ClockSet(False, speed, by=by, skip_to=time, speed_after=row.speed, paused_after=was_paused))
+        row.paused, row.speed = False, speed
+
+
+def schedule_skip_end(agenda: Agenda[Reconciler], current_row: Callable[[], Cluster]) -> None:
+    """If the clock is skipping, set the timer that ends the skip."""
+    if skip := active_skip(current_row()):
+        agenda.at(skip.skip_to, lambda: _end_skip(current_row(), skip))
+
+
+def _end_skip(cluster: Cluster, skip: ClockSet) -> None:
+    if active_skip(cluster) != skip:
+        return
+    with changing_clock(cluster) as section:
+        row = section.cluster
+        row.paused |= skip.paused_after
+        section.record(ClockSet(row.paused, row.speed))

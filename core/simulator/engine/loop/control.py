@@ -1,0 +1,141 @@
+"""Pauses, resumes and steps a cluster's clock, and sets its speed. Each change is journaled and announced."""
+
+import os
+import socket
+from collections.abc import Callable
+
+from core.journal import Announcement, on_announcement
+from core.journal.events import ClockSet
+from core.lib.language import noted
+from core.models import Cluster, RoleState
+from core.simulator.engine import memory
+from core.simulator.engine.clock import SPEEDS, ManualClock, WallClock
+from core.simulator.engine.loop import stepping
+from core.simulator.engine.loop.clock_changes import changing_clock
+from core.simulator.engine.loop.drive import Driven, Driver
+from core.simulator.engine.loop.fence import Fenced
+from core.simulator.engine.loop.host import Host
+from core.simulator.engine.notes import Notes
+from core.simulator.engine.roles import ROLES
+
+CLAIMS = 5  # times a step takes the roles back from workers that just finish
+STEPPER = "stepper"  # names the owner of the roles while a paused cluster is stepped; see core.models.RoleState
+STEPPERS_MAX = 8  # clusters whose caches are kept between two steps
+
+_steppers: dict[int, Driver] = {}
+
+
+def pause(cluster: Cluster, *, by: str = "") -> None:
+    """Freeze virtual time: the components rest, the API still answers. Pausing what is paused changes nothing."""
+    _set_clock(cluster, lambda row: setattr(row, "paused", True), by=by)
+
+
+def resume(cluster: Cluster, *, by: str = "") -> None:
+    """Let virtual time run on from where it stood."""
+    _forget(cluster.pk)
+    _set_clock(cluster, lambda row: setattr(row, "paused", False), by=by)
+
+
+def set_speed(cluster: Cluster, speed: float, *, by: str = "") -> None:
+    """Virtual seconds per wall second, 0.05 to 100. Raises ValueError outside."""
+    low, high = SPEEDS
+    if not low <= speed <= high:
+        raise ValueError(
+            noted(
+                "the speed must be from {low:g} to {high:g} virtual seconds per second, not {speed:g}",
+                low=low,
+                high=high,
+                speed=speed,
+            )
+        )
+    _set_clock(cluster, lambda row: setattr(row, "speed", speed), by=by)
+
+
+def step(cluster: Cluster, *, by: str = "") -> str:
+    """In a paused cluster, run the next thing that changes something, jumping to the next timer when nothing is ready.
+
+    Answers what it was, as a sentence. Raises ValueError when the cluster is not paused.
+    """
+    cluster.refresh_from_db()
+    if not cluster.paused:
+        raise ValueError(noted("cluster {cluster} is running; pause it before you step", cluster=cluster.name))
+    driven, driver = _one_step(cluster)
+    now = driver.host.now()
+    passed = now - cluster.clock_base
+    target = driven.deeds[0].loop.target if driven.deeds else ""
+    told = ClockSet(
+        paused=True,
+        speed=cluster.speed,
+        by=by,
+        stepped=True,
+        target=target,
+        did=stepping.said(driven),
+        then=stepping.ahead(driver),
+        wrote=stepping.written(driven),
+    )
+    driver.host.queues.note()
+    _set_clock(cluster, lambda row: row.anchor(WallClock().wall(), now=now), told, driver.host.notes)
+    if not driven.done:
+        return noted("no change is due within the next hour")
+    done = "; ".join(driven.done)
+    return noted("{verbatim} (after {seconds:.1f} s)", verbatim=done, seconds=passed) if passed >= 0.1 else done
+
+
+def _one_step(cluster: Cluster) -> tuple[Driven, Driver]:
+    """What one step did, and who drove it."""
+    for attempt in range(CLAIMS):
+        try:
+            driver = _stepper(cluster)
+            driven = driver.drive(until=cluster.clock_base + 3600, steps=1)
+        except Fenced:  # a worker that had not seen the pause yet took the roles once more
+            _forget(cluster.pk)
+            if attempt == CLAIMS - 1:
+                raise
+        else:
+            return driven, driver
+    raise AssertionError("the last attempt answers or raises")
+
+
+def _stepper(cluster: Cluster) -> Driver:
+    """The inline driver of all roles; kept between steps, built anew when a worker drove since."""
+    driver = _steppers.get(cluster.pk)
+    owners = RoleState.objects.filter(cluster=cluster, role__in=ROLES).values_list("owner", flat=True)
+    owner = f"{STEPPER}:{os.getpid()}@{socket.gethostname()[-40:]}"
+    if driver is None or set(owners) != {owner}:
+        driver = Driver(Host(cluster.pk, ROLES, ManualClock(cluster.clock_base, WallClock().wall), owner))
+    _steppers.pop(cluster.pk, None)
+    _steppers[cluster.pk] = driver  # the newest last
+    for oldest in tuple(_steppers)[:-STEPPERS_MAX]:
+        _forget(oldest)
+    assert isinstance(driver.host.clock, ManualClock)
+    driver.host.clock.time = cluster.clock_base
+    return driver
+
+
+def _forget(cluster_id: int) -> None:
+    if _steppers.pop(cluster_id, None) is not None:
+        memory.dropped()
+
+
+def _hear(announcement: Announcement) -> None:
+    if announcement.is_idle:
+        _forget(announcement.cluster_id)
+
+
+on_announcement(_hear)
+
+
+def _set_clock(
+    cluster: Cluster,
+    change: Callable[[Cluster], None],
+    told: ClockSet | None = None,
+    notes: Notes | None = None,
+    by: str = "",
+) -> None:
+    """`told`: of a step; with it goes what its driver has noted by now, as whom watches have told."""
+    with changing_clock(cluster) as section:
+        row = section.cluster
+        change(row)
+        if notes is not None:
+            notes.save(section)
+        section.record(told or ClockSet(row.paused, row.speed, by=by))

@@ -1,0 +1,52 @@
+"""Fencing: ensures that only one process drives each role of a cluster.
+
+Wake-ups can arrive twice, and a worker that seems to be down may only be slow. Each new owner therefore increments the
+role's epoch, and every commit of a driver first compares that epoch. A driver whose epoch is outdated must discard
+everything that it has in memory.
+"""
+
+from django.db.models import F
+
+from core.lib.kube.errors import StaleState
+from core.models import RoleState
+from core.models.prepared import prepared_cursor
+from core.models.store import store
+
+
+class Fenced(StaleState):
+    """Another process drives these roles now: everything held in memory may be stale."""
+
+
+class Fence:
+    """The epochs at which `owner` drives `roles`. `wall`: wall seconds of the claim, to look at only."""
+
+    def __init__(self, cluster_id: int, roles: tuple[str, ...], owner: str, wall: float) -> None:
+        self.cluster_id = cluster_id
+        self.roles = roles
+        self.epochs = self._claim(owner, wall)
+
+    def check(self) -> None:
+        """Let the open transaction commit only if no other process has taken over. This or the commit raises Fenced."""
+        store.require(self._compare_epochs)
+
+    def _compare_epochs(self) -> None:
+        with prepared_cursor() as cursor:
+            cursor.execute("SELECT role, epoch FROM core_rolestate WHERE cluster_id = %s", [self.cluster_id])
+            epochs = {role: epoch for role, epoch in cursor.fetchall() if role in self.roles}
+        if epochs != self.epochs:
+            raise Fenced(
+                f"another process took over {self.roles} of cluster {self.cluster_id} "
+                f"(epochs {epochs}, expected {self.epochs})"
+            )
+
+    def _claim(self, owner: str, wall: float) -> dict[str, int]:
+        """Take the roles over and answer their epochs; whoever claims one at the same moment may have it, and fences us."""
+        states = RoleState.objects.filter(cluster_id=self.cluster_id, role__in=self.roles)
+        owners = dict(states.values_list("role", "owner"))
+        missing = [role for role in self.roles if role not in owners]
+        if missing or any(one != owner for one in owners.values()):
+            rows = [RoleState(cluster_id=self.cluster_id, role=role) for role in missing]
+            with store.transaction(self.cluster_id):  # the last owner may have a transaction open
+                RoleState.objects.bulk_create(rows, ignore_conflicts=True)
+                states.exclude(owner=owner).update(owner=owner, epoch=F("epoch") + 1, claimed_at=wall)
+        return dict(states.filter(owner=owner).values_list("role", "epoch"))

@@ -1,0 +1,34 @@
+"""Restarting a process that lost its Lease, as the kubelet restarts the static pod of a real control plane component.
+
+The restart is stored like any other, as a new value of `Component.starts`. `Component.driven` goes back to 0 and stays there
+until the new process holds the Lease. So any worker that drives it, also in a fork, keeps its loops stopped until then.
+
+In the `kubeadm` layout the row only stops. That ends its container, which a simulated kubelet then restarts.
+"""
+
+from functools import partial
+
+from django.db import transaction
+from django.db.models import F
+
+from core.journal import announce
+from core.journal.events import Before, ComponentTurned, LeaseLost
+from core.kubernetes.etcd import Transaction
+from core.models import Cluster, Component, State
+
+
+def restart_after_lost_lease(section: Transaction, target: str) -> None:
+    """Store the restart of `target`, unless a fault has stopped or paused it in the meantime."""
+    rows = Component.objects.filter(cluster=section.cluster, target=target, state=State.RUNNING)
+    if (before := rows.values().first()) is not None:
+        is_static = section.cluster.is_kubeadm
+        rows.update(
+            driven=0, since=section.now, **{"state": State.STOPPED} if is_static else {"starts": F("starts") + 1}
+        )
+        section.record(Before("component", {target: dict(before)}))
+        section.record(LeaseLost(target))
+        if is_static:
+            section.record(ComponentTurned(target, State.STOPPED))
+            transaction.on_commit(partial(announce, section, topology=True))
+    section.cluster.topology += 1
+    Cluster.objects.filter(pk=section.cluster.pk).update(topology=section.cluster.topology)

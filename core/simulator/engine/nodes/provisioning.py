@@ -1,0 +1,59 @@
+"""Puts kubeadm's files and images on the new machines of a cluster in the `kubeadm` layout."""
+
+from collections.abc import Collection, Iterable, Sequence
+
+from core.kubernetes.kubelet.node import internal_ip
+from core.kubernetes.runtime import Disk
+from core.kubernetes.runtime.cri import Runtime
+from core.kubernetes.runtime.node_files import Changes, NodeFiles
+from core.kubernetes.runtime.volume_mounts import NODE
+from core.kubernetes.runtime.volumes import Volumes
+from core.lib.kube.controlplane import STATIC_PODS, is_control_plane
+from core.lib.kubeadm import addons, files, manifests, paths
+from core.lib.kubeadm.config import ClusterConfig, Machine
+from core.models import Cluster
+from core.simulator.engine.nodes.disks import save_changes
+from core.simulator.engine.nodes.volume_contents import seed_node_files
+
+INIT_SECONDS = 20.0  # virtual seconds for which the control plane has run when a new cluster starts
+
+
+def config_of(cluster: Cluster) -> ClusterConfig:
+    """Return what `kubeadm init` was given for this cluster."""
+    return ClusterConfig(cluster.seed, cluster.started - INIT_SECONDS)
+
+
+def provision_control_plane(cluster: Cluster, nodes: Sequence[str]) -> None:
+    """Store the files of the first control plane nodes, and pull their images, as kubeadm's preflight phase does."""
+    config, machines = config_of(cluster), [_machine(node) for node in nodes]
+    for machine in machines:
+        seed_node_files(cluster.pk, machine.name, files.control_plane_files(config, machine, machines), config.created)
+        disk = Disk(machine.name)
+        runtime = Runtime(disk, Cluster.Profile.INSTANT, lambda *_: None)
+        images = [manifests.image(name, config.version) for name in STATIC_PODS.values()]
+        for image in (*images, *addons.images(config.version)):
+            runtime.pull_image(image, config.created)
+        save_changes(cluster.pk, disk)
+
+
+def provision_new(
+    cluster: Cluster, volumes: Volumes, stored: Collection[str], nodes: Iterable[str], now: float
+) -> None:
+    """Give their files to the machines whose volumes are not among the `stored` ones.
+
+    A worker has joined. A control plane node has only the packages.
+    """
+    config = config_of(cluster)
+    for node in nodes:
+        if NODE + node not in stored:
+            NodeFiles(volumes, node).write(_files_of(config, node), now)
+
+
+def _files_of(config: ClusterConfig, node: str) -> Changes:
+    if is_control_plane(node):
+        return {**files.machine_files(config), **dict.fromkeys((paths.CA, paths.KUBELET_CONF, paths.KUBELET_CONFIG))}
+    return files.worker_files(config, _machine(node))
+
+
+def _machine(node: str) -> Machine:
+    return Machine(node, internal_ip(node))

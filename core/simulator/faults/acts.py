@@ -1,0 +1,38 @@
+"""One wish to break, heal, add or remove something, and how it is refused."""
+
+from dataclasses import dataclass
+
+from core.kubernetes.etcd import Transaction
+from core.kubernetes.etcd.members import Member
+from core.models import Cluster
+
+
+class NothingToDo(ValueError):
+    """The target is already so (killing what is dead), or it cannot be; nothing changed. The message says it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Act:
+    """What somebody wants done, and the section it happens in."""
+
+    section: Transaction
+    verb: str
+    target: str
+    peer: str
+    by: str = ""
+
+    @property
+    def cluster(self) -> Cluster:
+        """That of the section."""
+        return self.section.cluster
+
+    @property
+    def member(self) -> Member:
+        """The etcd member that is meant, where the target is one."""
+        member = self.section.member(self.target)
+        assert member is not None
+        return member
+
+    def refuse(self, text: str) -> NothingToDo:
+        """The exception to raise, with target and peer put into `text`."""
+        return NothingToDo(text.format(target=self.target, peer=self.peer))

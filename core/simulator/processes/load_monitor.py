@@ -1,0 +1,120 @@
+"""Samples the load of the instance in a periodic job of each web process. `core.simulator.engine.capacity` judges the
+samples.
+
+A sample reads the rows of the running clusters, and needs neither a worker nor Redis, which may be the ones that are behind.
+Only a strained sample is written, into the row that all web processes share.
+"""
+
+import logging
+import threading
+from dataclasses import replace
+
+from django.db import DatabaseError, transaction
+from django.db.models import Max
+
+from core.models import Cluster, RoleState, ServerLoad
+from core.models.cluster import CLOCK_FIELDS
+from core.models.turns import turn
+from core.simulator import periodic
+from core.simulator.engine import capacity
+from core.simulator.engine.capacity import Episode, Sample
+from core.simulator.engine.clock import WallClock
+
+logger = logging.getLogger(__name__)
+
+
+class PageWaits:
+    """How long the page requests of this process have waited for a thread since the last sample."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._count, self._seconds = 0, 0.0
+
+    def note(self, seconds: float) -> None:
+        """Count one request."""
+        with self._lock:
+            self._count += 1
+            self._seconds += seconds
+
+    def take(self) -> tuple[int, float]:
+        """Return the number of requests and their average wait, and start again."""
+        with self._lock:
+            count, seconds, self._count, self._seconds = self._count, self._seconds, 0, 0.0
+        return count, seconds / max(count, 1)
+
+
+page_waits = PageWaits()
+overloaded = threading.Event()
+"""Set while `is_overloaded` was true at the last sample, for code that must not query the database."""
+
+
+def episode_of(load: ServerLoad) -> Episode:
+    """Return the episode that the row stores."""
+    return Episode(load.strained_since, load.strained_at)
+
+
+def is_overloaded() -> bool:
+    """Whether the instance is over capacity now."""
+    return episode_of(ServerLoad.read()).is_overloaded(WallClock().wall())
+
+
+def absent_roles() -> list[str]:
+    """Return the roles whose workers are stopped or missing."""
+    return _absent(_running(), WallClock().wall())
+
+
+def take_sample() -> None:
+    """Measure the load, and store the sample if it shows strain."""
+    running, wall = _running(), WallClock().wall()
+    sample = Sample(len(running), 0, *page_waits.take())
+    if sample.running < capacity.CLUSTERS_MIN:
+        return
+    absent = _absent(running, wall)
+    sample = replace(sample, slow=sum(capacity.is_slow(cluster, absent, wall) for cluster in running))
+    if sample.is_strained(is_overloaded=is_overloaded()):
+        _store(sample, wall)
+
+
+def update() -> None:
+    """Take a sample, and update `overloaded`."""
+    try:
+        take_sample()
+        if is_overloaded():
+            overloaded.set()
+        else:
+            overloaded.clear()
+    except DatabaseError as error:
+        logger.debug("cannot sample the load: %s", error)  # requests and workers report the same error
+
+
+def start() -> None:
+    """Start only the periodic job that takes the samples."""
+    periodic.start("load-monitor")
+
+
+def _running() -> list[Cluster]:
+    return list(Cluster.objects.filter(paused=False, asleep=None).only("speed", "paused", "asleep", *CLOCK_FIELDS))
+
+
+def _absent(running: list[Cluster], wall: float) -> list[str]:
+    if not any(cluster.held_for(wall) for cluster in running):
+        return []
+    driven = RoleState.objects.values_list("role").annotate(Max("driven_at"))
+    return capacity.absent_roles(running, dict(driven), wall)
+
+
+def _store(sample: Sample, wall: float) -> None:
+    with turn(), transaction.atomic():
+        load = ServerLoad.lock()
+        before = episode_of(load)
+        episode = before.after(sample, wall)
+        load.strained_since, load.strained_at = episode.first, episode.last
+        load.running, load.slow, load.page_wait = sample.running, sample.slow, sample.page_wait
+        load.save()
+    if episode.is_overloaded(wall) and not before.is_overloaded(wall):
+        logger.warning(
+            "the server is over capacity, so new students wait: %d of %d clocks lose time, and pages wait %.1f s",
+            sample.slow,
+            sample.running,
+            sample.page_wait,
+        )

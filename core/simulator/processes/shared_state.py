@@ -1,0 +1,113 @@
+"""Short-lived state that the processes share through Redis: counters, flags, and claims on background jobs.
+
+It only adds to what each process knows. While Redis is unavailable, every counter is 0 and every claim succeeds, so a
+process behaves as if it were the only one.
+"""
+
+import threading
+import time
+from collections.abc import Callable, Mapping
+from functools import cache
+from math import ceil
+from typing import Any
+
+import redis
+from django.conf import settings
+
+from core.simulator import periodic
+
+TIMEOUT = 1.0  # wall seconds, like the other times here
+RETRY_AFTER = 2.0  # after a failure, so that requests do not each wait for the timeout
+CLAIM_SECONDS = 6  # for which a claim outlives its process
+
+
+class SharedState:
+    """The state in one Redis server."""
+
+    def __init__(self, url: str) -> None:
+        self._server = redis.Redis.from_url(url, socket_timeout=TIMEOUT, socket_connect_timeout=TIMEOUT, retry=None)
+        self._retry_at = 0.0
+        self._claims: set[str] = set()
+        self._lock = threading.Lock()
+
+    def increment(self, key: str, seconds: float) -> None:
+        """Add one to a counter, which expires `seconds` after its first increment."""
+        self._run(lambda commands: commands.set(key, 0, nx=True, ex=ceil(seconds)).incr(key))
+
+    def flag(self, key: str, seconds: float) -> None:
+        """Set a key to 1 for the next `seconds`."""
+        self._run(lambda commands: commands.set(key, 1, ex=ceil(seconds)))
+
+    def get(self, key: str) -> int:
+        """Return a counter, or whether a flag is set or a job is claimed."""
+        return int((self._run(lambda commands: commands.get(key)) or [None])[0] or 0)
+
+    def add_counts(self, key: str, counts: Mapping[bytes, int], seconds: int, most: int) -> bool:
+        """Add to a set of counters, and return whether that worked. The set expires `seconds` after its last change,
+        and is emptied if it has more than `most` counters."""
+
+        def add(commands: Any) -> None:
+            for name, number in counts.items():
+                commands.hincrby(key, name, number)
+            commands.expire(key, seconds).hlen(key)
+
+        results = self._run(add)
+        if results and results[-1] > most:
+            self._run(lambda commands: commands.delete(key))
+        return bool(results)
+
+    def counts(self, key: str) -> dict[bytes, int]:
+        """Return a set of counters."""
+        found = (self._run(lambda commands: commands.hgetall(key)) or [{}])[0]
+        return {name: int(number) for name, number in found.items()}
+
+    def claim(self, key: str) -> bool:
+        """Claim a job until `release` or the end of this process. Return False if a process already has it."""
+        with self._lock:
+            if self._run(lambda commands: commands.set(key, 1, nx=True, ex=CLAIM_SECONDS)) == [None]:
+                return False
+            self._claims.add(key)
+            _claimants.add(self)
+        periodic.start("claims")
+        return True
+
+    def release(self, key: str) -> None:
+        """Give up a claim."""
+        with self._lock:
+            self._claims.discard(key)
+            self._run(lambda commands: commands.delete(key))
+
+    def renew(self) -> None:
+        """Extend this process's claims."""
+        with self._lock:
+            if not self._claims:
+                _claimants.discard(self)
+                return
+            self._run(lambda commands: [commands.set(key, 1, ex=CLAIM_SECONDS) for key in self._claims])
+
+    def _run(self, add_commands: Callable[[Any], object]) -> list[Any]:
+        """Run commands in one transaction and return their results, or an empty list if Redis is unavailable."""
+        if time.monotonic() < self._retry_at:
+            return []
+        commands = self._server.pipeline()
+        add_commands(commands)
+        try:
+            return list(commands.execute())
+        except (redis.RedisError, OSError):
+            self._retry_at = time.monotonic() + RETRY_AFTER
+            return []
+
+
+_claimants: set[SharedState] = set()
+
+
+def renew_claims() -> None:
+    """Extend all claims of this process before they expire."""
+    for state in _claimants.copy():
+        state.renew()
+
+
+@cache
+def shared() -> SharedState:
+    """Return the state of this instance."""
+    return SharedState(settings.REDIS_URL)

@@ -1,0 +1,146 @@
+"""The status of the worker processes and of Redis, for the Workers panel.
+
+`RoleState` rows record which process drives each role of a cluster, and when the role is due next. Redis reports its
+version and its queue lengths. `listing` checks that a local PID still belongs to the recorded process: PIDs are reused,
+and the panel invites the user to kill them.
+"""
+
+import os
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+import redis
+from django.conf import settings
+
+from core.lib.instance.broker import SHARED_QUEUE
+from core.models import Cluster, RoleState
+from core.simulator.engine.roles import ROLES
+from core.simulator.processes.listing import children_of, command_of, host_name
+from core.simulator.processes.placement import ALIVE, WAITING, home
+from core.simulator.processes.wakeups import SWEPT
+
+SUPERVISOR = "core.simulator.processes.supervisor"
+COMMAND_PATTERNS = {
+    # process → a pattern in its command line
+    "web": "--role web",
+    "worker": "--role (worker|control-plane|nodes)",
+    "beat": "--role beat",
+    "redis": "(redis|valkey)-server",
+}
+ASSIGNMENTS_MAX = 40
+ASK_SECONDS = 1.0  # a page is not held up longer by a Redis that does not answer; no second try
+
+
+@dataclass(frozen=True, slots=True)
+class Assignment:
+    """One role of one cluster, and the process that drives it.
+
+    Times are wall seconds since the Unix epoch, except `due`, which is in wall seconds from now.
+    `driven` and `due` are as noted for the sweep, at most once a second; `due` is None when only an event wakes the role,
+    infinite while the clock stands. `pid` is None when no process drives it, or when it is stepped by hand.
+    """
+
+    cluster: str
+    role: str
+    host: str
+    pid: int | None
+    epoch: int
+    since: float
+    driven: float
+    due: float | None
+
+    @property
+    def worker(self) -> str:
+        """The process, as the panel names it."""
+        return f"worker@{self.host}:{self.pid}"
+
+
+@dataclass(frozen=True, slots=True)
+class Broker:
+    """What Redis says of itself and of its queues: queue → clusters that wait, role → where its wake-ups go."""
+
+    pid: int
+    version: str
+    uptime: int  # seconds
+    queues: dict[str, int]
+    homes: dict[str, str]
+    woken: frozenset[str]  # roles with a wake-up under way
+    swept: float | None  # wall seconds of the last sweep that beat asked for
+
+
+def assignments(cluster: Cluster, wall: float) -> list[Assignment]:
+    """Return both roles of `cluster`, then up to ASSIGNMENTS_MAX roles of other clusters."""
+    found = RoleState.objects.filter(role__in=ROLES).select_related("cluster").order_by("cluster__name", "role")
+    own = [assignment_of(state, wall) for state in found.filter(cluster=cluster)]
+    missing = [
+        Assignment(cluster.name, role, "", None, 0, 0, 0, None) for role in ROLES if role not in {p.role for p in own}
+    ]
+    return own + missing + [assignment_of(state, wall) for state in found.exclude(cluster=cluster)[:ASSIGNMENTS_MAX]]
+
+
+def assignment_of(state: RoleState, wall: float) -> Assignment:
+    """Build an assignment from the role's row, at the wall time `wall`."""
+    host, pid = owner_of(state.owner)
+    due = None if state.due_at is None else state.cluster.wall_delay(state.due_at, wall)
+    return Assignment(state.cluster.name, state.role, host, pid, state.epoch, state.claimed_at, state.driven_at, due)
+
+
+def owner_of(text: str) -> tuple[str, int | None]:
+    """Host and pid in an owner as `core.simulator.processes.role_states.owner` writes it; no pid for one who steps by
+    hand."""
+    host, _, rest = text.partition(":")
+    pid = rest.partition(":")[0]
+    return (host, int(pid)) if rest.count(":") == 1 and pid.isascii() and pid.isdigit() else (host, None)
+
+
+def ask_redis(cluster_id: int, roles: Iterable[str] = ROLES) -> Broker | None:
+    """None when it does not answer."""
+    roles = list(roles)
+    server = redis.Redis.from_url(settings.REDIS_URL, socket_timeout=ASK_SECONDS, socket_connect_timeout=1, retry=None)
+    try:
+        pipeline = server.pipeline(transaction=False)
+        pipeline.info("server")
+        pipeline.get(SWEPT)
+        pipeline.get(home(cluster_id))
+        info, sweep, stored = pipeline.execute()
+        own = stored.decode() if stored and server.exists(ALIVE + stored.decode()) else ""
+        queues = [SHARED_QUEUE, own] if own else [SHARED_QUEUE]
+        for queue in queues:
+            pipeline.zcard(WAITING + queue)
+        lengths = dict(zip(queues, pipeline.execute(), strict=True))
+        is_woken = server.zscore(WAITING + (own or SHARED_QUEUE), cluster_id)
+    except (redis.RedisError, OSError):
+        return None
+    finally:
+        server.close()
+    return Broker(
+        pid=info["process_id"],
+        version=info["redis_version"],
+        uptime=info["uptime_in_seconds"],
+        queues=lengths,
+        homes=dict.fromkeys(roles, own) if own else {},
+        woken=frozenset(roles if is_woken else ()),
+        swept=float(sweep) if sweep else None,
+    )
+
+
+def supervised_processes() -> dict[str, int]:
+    """Return the children of this process's supervisor as name → pid; empty if it has no supervisor."""
+    parent = os.getppid()
+    if SUPERVISOR not in command_of(parent):
+        return {}
+    commands = children_of(parent)
+    return {
+        name: pid
+        for name, words in COMMAND_PATTERNS.items()
+        for pid, command in commands.items()
+        if re.search(words, command)
+    }
+
+
+def is_running(host: str, pid: int, role: str) -> bool | None:
+    """Whether the process is still what it was said to be; None when it is on another machine."""
+    if host != host_name():
+        return None
+    return bool(re.search(COMMAND_PATTERNS[role], command_of(pid)))

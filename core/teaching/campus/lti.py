@@ -1,0 +1,136 @@
+"""LTI 1.3: what a resource link launch says about the person, the assignment and its grade column."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from urllib.parse import parse_qsl
+
+from django.db import transaction
+from django.utils.crypto import constant_time_compare, salted_hmac
+
+from core.lib.language import tr
+from core.models import Classroom, IdentityProvider, ResourceLink
+from core.models.turns import turn
+from core.teaching.campus.grade_service import host_problem
+from core.teaching.campus.id_tokens import Claims, LoginRefused, expect, person_in, placeholder_name, text_at
+
+SALT = "core.campus.lti"
+CLAIM = "https://purl.imsglobal.org/spec/lti/claim/"
+GRADE_SERVICE = "https://purl.imsglobal.org/spec/lti-ags/claim/endpoint"
+PARAMETER = "assignment"
+URL_MAX = 2000
+
+
+@dataclass(frozen=True, slots=True)
+class Launch:
+    """A verified launch. `context` names the deployment and the platform's course."""
+
+    person: Claims
+    is_student: bool
+    assignment: Classroom
+    context: str
+    key: str
+    line_item: str
+
+
+def platform_of(parameters: Mapping[str, str]) -> IdentityProvider:
+    """Return the platform that begins a launch. Raises LoginRefused."""
+    for each in IdentityProvider.objects.filter(kind=IdentityProvider.Kind.LTI).order_by("pk"):
+        if each.issuer == parameters.get("iss") and parameters.get("client_id") in (None, each.client_id):
+            return each
+    issuer, client = (text_at(dict(parameters), name) or "?" for name in ("iss", "client_id"))
+    raise LoginRefused(
+        tr(
+            "the platform {issuer} with the client ID {client} is not registered here; tell your instructor",
+            issuer=issuer,
+            client=client,
+        )
+    )
+
+
+def authorization_query(parameters: Mapping[str, str], callback: str) -> Claims:
+    """Return the parameters of the authentication request."""
+    hints = {name: parameters[name] for name in ("login_hint", "lti_message_hint") if name in parameters}
+    fixed = {"scope": "openid", "response_type": "id_token", "response_mode": "form_post", "prompt": "none"}
+    return fixed | hints | {"redirect_uri": callback}
+
+
+def assignment_key(assignment: Classroom) -> str:
+    """Return the value that links an assignment. Other instructors on the platform cannot guess it."""
+    digest = salted_hmac(SALT, f"{assignment.code}/{assignment.pk}", algorithm="sha256").hexdigest()
+    return f"{assignment.pk}-{digest[:20]}"
+
+
+def read_launch(provider: IdentityProvider, claims: Claims) -> Launch:
+    """Check the LTI claims of a verified token. Raises LoginRefused."""
+    lti = {name.removeprefix(CLAIM): value for name, value in claims.items() if name.startswith(CLAIM)}
+    deployment, key = text_at(lti, "deployment_id"), text_at(lti, "resource_link", "id")
+    expect(provider, "deployment_id", is_valid=bool(deployment))
+    if deployment not in provider.options["deployments"]:
+        raise LoginRefused(
+            tr(
+                "the deployment ID {id} is not registered here; the operator can add it with --deployment",
+                id=deployment,
+            )
+        )
+    expect(provider, "version", is_valid=lti.get("version") == "1.3.0")
+    expect(provider, "message_type", is_valid=lti.get("message_type") == "LtiResourceLinkRequest")
+    expect(provider, "resource_link", is_valid=bool(key))
+    expect(provider, "roles", is_valid=isinstance(lti.get("roles"), list))
+    return Launch(
+        person_in(claims, _filled(lti, *provider.options["student_id_claim"].split("."))),
+        _is_student([str(role) for role in lti["roles"]]),
+        _assignment(lti),
+        f"{deployment} {text_at(lti, 'context', 'id')}",
+        key,
+        text_at(claims, GRADE_SERVICE, "lineitem", most=URL_MAX),
+    )
+
+
+def store_link(provider: IdentityProvider, launch: Launch) -> None:
+    """Record where the assignment's scores go. A link with a new assignment or column gets all its scores again."""
+    with turn(), transaction.atomic():
+        target = {"assignment": launch.assignment, "line_item": launch.line_item}
+        link, is_new = provider.links.get_or_create(context=launch.context, key=launch.key, defaults=target)
+        if is_new or link.assignment != launch.assignment or launch.line_item not in ("", link.line_item):
+            ResourceLink.objects.filter(pk=link.pk).update(**target)
+            link.scores.update(retry_at=0, accepted_hand_in=None)
+            IdentityProvider.objects.filter(pk=provider.pk).update(last_resync=0)
+        IdentityProvider.objects.filter(pk=provider.pk, next_delivery=None).update(next_delivery=0)
+
+
+def setup_problems(provider: IdentityProvider, launch: Launch) -> list[str]:
+    """Return what the launch shows to be missing from the registration or from the platform's settings."""
+    problems = []
+    if not launch.line_item:
+        problems.append(
+            tr("this link has no grade column; to get scores, make it a graded activity and allow the grade service")
+        )
+    elif problem := host_problem(provider, launch.line_item):
+        problems.append(problem)
+    if launch.person["name"] == placeholder_name(launch.person["subject"]):
+        problems.append(tr("the platform sent no name; let it share names with this tool"))
+    return problems
+
+
+def _filled(lti: Claims, *path: str) -> str:
+    """A platform sends a variable that it cannot fill as it is, such as `$Person.sourcedId`."""
+    text = text_at(lti, *path).strip()
+    return "" if text.startswith("$") else text
+
+
+def _is_student(roles: list[str]) -> bool:
+    """A role in the course counts before one in the institution, where a student can also be an instructor."""
+    in_course = [role for role in roles if "/membership" in role or "#" not in role]
+    return any(role.rpartition("#")[2] in ("Learner", "Student") for role in in_course or roles)
+
+
+def _assignment(lti: Claims) -> Classroom:
+    query = dict(parse_qsl(text_at(lti, "target_link_uri", most=URL_MAX).partition("?")[2]))
+    key = _filled(lti, "custom", PARAMETER) or query.get(PARAMETER, "").strip()
+    number = key.partition("-")[0]
+    assignment = Classroom.objects.filter(pk=int(number)).first() if number.isdecimal() else None
+    if assignment is None or not constant_time_compare(key, assignment_key(assignment)):
+        raise LoginRefused(
+            tr("this link names no assignment; your instructor finds its URL on the Campus page of the class")
+        )
+    return assignment

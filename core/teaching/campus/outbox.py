@@ -1,0 +1,142 @@
+"""Keeps a platform's scores equal to the gradebook.
+
+Each round compares the two for the classes that were active lately. A periodic resync compares all classes, so no way of
+changing a grade has to remember the platform.
+"""
+
+import logging
+from collections.abc import Iterator
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from core.models import Course, Identity, IdentityProvider, OutgoingScore, ResourceLink
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.teaching.campus import grade_service
+from core.teaching.campus.active_classes import active_between
+from core.teaching.campus.endpoints import EndpointError
+from core.teaching.classroom import gradebook
+from core.teaching.classroom.grades import Grade, minutes_late
+
+logger = logging.getLogger(__name__)
+
+ROUND_EVERY = 15  # wall seconds
+ROUND_SECONDS = 30  # of sending, after which a round starts no further request
+LEASE_SECONDS = 60  # after which the round of a killed worker is repeated
+BACKOFF_MAX = 900
+ACTIVE_SECONDS = 600  # for which a class counts as active, because results follow the work with a delay
+RESYNC_EVERY = 3600
+
+
+def scores_of(course: Course) -> QuerySet[OutgoingScore]:
+    """Return the class's rows in the outbox."""
+    return OutgoingScore.objects.filter(link__assignment__course=course)
+
+
+def enqueue(course: Course) -> None:
+    """Put every grade that has changed into the outbox."""
+    stored = {(each.link_id, each.identity_id): each for each in scores_of(course)}
+    changed = [each for each in _current_scores(course) if _differs(each, stored.get((each.link_id, each.identity_id)))]
+    if changed:
+        with turn(), transaction.atomic():
+            OutgoingScore.objects.bulk_create(
+                changed,
+                update_conflicts=True,
+                unique_fields=["link", "identity"],
+                update_fields=["points", "maximum", "handed_in", "retry_at"],
+            )
+
+
+def _differs(score: OutgoingScore, stored: OutgoingScore | None) -> bool:
+    """A score from an earlier release gets its date only with its next change, so an upgrade sends nothing."""
+    if stored is None:
+        return score.points is not None
+    if (score.points, score.maximum) != (stored.points, stored.maximum):
+        return True
+    was_sent_undated = stored.retry_at is None and stored.handed_in is None and stored.accepted_hand_in == 0
+    return score.handed_in != stored.handed_in and not was_sent_undated
+
+
+def deliver_due() -> None:
+    """Run a round for each platform that is due, unless another worker does."""
+    for platform in IdentityProvider.objects.filter(next_delivery__lte=WallClock().wall()):
+        row, now = IdentityProvider.objects.filter(pk=platform.pk), WallClock().wall()
+        with turn():
+            if not row.filter(next_delivery__lte=now).update(next_delivery=now + LEASE_SECONDS):
+                continue
+        _enqueue_changes(platform, now)
+        now = WallClock().wall()
+        with turn():
+            row.update(next_delivery=now + LEASE_SECONDS)
+        pause = _deliver(platform, now)
+        with turn():
+            row.update(next_delivery=WallClock().wall() + max(pause, ROUND_EVERY))
+            if pause:  # a class can become idle before the pause ends
+                row.update(last_resync=0)
+
+
+def _enqueue_changes(platform: IdentityProvider, now: float) -> None:
+    """Activity counts from the time at which the round was due, so downtime hides none."""
+    linked = Course.objects.filter(pk__in=platform.links.exclude(line_item="").values("assignment__course"))
+    is_resync = now >= platform.last_resync + RESYNC_EVERY
+    for course in linked if is_resync else active_between(linked, (platform.next_delivery or 0) - ACTIVE_SECONDS, now):
+        try:
+            enqueue(course)
+        except Exception:  # one class must not hold back the scores of the others
+            logger.exception("cannot read the grades of class %s", course.pk)
+    if is_resync:
+        with turn():
+            IdentityProvider.objects.filter(pk=platform.pk).update(last_resync=now)
+
+
+def _current_scores(course: Course) -> Iterator[OutgoingScore]:
+    links = list(ResourceLink.objects.filter(assignment__course=course).exclude(line_item=""))
+    people = list(Identity.objects.filter(enrollment__course=course))
+    book = gradebook.read(course, WallClock().wall())
+    rows = {row.enrollment.pk: row for row in book.rows}
+    for index, column in enumerate(book.columns):
+        for link in (each for each in links if each.assignment_id == column.assignment.pk):
+            for person in people:
+                row = rows.get(person.enrollment_id or 0)
+                if row and link.takes_score_of(person):
+                    grade = row.grades[index]
+                    score = OutgoingScore(link=link, identity=person, maximum=column.maximum_of(grade), retry_at=0)
+                    if score.maximum and grade.points is not None:
+                        score.points, score.handed_in = grade.points, _hand_in_of(grade)
+                    yield score
+
+
+def _hand_in_of(grade: Grade) -> float | None:
+    """A manual grade counts as on time, so the platform does not learn of a late hand-in behind it."""
+    is_forgiven = grade.handed_in is not None and minutes_late(grade.handed_in, grade.due) > grade.minutes_late
+    return None if is_forgiven else grade.handed_in
+
+
+def _deliver(platform: IdentityProvider, began: float) -> float:
+    """Return the pause that the platform asks for, in seconds.
+
+    A platform that does not answer, or asks for a pause, ends the round. A refused score holds back no other.
+    """
+    due, token = OutgoingScore.objects.filter(link__provider=platform, retry_at__lte=began), ""
+    for score in list(due.select_related("link__assignment", "identity").order_by("failures", "pk")):
+        if (now := WallClock().wall()) > began + ROUND_SECONDS:
+            break
+        unchanged = due.filter(pk=score.pk, points=score.points, maximum=score.maximum, handed_in=score.handed_in)
+        try:
+            token = token or grade_service.access_token(platform, now)
+            is_submitted = grade_service.post_score(platform, token, score, now)
+        except EndpointError as error:
+            delay = error.pause or min(BACKOFF_MAX, ROUND_EVERY << min(score.failures, 10))
+            is_down = not token or not error.status or error.pause > 0
+            with turn():
+                unchanged.update(failures=score.failures + 1)
+                (due if is_down else unchanged).update(retry_at=now + delay, error=str(error))
+            if is_down:
+                return error.pause
+        else:
+            with turn(), transaction.atomic():
+                if is_submitted:
+                    OutgoingScore.objects.filter(pk=score.pk).update(accepted_hand_in=score.handed_in)
+                unchanged.update(retry_at=None, failures=0, error="")
+    return 0

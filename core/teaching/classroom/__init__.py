@@ -1,0 +1,24 @@
+"""Classes: an instructor assigns work, students join with a code, and each gets a cluster for each assignment.
+
+    courses, assignments, dates                 a class, its assignments and their dates
+    topic_assignments, next_assignment          assigning whole topics, and where Continue leads a student
+    roster, roster_import, roster_file/         the people: joining, and the import of a roster
+    runs, scores                                starting a student's run, storing its score, and handing it in
+    submissions/, review_views                  frozen copies of the work, and their review
+    waiting, load_views                         the line for new clusters and the console's warning, under overload
+    grades, gradebook, gradebook_csv            grades and lateness, for the gradebook and its export
+    exam_settings, exam_results                 the tasks that an instructor chooses for an exam, and their results
+    grade_changes, grade_history                an instructor's changes to grades, and their history
+    exam_corrections, exam_scores               correcting or reopening an exam, and the score that follows
+    exam_rules                                  opening the debriefs, and requiring the campus login
+    progress, answers, actions                  the live console of the current assignment
+    exam_progress, stuck_students               the console's rows for an exam, and its groups for a lab
+    exam_statistics                             how the class did on each task and topic
+    room/                                       the room view for the projector, and its polls
+    retention, orphans, personal_data           deleting and exporting what is stored
+
+`core.teaching.labs.runs.activities` starts and scores the runs, and
+`core.web.common.guards` keeps each student inside their own clusters.
+
+Start with: `roster.py`.
+"""

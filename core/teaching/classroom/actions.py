@@ -1,0 +1,171 @@
+"""The actions that an instructor applies to a whole class, or to everybody in its current assignment.
+
+Two instructors can use the console at once, so actions use optimistic concurrency. The class counts its actions, and each
+request includes the count that its page displayed. If that count is out of date, the request changes nothing and reports the
+other instructor's action. The count and the last action are stored in the class's row, so they survive a restart.
+"""
+
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from django.db.models import F
+
+from core.lib.language import marked, noted, retold, tr, trn
+from core.models import Classroom, Course, Student
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import assignments, courses, roster, waiting
+from core.teaching.classroom.answers import Reveal
+from core.teaching.classroom.lookup import current_of
+from core.teaching.classroom.room.own_polls import project_step
+from core.web.common.access.visitor import TEACHER
+from core.web.common.errors import REFUSALS
+from core.web.dashboard.actions import break_or_heal
+from core.web.dashboard.templatetags.formatting import span
+
+ANONYMOUS = noted("an instructor")
+STALE_PAGE = marked(
+    "your action was not applied, because the class has changed: {said}, {ago} ago. Check the page and try again"
+)
+MESSAGE_MAX = 200  # characters
+
+
+class StalePage(Exception):
+    """Another instructor acted after this page was loaded. The message describes that action."""
+
+
+@dataclass(frozen=True, slots=True)
+class Arguments:
+    """The validated fields of a request. Each action uses only some of them.
+
+    seen                the number of actions that the page displayed; None skips the check
+    verb, target, peer  a fault
+    step, shown         the id of a step, and how much of its poll to display (a value of `Reveal`)
+    student             the ID of a `Student` to project, or of an `Enrollment` to remove
+    assignment          the ID of an assignment
+    """
+
+    seen: int | None = None
+    verb: str = ""
+    target: str = ""
+    peer: str = ""
+    step: str = ""
+    shown: str = Reveal.HIDDEN
+    student: int | None = None
+    assignment: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ClassAction:
+    """`message` appears on every console. `run` can return a different message for the instructor who acted."""
+
+    message: str
+    run: Callable[[Classroom, Arguments], str | None]
+
+
+@dataclass(frozen=True, slots=True)
+class CourseAction:
+    """An action that needs no current assignment."""
+
+    message: str
+    run: Callable[[Course, Arguments], None]
+
+
+def perform(course: Course, name: str, arguments: Arguments, by: str) -> str:
+    """Run one of ACTIONS and return a message about the result. Raises StalePage, or Http404 without an assignment."""
+    action = ACTIONS[name]
+    message = action.message.format(
+        who=by or ANONYMOUS, verb=arguments.verb, target=arguments.target, step=arguments.step
+    )
+    rows = Course.objects.filter(pk=course.pk)
+    if arguments.seen is not None:
+        rows = rows.filter(acts=arguments.seen)
+    wall = WallClock().wall()
+    is_current = rows.update(acts=F("acts") + 1, said=message[:MESSAGE_MAX], acted=wall)
+    course.refresh_from_db()
+    if not is_current:
+        raise StalePage(tr(STALE_PAGE, said=last_action(course), ago=span(wall - course.acted)))
+    if isinstance(action, CourseAction):
+        said = last_action(course)
+        action.run(course, arguments)
+        return said
+    return action.run(current_of(course), arguments) or last_action(course)
+
+
+def last_action(course: Course) -> str:
+    """Describe the last action in the reader's language. A step is stored by its id and displayed by its title."""
+    message, assignment = retold(course.said), course.current
+    if assignment is None:
+        return message
+    for step_id in assignment.told:
+        is_named = step_id and step_id in message and course.said.endswith(f"“{step_id}”")
+        if is_named and (lab := assignments.lab_of(assignment)):
+            before, _, after = message.rpartition(step_id)
+            return before + lab.translations.say(lab.title_of(step_id)) + after
+    return message
+
+
+def _inject_fault(classroom: Classroom, arguments: Arguments) -> str:
+    """Apply the same fault to every cluster. In a suspended cluster, it takes effect when the cluster resumes."""
+    fault = {"verb": arguments.verb, "target": arguments.target, "peer": arguments.peer}
+    refused: Counter[str] = Counter()
+    students = list(classroom.students.exclude(cluster=None).select_related("cluster"))
+    for student in students:
+        assert student.cluster is not None
+        try:
+            break_or_heal(student.cluster, fault, by=TEACHER)
+        except REFUSALS as error:  # this cluster already has the fault, or lacks the target
+            refused[str(error)] += 1
+    done = trn("applied to {count} cluster", "applied to {count} clusters", len(students) - refused.total())
+    others = (tr("skipped {number}: {why}", number=number, why=retold(why)) for why, number in refused.most_common())
+    return "; ".join([done, *others])
+
+
+def _reveal(classroom: Classroom, arguments: Arguments) -> None:
+    """Set how much of a poll the class sees. A poll with visible responses moves into the room view."""
+    step = arguments.step
+    if arguments.shown == Reveal.TRUTH or classroom.has_revealed(step):  # hiding it again unlocks no prediction
+        classroom.revealed = sorted({*classroom.revealed, step})
+    classroom.told[step] = arguments.shown
+    classroom.save(update_fields=["told", "revealed"])
+    if arguments.shown:
+        project_step(classroom.course, step)
+
+
+def _project(classroom: Classroom, arguments: Arguments) -> None:
+    """Show a student's cluster on the projector. Without a student, clear the projector."""
+    classroom.mirrored = _student(classroom, arguments)
+    classroom.save(update_fields=["mirrored"])
+    if classroom.mirrored:
+        project_step(classroom.course, "")
+
+
+def _remove(course: Course, arguments: Arguments) -> None:
+    for enrollment in course.enrollments.filter(pk=arguments.student or 0):
+        roster.forget(enrollment)
+
+
+def _select(course: Course, arguments: Arguments) -> None:
+    """Make an assignment the current one."""
+    for assignment in course.assignments.filter(pk=arguments.assignment or 0):
+        course.current = assignment
+        course.save(update_fields=["current"])
+
+
+def _student(classroom: Classroom, arguments: Arguments) -> Student | None:
+    return None if arguments.student is None else classroom.students.filter(pk=arguments.student).first()
+
+
+ACTIONS: dict[str, ClassAction | CourseAction] = {
+    "freeze": ClassAction(noted("{who} paused all clusters"), lambda room, _: assignments.freeze(room, frozen=True)),
+    "thaw": ClassAction(noted("{who} resumed all clusters"), lambda room, _: assignments.freeze(room, frozen=False)),
+    "fault": ClassAction(noted("{who} applied “{verb} {target}” to all clusters"), _inject_fault),
+    "tell": ClassAction(noted("{who} changed the visibility of the poll “{step}”"), _reveal),
+    "mirror": ClassAction(noted("{who} changed what the projector shows"), _project),
+    "select": CourseAction(noted("{who} selected another assignment"), _select),
+    "remove": CourseAction(noted("{who} removed a student"), _remove),
+    "admit": CourseAction(noted("{who} let everyone in"), lambda course, _: waiting.admit_all(course)),
+    "close": CourseAction(noted("{who} ended the class"), lambda course, _: courses.close(course)),
+    "delete": CourseAction(noted("{who} deleted the class"), lambda course, _: courses.delete(course)),
+}
+"""By the last segment of the action's URL."""

@@ -1,0 +1,113 @@
+"""Adds, changes and deletes the assignments of a class, and grants extensions."""
+
+from dataclasses import asdict, dataclass, fields
+
+from django.db.models import F, QuerySet
+
+from core.lib.language import tr
+from core.models import Classroom, Course, Enrollment, Exam, Student
+from core.simulator.engine.loop.control import pause, resume
+from core.teaching.classroom import courses, pinning, runs
+from core.teaching.labs.exams import timing
+from core.teaching.labs.loading.registry import UnknownLab
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.runs.activities import Choice, activities
+from core.web.common.errors import BadRequest
+
+ASSIGNMENTS_MAX = 200
+ATTEMPTS_MAX = 100
+
+
+@dataclass(frozen=True, slots=True)
+class Schedule:
+    """What an instructor can change about an assignment. Dates are wall-clock seconds. Raises BadRequest."""
+
+    title: str = ""
+    opens: float | None = None
+    due: float | None = None
+    closes: float | None = None
+    debriefs_open: float | None = None
+    attempts: int = 1
+    answer_attempts: int | None = None
+
+    def __post_init__(self) -> None:
+        if self.opens is not None and self.due is not None and self.due < self.opens:
+            raise BadRequest(tr("the due date must not be before the opening date"))
+        if self.closes is not None and self.closes < (self.due or self.opens or 0):
+            raise BadRequest(tr("the closing date must not be before the opening date or the due date"))
+        if not all(count is None or 1 <= count <= ATTEMPTS_MAX for count in (self.attempts, self.answer_attempts)):
+            raise BadRequest(tr("the number of attempts must be from 1 to {most}", most=ATTEMPTS_MAX))
+
+
+def in_order(course: Course) -> QuerySet[Classroom]:
+    """Return the assignments by due date. Those without one come last."""
+    return course.assignments.order_by(F("due").asc(nulls_last=True), "pk")
+
+
+def choice_of(assignment: Classroom) -> Choice:
+    """Return the title and the maximum points, also if the activity no longer exists."""
+    choice = activities()[assignment.kind].assigned_choice(assignment) or Choice(assignment.lab, assignment.lab, 0)
+    return Choice(choice.name, assignment.title or choice.title, assignment.pinned_maximum or choice.maximum)
+
+
+def lab_of(assignment: Classroom) -> Lab | None:
+    """Return the lab that all students of the assignment work through, or None if it has none or the lab is gone."""
+    try:
+        return activities()[assignment.kind].assigned_lab(assignment)
+    except UnknownLab:
+        return None
+
+
+def add(course: Course, kind: str, name: str, schedule: Schedule) -> Classroom:
+    """Add an assignment, unless the class has an identical one. The first becomes current. Raises BadRequest."""
+    edition = pinning.current_edition(kind, name)
+    scale = pinning.current_scale(kind, name)
+    with courses.locked(course) as row:
+        values = {"kind": kind, "lab": name, **asdict(schedule)}
+        if same := row.assignments.filter(**values).first():
+            return same
+        if row.assignments.count() >= ASSIGNMENTS_MAX:
+            raise BadRequest(tr("a class can have at most {most} assignments", most=ASSIGNMENTS_MAX))
+        assignment = row.assignments.create(**values, edition=edition, scale=scale, holds_debriefs=kind == "exam")
+        if row.current_id is None:
+            row.current = assignment
+            row.save(update_fields=["current"])
+    return assignment
+
+
+def schedule_of(assignment: Classroom) -> Schedule:
+    """Return the stored title, dates and attempts."""
+    return Schedule(**{each.name: getattr(assignment, each.name) for each in fields(Schedule)})
+
+
+def reschedule(assignment: Classroom, schedule: Schedule) -> None:
+    """Change the title, the dates and the attempts. Lateness is computed on display, so it follows the new due date."""
+    Classroom.objects.filter(pk=assignment.pk).update(**asdict(schedule))
+
+
+def extend(assignment: Classroom, enrollment: Enrollment, due: float | None) -> None:
+    """Give one student a later due date, or with None take it back. Raises BadRequest."""
+    regular = assignment.due or assignment.closes or assignment.closed
+    if due is not None and (regular is None or due <= regular):
+        raise BadRequest(tr("an extension must end after the assignment’s due date"))
+    Student.objects.filter(pk=runs.student_in(assignment, enrollment).pk).update(extension=due)
+
+
+def freeze(assignment: Classroom, *, frozen: bool) -> None:
+    """Pause or resume the clocks and exam timers of all students in the assignment."""
+    assignment.frozen = frozen
+    assignment.save(update_fields=["frozen"])
+    is_paused = frozen and assignment.closed is None
+    timing.set_paused(Exam.objects.filter(student__classroom=assignment), is_paused=is_paused)
+    for student in assignment.students.all():
+        for cluster in student.clusters():
+            (pause if frozen else resume)(cluster)
+
+
+def delete(assignment: Classroom) -> None:
+    """Delete an assignment with its runs and grades. If it is the current one, the first of the others takes its place."""
+    runs.delete_all(assignment)
+    with courses.locked(assignment.course) as row:
+        others = in_order(row).exclude(pk=assignment.pk)
+        Course.objects.filter(pk=row.pk, current=assignment).update(current=others.first(), acts=F("acts") + 1)
+        assignment.delete()

@@ -1,0 +1,240 @@
+"""The instructor's pages that set up a class: the list of classes, the settings and the assignments."""
+
+import secrets
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_http_methods, require_POST
+
+from core.lib.language import marked, tr
+from core.models import Classroom, Course
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import (
+    assignments,
+    courses,
+    dates,
+    exam_rules,
+    forms,
+    grade_changes,
+    grade_views,
+    gradebook,
+    pinning,
+    roster,
+    topic_assignments,
+)
+from core.teaching.classroom.lookup import course_to_edit
+from core.teaching.classroom.retention import forget_the_old, kept_until
+from core.teaching.labs.course.topics import topics
+from core.teaching.labs.loading.private_uploads import check_visible, hidden_from, visible
+from core.teaching.labs.loading.registry import lab_catalog, lab_named
+from core.teaching.labs.runs.activities import activities
+from core.teaching.labs.runs.policy import holds_debriefs
+from core.web.common.access import staff
+from core.web.common.access.visitor import visitor_of
+from core.web.common.errors import BadRequest
+from core.web.common.security import HtmxHttpRequest
+
+LEFT_OUT = marked(
+    "This server cannot run these exercises: {titles}. Run manage.py install_clients, restart, and add them again."
+)
+WEEK = 7 * 86_400  # seconds
+IS_DEADLINE = {"opens": False, "due": True, "closes": True, "debriefs_open": False}  # for each date of an assignment
+
+
+@ensure_csrf_cookie
+@require_http_methods(["GET", "POST"])
+def classes(request: HtmxHttpRequest) -> HttpResponse:
+    """List the classes, or open a new one."""
+    problem = ""
+    if request.method == "POST":
+        try:
+            return _open_class(request)
+        except BadRequest as error:
+            problem = str(error)
+    forget_the_old()
+    context = {
+        "classes": [
+            (course, course.name or _first_title(course), kept_until(course))
+            for course in Course.objects.order_by("-opened")
+            if staff.role_in(course, visitor_of(request).user)
+        ],
+        "labs": visible(request, lab_catalog().labs).values(),
+        "time_zones": dates.time_zones(),
+        "request_key": secrets.token_hex(16),
+        "problem": problem,
+    }
+    return render(request, "classroom/classes.html", context, status=400 if problem else 200)
+
+
+def _open_class(request: HtmxHttpRequest) -> HttpResponse:
+    """Raises BadRequest or UnknownLab."""
+    fields = forms.OpenClassForm.read(request.POST)
+    if not fields["name"] and not fields["lab"]:
+        raise BadRequest(tr("enter a name for the class, or choose a lab"))
+    check_visible(request, fields["lab"])
+    lab = lab_named(fields["lab"]) if fields["lab"] else None
+    user = request.user if request.user.is_authenticated else None
+    key = repr(fields) if fields["request_key"] else ""
+    course = courses.create(fields["name"], fields["time_zone"], user, request_key=key)
+    if lab is None:
+        return redirect("assignments", course.code)
+    return redirect("class", roster.open_class(lab, course=course).code)
+
+
+def _first_title(course: Course) -> str:
+    return assignments.choice_of(course.current).title if course.current else ""
+
+
+@require_http_methods(["GET", "POST"])
+def class_settings(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Change the name of a class, its time zone, and who can join."""
+    course = course_to_edit(request, code)
+    if request.method == "GET":
+        return render(request, "classroom/settings.html", {"course": course, "time_zones": dates.time_zones()})
+    try:
+        Course.objects.filter(pk=course.pk).update(**forms.ClassSettingsForm.read(request.POST))
+        messages.info(request, tr("Your changes are saved."))
+    except BadRequest as error:
+        messages.error(request, str(error))
+    return redirect("class-settings", course.code)
+
+
+@require_http_methods(["GET", "POST"])
+def assignment_list(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """List the assignments of a class, or add one."""
+    course, problem = course_to_edit(request, code), ""
+    if request.method == "POST":
+        try:
+            kind, name = forms.NewAssignmentForm.read(request.POST)["activity"]
+            check_visible(request, name)
+            assignments.add(course, kind, name, _schedule(request, course))
+        except BadRequest as error:
+            problem = str(error)
+        else:
+            return redirect("assignments", course.code)
+    return _assignments_page(request, course, problem=problem)
+
+
+@require_POST
+def assign_topics(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Assign a topic or the whole course."""
+    course = course_to_edit(request, code)
+    try:
+        fields = forms.AssignTopicsForm.read(request.POST)
+        reason = grade_views.reason_of(request) if fields["move"] else None
+        result = topic_assignments.assign_topics(course, fields["topic"], fields["start"], reason)
+    except BadRequest as error:
+        return _assignments_page(request, course, topics_problem=str(error))
+    summary = tr("Assignments added: {added}. Already in the class: {kept}.", added=result.added, kept=result.existing)
+    messages.info(request, summary)
+    if titles := ", ".join(result.unavailable):
+        messages.warning(request, tr(LEFT_OUT, titles=titles))
+    return redirect("assignments", course.code)
+
+
+def _assignments_page(request: HtmxHttpRequest, course: Course, **problems: str) -> HttpResponse:
+    hidden = hidden_from(request)
+    context = {
+        "course": course,
+        "rows": _rows(course),
+        "people": course.enrollments.count(),
+        "kinds": [
+            (activity, [each for each in activity.choices() if each.name not in hidden])
+            for activity in activities().values()
+        ],
+        "values": request.POST,
+        "topics": topics(),
+        "today": dates.local(WallClock().wall(), course.time_zone).date().isoformat(),
+        **problems,
+    }
+    return render(request, "classroom/assignments.html", context, status=400 if any(problems.values()) else 200)
+
+
+def _rows(course: Course) -> list[dict[str, Any]]:
+    now = WallClock().wall()
+    book = gradebook.read(course, now)
+    return [
+        {
+            "column": column,
+            "opens": dates.as_text(column.assignment.opens, course.time_zone),
+            "due": dates.as_text(column.assignment.due, course.time_zone),
+            "is_near": column.assignment.due is None or abs(column.assignment.due - now) < WEEK,
+            "started": sum(row.grades[index].work.joined is not None for row in book.rows),
+            "handed_in": sum(row.grades[index].handed_in is not None for row in book.rows),
+        }
+        for index, column in enumerate(book.columns)
+    ]
+
+
+@require_http_methods(["GET", "POST"])
+def assignment_page(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
+    """Change an assignment, collect or regrade its work, or delete it. A repeated deletion is not an error."""
+    course, problem = course_to_edit(request, code), ""
+    action = forms.AssignmentActionForm.read(request.POST)["action"]
+    if action == "delete":
+        for each in course.assignments.filter(pk=number):
+            assignments.delete(each)
+        return redirect("assignments", course.code)
+    assignment = get_object_or_404(course.assignments, pk=number)
+    if action in ("regrade", "time", "maximum", "drop", "restore"):
+        return grade_views.change(request, assignment)
+    if action in ("debriefs", "login"):
+        return _change_rule(request, assignment, action)
+    if action == "collect":
+        grade_changes.collect(assignment, grade_changes.Reason(request.user.get_username()))
+        return redirect("gradebook", course.code)
+    if action == "save":
+        try:
+            grade_changes.reschedule(assignment, _schedule(request, course), grade_views.reason_of(request))
+        except BadRequest as error:
+            problem = str(error)
+        else:
+            return redirect("assignments", course.code)
+    context = {
+        "course": course,
+        "title": assignments.choice_of(assignment).title,
+        "assignment": assignment,
+        "leniencies": pinning.leniencies_of(assignment),
+        "has_manual_grades": assignment.students.exclude(override=None).exists(),
+        "is_held": holds_debriefs(assignment, WallClock().wall()),
+        "is_outdated": pinning.is_outdated(assignment),
+        "history": grade_views.history(assignment.changes.all(), course.time_zone),
+        "values": request.POST if problem else _values(assignment),
+        "problem": problem,
+    }
+    return render(request, "classroom/assignment.html", context, status=400 if problem else 200)
+
+
+def _change_rule(request: HtmxHttpRequest, assignment: Classroom, action: str) -> HttpResponse:
+    try:
+        reason = grade_views.reason_of(request)
+        if action == "debriefs":
+            exam_rules.open_debriefs(assignment, reason)
+        else:
+            is_required = forms.ExamLoginForm.read(request.POST)["requires_campus_login"]
+            exam_rules.require_campus_login(assignment, reason, is_required=is_required)
+        messages.info(request, tr("Your changes are saved."))
+    except BadRequest as error:
+        messages.error(request, str(error))
+    return redirect(request.path)
+
+
+def _values(assignment: Classroom) -> dict[str, str]:
+    zone = assignment.course.time_zone
+    return {
+        "title": assignment.title,
+        "attempts": str(assignment.attempts),
+        "answer_attempts": str(assignment.answer_attempts or ""),
+        **{name: dates.as_field(getattr(assignment, name), zone) for name in IS_DEADLINE},
+    }
+
+
+def _schedule(request: HtmxHttpRequest, course: Course) -> assignments.Schedule:
+    """Raises BadRequest."""
+    fields = forms.ScheduleForm.read(request.POST)
+    for name, is_deadline in IS_DEADLINE.items():
+        fields[name] = dates.parse(fields[name], course.time_zone, is_deadline=is_deadline)
+    return assignments.Schedule(**{name: value for name, value in fields.items() if value is not None})

@@ -1,0 +1,60 @@
+"""An instructor's choice of the tasks and the minutes of an exam."""
+
+from collections.abc import Collection, Mapping
+
+from django.db import transaction
+
+from core.lib.language import retold, tr
+from core.models import Classroom
+from core.models.turns import turn
+from core.teaching.classroom import pinning
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.loading.registry import drill_catalog
+from core.teaching.labs.model.lab import Lab
+from core.web.common.errors import BadRequest
+
+TASKS_MAX = 25
+MINUTES_MAX = 600
+
+
+def is_fixed(assignment: Classroom) -> bool:
+    """Return whether a student has an exam or a manual grade, so that a change would mix two scales."""
+    students = assignment.students
+    return students.filter(exams__isnull=False).exists() or students.exclude(override=None).exists()
+
+
+def offered(assignment: Classroom, hidden: Collection[str]) -> dict[str, Lab]:
+    """Return the drills that are not hidden, and those that are already chosen, in their pinned edition."""
+    current = {name: lab for name, lab in drill_catalog().labs.items() if name not in hidden}
+    pinned = drill_catalog(assignment.edition).labs
+    return current | {name: pinned[name] for name in assignment.exam_tasks if name in pinned}
+
+
+def configure(assignment: Classroom, names: list[str], minutes: int | None, labs: Mapping[str, Lab]) -> None:
+    """Store and pin a choice from `labs`. Without names, each student gets a draw. Raises BadRequest."""
+    names = list(dict.fromkeys(names))
+    _check_tasks(names, labs)
+    if minutes is None and names:
+        minutes = sum(labs[name].minutes for name in names)
+    if minutes is not None and not 1 <= minutes <= MINUTES_MAX:
+        raise BadRequest(tr("the time limit must be from 1 to {most} minutes", most=MINUTES_MAX))
+    with turn(), transaction.atomic():
+        row = Classroom.objects.select_for_update(no_key=True).get(pk=assignment.pk)
+        if is_fixed(row):
+            raise BadRequest(tr("the exam can no longer change, because a student has started it or has a grade"))
+        row.exam_tasks, row.exam_minutes = names, minutes
+        if not plans.size_of(FORMATS[row.lab], row):
+            raise BadRequest(tr("no task fits this time limit"))
+        row.save(update_fields=["exam_tasks", "exam_minutes"])
+        pinning.update(row)
+
+
+def _check_tasks(names: list[str], labs: Mapping[str, Lab]) -> None:
+    if len(names) > TASKS_MAX:
+        raise BadRequest(tr("an exam can have at most {most} tasks", most=TASKS_MAX))
+    for name in names:
+        if name not in labs:
+            raise BadRequest(tr("choose the tasks from the list"))
+        if why := plans.why_unsuitable(labs[name]):
+            raise BadRequest(f"{name}: {retold(why)}")

@@ -1,0 +1,95 @@
+"""The instructor's pages of an exam: its tasks and time limit, and the progress of its grading."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET, require_http_methods
+from django_htmx.http import HttpResponseClientRefresh
+
+from core.lib.language import marked, tr
+from core.teaching.classroom import assignments, exam_results, exam_settings
+from core.teaching.classroom.forms import ExamForm
+from core.teaching.classroom.lookup import course_to_edit, course_with
+from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.loading.private_uploads import hidden_from
+from core.teaching.labs.loading.registry import added_labs
+from core.teaching.labs.model.lab import Lab
+from core.web.common.errors import BadRequest
+
+NO_REPAIR = marked("The task {name} has no repair in scripts.txt. Check that you can solve it in the terminal.")
+
+
+@never_cache
+@require_http_methods(["GET", "POST"])
+def tasks(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Show or change the tasks and the time limit."""
+    course = course_to_edit(request, code)
+    assignment = get_object_or_404(course.assignments, pk=number, kind="exam")
+    labs = exam_settings.offered(assignment, hidden_from(request))
+    problem = ""
+    if request.method == "POST":
+        try:
+            minutes = ExamForm.read(request.POST)["minutes"]
+            exam_settings.configure(assignment, request.POST.getlist("task"), minutes, labs)
+        except BadRequest as error:
+            problem = str(error)
+        else:
+            messages.info(request, tr("Your changes are saved."))
+            for name in dict.fromkeys(request.POST.getlist("task")):
+                if not DrillLab(labs[name]).card.scripts.repairs:
+                    messages.warning(request, tr(NO_REPAIR, name=name))
+            return redirect(request.path)
+    chosen = [labs[name] for name in assignment.exam_tasks if name in labs]
+    estimate = sum(lab.minutes for lab in chosen)
+    own_minutes = None if assignment.exam_minutes == estimate else assignment.exam_minutes
+    context = {
+        "course": course,
+        "choice": assignments.choice_of(assignment),
+        "size": plans.size_of(FORMATS[assignment.lab], assignment),
+        "minutes": plans.minutes_of(FORMATS[assignment.lab], assignment),
+        "chosen": chosen,
+        "is_weighted": plans.is_weighted(assignment),
+        "unavailable": plans.unavailable(FORMATS[assignment.lab]),
+        "estimate": estimate,
+        "is_fixed": exam_settings.is_fixed(assignment),
+        "groups": _groups(labs.values()),
+        "checked": request.POST.getlist("task") if problem else assignment.exam_tasks,
+        "typed_minutes": request.POST.get("minutes", "") if problem else own_minutes,
+        "minutes_max": exam_settings.MINUTES_MAX,
+        "problem": problem,
+    }
+    return render(request, "classroom/exam-tasks.html", context, status=400 if problem else 200)
+
+
+def _groups(labs: Iterable[Lab]) -> list[tuple[str, list[dict[str, Any]]]]:
+    """Return the added drills, and then the others by domain. Tasks come before repairs."""
+    added = {lab.name for lab in added_labs().values()}
+    titles = {"": tr("Custom labs")} | {name: tr(title) for name, title in DOMAINS.items()}
+    groups: dict[str, list[dict[str, Any]]] = {name: [] for name in titles}
+    for lab in sorted(labs, key=lambda lab: plans.candidate_of(lab).is_repair):
+        task = plans.candidate_of(lab)
+        row = {
+            "lab": lab,
+            "is_repair": task.is_repair,
+            "difficulty": tr(DIFFICULTIES[task.difficulty]),
+            "why_unsuitable": plans.why_unsuitable(lab),
+        }
+        groups["" if lab.name in added else task.domain].append(row)
+    return [(titles[name], rows) for name, rows in groups.items() if rows]
+
+
+@never_cache
+@require_GET
+def grading(request: HttpRequest, code: str) -> HttpResponse:
+    """Return the progress bars for htmx. With `?refresh`, reload the page when nothing is left to grade."""
+    progress = list(exam_results.grading(course_with(code)))
+    if "refresh" in request.GET and not progress:
+        return HttpResponseClientRefresh()
+    return render(request, "classroom/exam-grading.html", {"grading": progress})

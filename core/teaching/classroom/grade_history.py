@@ -1,0 +1,60 @@
+"""Writes the history of grades. A change and its entry commit together, inside `locked`."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import NamedTuple
+
+from django.db import transaction
+
+from core.models import Classroom, GradeChange, Student
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+
+
+class Reason(NamedTuple):
+    """Who makes a change, and why."""
+
+    author: str
+    note: str = ""
+
+
+@contextmanager
+def locked(row: Student | Classroom) -> Iterator[None]:
+    """Start a transaction, lock the row, and read it again.
+
+    The lock lets others insert rows that refer to this one. Otherwise, their history entries could cause a deadlock.
+    """
+    with turn(), transaction.atomic():
+        type(row).objects.select_for_update(no_key=True).get(pk=row.pk)
+        row.refresh_from_db()
+        yield
+
+
+def assignment_of(target: Student | Classroom) -> Classroom:
+    """Return the assignment that a change belongs to."""
+    return target.classroom if isinstance(target, Student) else target
+
+
+def log_change(target: Student | Classroom, action: str, reason: Reason, detail: str = "") -> GradeChange:
+    """Add an entry for one student, or for the whole assignment."""
+    student = target if isinstance(target, Student) else None
+    changes = assignment_of(target).changes
+    return changes.create(student=student, time=WallClock().wall(), action=action, detail=detail, **reason._asdict())
+
+
+@contextmanager
+def logging_regrade(student: Student, reason: Reason) -> Iterator[None]:
+    """Add an entry if the block changes the student's points or maximum."""
+    before = _fraction(student)
+    yield
+    if _fraction(student) != before:
+        log_change(student, GradeChange.Action.REGRADE, reason, f"{before} → {_fraction(student)}")
+
+
+def _fraction(student: Student) -> str:
+    return f"{student.points:g}/{student.maximum or 0:g}"
+
+
+def format_change(before: float | None, after: float | None) -> str:
+    """Return the detail of an entry, such as `2 → 1.5`."""
+    return " → ".join("–" if value is None else f"{value:g}" for value in (before, after))

@@ -1,0 +1,149 @@
+"""Formats grades for pages, in the reader's language and the class's time zone."""
+
+from dataclasses import dataclass, field
+from functools import partial
+
+from django.urls import reverse
+from django.utils.html import escape
+from django.utils.safestring import SafeString, mark_safe
+
+from core.lib.language import tr
+from core.lib.language.speech import decimal
+from core.models import Enrollment, Exam
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import dates, gradebook, runs
+from core.teaching.classroom.gradebook import Column, Gradebook, Row
+from core.teaching.classroom.grades import Grade, Status
+from core.teaching.labs.runs.policy import Policy, policy_in
+
+TONES = {Status.ON_TIME: "tone-ok", Status.LATE: "tone-wait", Status.OVERDUE: "tone-bad"}
+
+
+def short_span(minutes: int) -> str:
+    """Return `45 min`, `5 h` or `3 d`, rounded down."""
+    if minutes < 120:
+        return f"{minutes} min"
+    return f"{minutes // 60} h" if minutes < 48 * 60 else f"{minutes // (24 * 60)} d"
+
+
+@dataclass(frozen=True, slots=True)
+class WorkLabels:
+    """One assignment of one student. The dates are text, and empty if they do not apply."""
+
+    column: Column
+    grade: Grade
+    maximum: float
+    is_open: bool
+    opens: str
+    due: str
+    handed_in: str
+    extension_field: str
+    policy: Policy = field(default_factory=Policy)
+    is_closed: bool = False
+    closes: str = ""
+    debriefs_open: str = ""
+    is_reopened: bool = False
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether the student has work left. A reopened exam has a grade, but its timer is running."""
+        return self.grade.is_pending or self.is_reopened
+
+    @property
+    def can_retry(self) -> bool:
+        """Whether the list offers another attempt."""
+        work = self.grade.work
+        return work.joined is not None and work.attempt < self.policy.attempts and not self.is_closed
+
+    @property
+    def tone(self) -> str:
+        """The CSS class of the status."""
+        return TONES.get(self.grade.status, "mute")
+
+    @property
+    def late(self) -> str:
+        """How late the work was handed in, or an empty string."""
+        return short_span(self.grade.minutes_late) if self.grade.minutes_late else ""
+
+    @property
+    def can_hand_in(self) -> bool:
+        """Whether the list offers to hand in. An exam ends on its own page, which asks first."""
+        is_due = self.grade.handed_in is None or self.grade.has_more_points
+        return is_due and self.grade.work.joined is not None and self.column.assignment.kind != "exam"
+
+    @property
+    def is_extended(self) -> bool:
+        """Whether the student's due date is later than that of the class."""
+        return self.grade.due != self.column.assignment.due
+
+
+def work_of(enrollment: Enrollment) -> list[WorkLabels]:
+    """Return every assignment of the person's class, in the order of the gradebook."""
+    now, zone = WallClock().wall(), enrollment.course.time_zone
+    book = gradebook.read(enrollment.course, now, only=enrollment)
+    running = Exam.objects.filter(student__enrollment=enrollment, ended=None)
+    reopened = set(running.exclude(first_ended=None).values_list("student", flat=True))
+    return [
+        _labels(column, grade, now, zone, is_reopened=grade.work.pk in reopened)
+        for column, grade in zip(book.columns, book.rows[0].grades, strict=True)
+    ]
+
+
+def _labels(column: Column, grade: Grade, now: float, zone: str, *, is_reopened: bool) -> WorkLabels:
+    policy = policy_in(column.assignment, grade.work)
+    return WorkLabels(
+        column,
+        grade,
+        column.maximum_of(grade),
+        is_open=runs.is_open(column.assignment, now),
+        opens=dates.as_text(column.assignment.opens, zone),
+        due=dates.as_text(grade.due, zone),
+        handed_in=dates.as_text(grade.handed_in, zone),
+        extension_field=dates.as_field(grade.work.extension, zone),
+        policy=policy,
+        is_reopened=is_reopened,
+        is_closed=policy.is_closed(now),
+        closes=dates.as_text(policy.closes and policy.closes - 1, zone),  # the last minute that counts
+        debriefs_open=dates.as_text(policy.debriefs_open, zone) if policy.holds_debrief(now) else "",
+    )
+
+
+class Cells:
+    """Writes the cells of the gradebook as HTML. A template would take seconds for 6,000 of them."""
+
+    def __init__(self, book: Gradebook) -> None:
+        self._book = book
+        self._run_url = reverse("student-run", args=[book.course.code, 0]).removesuffix("0/")
+        self._decimal_mark = decimal(".")
+        self._statuses = {status: escape(tr(status.value)) for status in Status}
+        self._late = escape(tr("{span} late", span="{}"))
+        self._on_time = escape(tr("{points} on time", points="{}"))
+        self._review = escape(tr("needs review"))
+        self._extended = escape(tr("extended"))
+
+    def of_row(self, row: Row) -> SafeString:
+        """Return the cells of a student's assignments. They contain only numbers and the escaped texts above."""
+        return mark_safe("".join(map(partial(self._cell, row), self._book.columns, row.grades)))
+
+    def _cell(self, row: Row, column: Column, grade: Grade) -> str:
+        notes = []
+        if grade.minutes_late:
+            notes.append(f'<small class="tone-wait">{self._late.format(short_span(grade.minutes_late))}</small>')
+            if grade.points_on_time:
+                notes.append(f"<small>{self._on_time.format(self._number(grade.points_on_time))}</small>")
+        elif grade.status in (Status.STARTED, Status.OVERDUE, Status.GRADED, Status.EXCUSED):
+            notes.append(f'<small class="{TONES.get(grade.status, "")}">{self._statuses[grade.status]}</small>')
+        if grade.due != column.assignment.due:
+            notes.append(f"<small>{self._extended}</small>")
+        if grade.needs_review:
+            url = reverse("grade", args=[self._book.course.code, row.enrollment.pk, column.assignment.pk])
+            notes.append(f'<small><a class="tone-bad" href="{url}">{self._review}</a></small>')
+        if grade.work.joined is None:
+            points = "–" if grade.points is None else self._number(grade.points)
+            return f"<td>{points}{''.join(notes)}</td>"
+        points = f"({self._number(grade.work.points)})" if grade.points is None else self._number(grade.points)
+        spent = short_span(round((grade.seconds or 0) / 60))
+        return f'<td><a href="{self._run_url}{grade.work.pk}/">{points}</a> <span>{spent}</span>{"".join(notes)}</td>'
+
+    def _number(self, value: float) -> str:
+        return f"{round(value, 2):g}".replace(".", self._decimal_mark)

@@ -1,0 +1,125 @@
+"""The grades of a class: a row for each student and a column for each assignment, read with three queries."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from statistics import fmean
+
+from core.models import Classroom, Course, Enrollment, Student
+from core.teaching.classroom import assignments, names
+from core.teaching.classroom.grades import Grade, Work, collected, grade_of
+from core.teaching.labs.runs.activities import activities
+from core.teaching.labs.runs.policy import policy_in
+
+NO_WORK = Work()
+
+
+@dataclass(frozen=True, slots=True)
+class Column:
+    """An assignment. `maximum` is for students who have no score of their own."""
+
+    assignment: Classroom
+    title: str
+    maximum: float
+
+    @property
+    def kind(self) -> str:
+        """The marked label of the kind of activity."""
+        return activities()[self.assignment.kind].label
+
+    def maximum_of(self, grade: Grade) -> float:
+        """Return the points that this student could earn. They can depend on the seed, or on the lab's edition."""
+        return self.maximum if grade.work.maximum is None else grade.work.maximum
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A student, with one grade for each column, and the sums of the handed-in and of the maximum points."""
+
+    enrollment: Enrollment
+    grades: Sequence[Grade]
+    points: float
+    maximum: float
+
+
+@dataclass(frozen=True, slots=True)
+class Average:
+    """The mean of a number of grades, or None if there are none."""
+
+    points: float | None
+    grades: int
+
+
+@dataclass(frozen=True, slots=True)
+class Gradebook:
+    """The columns are ordered by due date, and the rows by name."""
+
+    course: Course
+    columns: Sequence[Column]
+    rows: Sequence[Row]
+
+    def average_of(self, column: int) -> Average:
+        """Return the average of the grades that count, in the column with this index."""
+        return _average(row.grades[column].points for row in self.rows)
+
+    def average_total(self) -> Average:
+        """Return the average total of the students who have a grade."""
+        return _average(row.points for row in self.rows if any(grade.points is not None for grade in row.grades))
+
+
+def _average(points: Iterable[float | None]) -> Average:
+    given = [each for each in points if each is not None]
+    return Average(round(fmean(given), 2) if given else None, len(given))
+
+
+def columns_of(course: Course) -> list[Column]:
+    """Return the assignments of the class, with titles in the reader's language."""
+    choices = ((assignment, assignments.choice_of(assignment)) for assignment in assignments.in_order(course))
+    return [Column(assignment, choice.title, choice.maximum) for assignment, choice in choices]
+
+
+def enrollments_of(course: Course) -> list[Enrollment]:
+    """Return the people of the class, by name and then by student ID."""
+    return sorted(course.enrollments.all(), key=lambda each: (names.sort_key(each.name), each.student_id, each.pk))
+
+
+def read(course: Course, now: float, only: Enrollment | None = None) -> Gradebook:
+    """Return the gradebook of the class, or one that has the row of `only` one person."""
+    columns = columns_of(course)
+    students = only.students.all() if only else Student.objects.filter(classroom__course=course)
+    works = {(row[0], row[1]): Work(*row[2:]) for row in students.values_list("enrollment", "classroom", *Work._fields)}
+    rows = []
+    for enrollment in [only] if only else enrollments_of(course):
+        grades = [
+            grade_in(works.get((enrollment.pk, column.assignment.pk), NO_WORK), column.assignment, now)
+            for column in columns
+        ]
+        maximum = sum(
+            column.maximum_of(grade) for column, grade in zip(columns, grades, strict=True) if not grade.work.is_excused
+        )
+        rows.append(Row(enrollment, grades, sum(grade.points or 0 for grade in grades), maximum))
+    return Gradebook(course, columns, rows)
+
+
+def grade_in(work: Work, assignment: Classroom, now: float) -> Grade:
+    """Return the grade that counts. Every page and export reads it here."""
+    return grade_of(counted(work, assignment, now), assignment.due, now)
+
+
+def counted(work: Work, assignment: Classroom, now: float) -> Work:
+    """Return the work with the submissions that count. Read them only through this function.
+
+    Closing hands in unfinished work. An exam hands itself in, and its extra time can outlast the closing.
+    Work without a date stays open after the end of the class, but its points count from then on.
+    """
+    if assignment.kind == "exam":
+        return work
+    policy = policy_in(assignment, work)
+    if policy.is_graded:
+        return collected(work) if policy.is_closed(now) else work
+    return collected(work) if assignment.closed is not None and work.points else work
+
+
+def submissions_of(student: Student, now: float) -> list[dict[str, float]]:
+    """Return the submissions that count for one student, oldest first."""
+    work = Work._make(getattr(student, name) for name in Work._fields)
+    return list(counted(work, student.classroom, now).submissions)

@@ -1,0 +1,84 @@
+"""The gradebook: its page, its CSV file, and the links to the runs."""
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET
+
+from core.lib.language import ENGLISH, language, speaking, tr
+from core.lib.language.speech import decimal
+from core.models import Course, Student
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import dates, exam_results, gradebook, gradebook_csv, runs, scores
+from core.teaching.classroom.grade_labels import Cells
+from core.teaching.classroom.gradebook import Gradebook
+from core.teaching.classroom.lookup import course_with
+from core.web.common.access import staff
+from core.web.common.access.visitor import EDITING, visitor_of
+from core.web.common.security import HtmxHttpRequest
+from core.web.dashboard.templatetags.navigation import configures
+
+
+@never_cache
+@require_GET
+def page(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Show the gradebook."""
+    book = _read(course_with(code))
+    cells, zone = Cells(book), book.course.time_zone
+    context = {
+        "course": book.course,
+        "columns": [
+            (column, column.assignment.due and dates.local(column.assignment.due, zone).date())
+            for column in book.columns
+        ],
+        "rows": [(row, cells.of_row(row)) for row in book.rows],
+        "average": book.average_total(),
+        "averages": [(column.assignment, book.average_of(index)) for index, column in enumerate(book.columns)],
+        "can_act": configures(visitor_of(request), book.course),
+        "grading": list(exam_results.grading(book.course)),
+        "usual_format": _usual_format(),
+    }
+    return render(request, "classroom/gradebook.html", context)
+
+
+@never_cache
+@require_GET
+def export(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Download the gradebook. `?format=` names a dialect; the one for other programs is always in English."""
+    course, name = course_with(code), request.GET.get("format") or _usual_format()
+    if name not in gradebook_csv.DIALECTS:
+        message = tr(
+            "unknown format {name!r}; choose from: {names}", name=name, names=", ".join(gradebook_csv.DIALECTS)
+        )
+        return HttpResponse(message, "text/plain; charset=utf-8", 400)
+    dialect = gradebook_csv.DIALECTS[name]
+    with speaking(language() if dialect.is_for_excel else ENGLISH):
+        text = gradebook_csv.write(_read(course), dialect)
+    headers = {"Content-Disposition": f'attachment; filename="{course.code}-gradebook.csv"'}
+    return HttpResponse(text, "text/csv; charset=utf-8", headers=headers)
+
+
+@require_GET
+def run(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
+    """Redirect to a student's run. The gradebook links here, so that it need not look up thousands of runs."""
+    course = course_with(code)
+    student = get_object_or_404(Student, classroom__course=course, pk=number)
+    request.session.pop(EDITING, None)  # each visit starts read-only
+    if url := runs.url_of(student):
+        is_assistant = staff.role_in(course, visitor_of(request).user) == staff.StaffRole.ASSISTANT
+        return redirect("review-run", course.code, number) if is_assistant else redirect(url)
+    messages.info(request, tr("The cluster of this run was deleted. The grade is kept."))
+    if student.frozen_submissions.exists():
+        return redirect("review-run", course.code, number)
+    return redirect("student", course.code, student.enrollment_id)
+
+
+def _read(course: Course) -> Gradebook:
+    scores.record_missing()
+    return gradebook.read(course, WallClock().wall())
+
+
+def _usual_format() -> str:
+    """Where the comma is the decimal mark, Excel separates columns with semicolons."""
+    return "semicolon" if decimal(".") == "," else "comma"

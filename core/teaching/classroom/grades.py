@@ -1,0 +1,178 @@
+"""The grade of one student in one assignment, from the stored score and the due date. Pure."""
+
+from dataclasses import asdict, dataclass
+from enum import StrEnum
+from typing import Any, NamedTuple
+
+from core.lib.language import marked
+
+
+@dataclass(frozen=True, slots=True)
+class Submission:
+    """One hand-in: its wall-clock time, its points, and the seconds spent until then."""
+
+    time: float
+    points: float
+    seconds: float
+
+
+class Attempt(NamedTuple):
+    """The points of one run, and the wall-clock times of its last written answer and of its cluster's deletion."""
+
+    points: float
+    answered: float
+    ended: float
+
+
+class Work(NamedTuple):
+    """The columns of a `Student` row that a grade needs. The defaults describe a person who has no row."""
+
+    pk: int = 0
+    joined: float | None = None
+    extension: float | None = None
+    points: float = 0
+    maximum: float | None = None
+    active_seconds: float = 0
+    reported_seconds: float | None = None
+    submissions: Any = ()
+    scored: float = 0
+    attempt: int = 1
+    granted_attempts: int = 0
+    extra_minutes: int = 0
+    override: float | None = None
+    is_excused: bool = False
+    needs_review: bool = False
+
+    @property
+    def seconds(self) -> float:
+        """The time spent so far."""
+        return self.active_seconds if self.reported_seconds is None else self.reported_seconds
+
+
+class Status(StrEnum):
+    """Each value is a marked string."""
+
+    NOT_STARTED = marked("not started")
+    STARTED = marked("in progress")
+    OVERDUE = marked("overdue")
+    ON_TIME = marked("handed in")
+    LATE = marked("handed in late")
+    GRADED = marked("graded manually")
+    EXCUSED = marked("excused")
+
+
+class Grade(NamedTuple):
+    """`points` and `points_on_time` count only work that was handed in; the other work is in `work.points`.
+
+    `handed_in` and `minutes_late` are those of the best submission.
+    """
+
+    work: Work
+    status: Status
+    due: float | None
+    seconds: float | None
+    points: float | None = None
+    points_on_time: float | None = None
+    handed_in: float | None = None
+    minutes_late: int = 0
+
+    @property
+    def note(self) -> str:
+        """The marked reason why the earned points do not count, or an empty string."""
+        return self.status.value if self.status in (Status.GRADED, Status.EXCUSED) else ""
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether the student still owes the work."""
+        return self.points is None and not self.work.is_excused
+
+    @property
+    def needs_review(self) -> bool:
+        """Whether an undecided check can still change the grade."""
+        return self.work.needs_review and self.work.override is None and not self.work.is_excused
+
+    @property
+    def has_more_points(self) -> bool:
+        """Whether handing in now would raise the grade."""
+        return self.work.override is None and not self.work.is_excused and self.work.points > (self.points or 0)
+
+
+def adjusted(submissions: list[dict[str, float]], answered: float, change: float) -> list[dict[str, float]]:
+    """Change the points of the submissions that contain an answer. A later answer counts as handed in when it was given."""
+    if change > 0 and submissions and submissions[-1]["time"] < answered:
+        submissions = [*submissions, submissions[-1] | {"time": answered}]
+    return [
+        each | {"points": round(each["points"] + change, 2)} if each["time"] >= answered else each
+        for each in submissions
+    ]
+
+
+def best_of(attempts: list[Attempt]) -> float:
+    """Return the points of the best attempt."""
+    return max((attempt.points for attempt in attempts), default=0)
+
+
+def adjusted_by_attempt(
+    submissions: list[dict[str, float]], answered: float, before: list[Attempt], after: list[Attempt]
+) -> list[dict[str, float]]:
+    """Like `adjusted`, for several attempts. Each submission follows the best attempt that had started by its time."""
+    applied, start = 0.0, answered
+    for count, attempt in enumerate(after, 1):
+        change = best_of(after[:count]) - best_of(before[:count])
+        if applied and all(each["time"] < start for each in submissions):  # a later attempt may become the best
+            start = max(start, attempt.answered)
+        submissions = adjusted(submissions, start, change - applied)
+        applied, start = change, max(answered, attempt.ended)
+    return submissions
+
+
+def rescaled(submissions: list[dict[str, float]], before: float, after: float) -> list[dict[str, float]]:
+    """Return the submissions after a regrade of the best score. Each keeps its time and its share of that score."""
+    return [each | {"points": round(after * each["points"] / before, 2) if before else after} for each in submissions]
+
+
+def improvements(attempts: list[Submission]) -> list[Submission]:
+    """Return the first attempt, and each one that is better than all before it."""
+    kept: list[Submission] = []
+    for attempt in attempts:
+        if not kept or attempt.points > kept[-1].points:
+            kept.append(attempt)
+    return kept
+
+
+def collected(work: Work) -> Work:
+    """Return the work as if it had been handed in with its last point."""
+    if work.joined is None or any(each["points"] >= work.points for each in work.submissions):
+        return work
+    last = Submission(work.scored or work.joined, work.points, work.seconds)
+    return work._replace(submissions=[*work.submissions, asdict(last)])
+
+
+def minutes_late(time: float, due: float | None) -> int:
+    """The due minute itself is on time: 23:59:40 meets a due date of 23:59."""
+    return 0 if due is None else max(0, int((time - due) // 60))
+
+
+def grade_of(work: Work, due: float | None, now: float) -> Grade:
+    """Return the final grade. An excused student has no points, and a manual grade counts as on time."""
+    earned = _earned_grade(work, due, now)
+    if work.is_excused:
+        return earned._replace(status=Status.EXCUSED, points=None, points_on_time=None, minutes_late=0)
+    if work.override is not None:
+        return earned._replace(status=Status.GRADED, points=work.override, points_on_time=work.override, minutes_late=0)
+    return earned
+
+
+def _earned_grade(work: Work, due: float | None, now: float) -> Grade:
+    """An extension counts only while it is later than the assignment's due date."""
+    if due is not None and work.extension is not None:
+        due = max(due, work.extension)
+    if not work.submissions:
+        is_started = work.joined is not None
+        status = Status.OVERDUE if minutes_late(now, due) else Status.STARTED if is_started else Status.NOT_STARTED
+        return Grade(work, status, due, work.seconds if is_started else None)
+    best = next(each for each in work.submissions if each["points"] == work.submissions[-1]["points"])
+    late = minutes_late(best["time"], due)
+    on_time = max((each["points"] for each in work.submissions if not minutes_late(each["time"], due)), default=0)
+    status = Status.LATE if late else Status.ON_TIME
+    return Grade(work, status, due, best["seconds"], best["points"], on_time, best["time"], late)

@@ -1,0 +1,78 @@
+"""Finds what a class code in a URL refers to. Open pages poll these views, so the queries are prepared."""
+
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest
+
+from core.lib.language import tr
+from core.models import Classroom, Course, Enrollment, Student
+from core.models.prepared import prepared
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import courses
+from core.web.common.access import student_sessions
+
+
+def course_with(code: str) -> Course:
+    """Return the class. Raises Http404."""
+    course = courses.find(code)
+    if course is None:
+        raise Http404(tr(courses.UNKNOWN, code=code))
+    for assignment in _assignment(course.current_id) if course.current_id else ():
+        course.current = assignment
+    return course
+
+
+def course_to_edit(request: HttpRequest, code: str) -> Course:
+    """Return the class. A POST counts as use, which postpones the class's deletion. Raises Http404."""
+    course = course_with(code)
+    if request.method == "POST":
+        with turn():
+            Course.objects.filter(pk=course.pk).update(edited=WallClock().wall())
+    return course
+
+
+def current_assignment(code: str) -> Classroom:
+    """Return the assignment that the instructor has selected. Raises Http404."""
+    return current_of(course_with(code))
+
+
+def current_of(course: Course) -> Classroom:
+    """Return the current assignment of a class. Raises Http404."""
+    if course.current is None:
+        raise Http404(tr("the class {code} has no assignment yet", code=course.code))
+    course.current.course = course
+    return course.current
+
+
+def enrollment_in(request: HttpRequest, code: str) -> Enrollment | None:
+    """Return the session's person in the class with this code; without a code, the one who joined last."""
+    for enrollment in student_sessions.enrollments_of(request.session):
+        for course in _course(enrollment.course_id):
+            enrollment.course = course
+            if code.upper() in ("", course.code):
+                return enrollment
+    return None
+
+
+def student_of(enrollment: Enrollment, assignment_id: str) -> Student | None:
+    """Return the person's row in the assignment with this ID; without an ID, the one used last."""
+    for student in _students(enrollment.pk):
+        for assignment in _assignment(student.classroom_id) if assignment_id in ("", str(student.classroom_id)) else ():
+            student.classroom, assignment.course = assignment, enrollment.course
+            return student
+    return None
+
+
+@prepared
+def _course(pk: int) -> QuerySet[Course]:
+    return Course.objects.filter(pk=pk)
+
+
+@prepared
+def _assignment(pk: int) -> QuerySet[Classroom]:
+    return Classroom.objects.filter(pk=pk)
+
+
+@prepared
+def _students(enrollment_id: int) -> QuerySet[Student]:
+    return Student.objects.filter(enrollment_id=enrollment_id).order_by("-seen")

@@ -1,0 +1,117 @@
+"""What is stored about one person in a class, for the page `/me/` and its export."""
+
+from base64 import b64encode
+from contextlib import suppress
+from typing import Any
+
+from django.db.models import F
+
+from core.linux.kernel.encoding import to_bytes, to_text
+from core.linux.kernel.inodes import FILE
+from core.models import Enrollment, ExamTask, FrozenSubmission, LabRun, ResourceLink, Student, StudentCommand
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history.clusterfile import BadFile
+from core.teaching.classroom import answers, assignments, gradebook
+from core.teaching.classroom.room.own_polls import votes_of
+from core.teaching.classroom.submissions import contents
+from core.teaching.labs.runs.downloads import holds_download
+from core.teaching.labs.runs.policy import policy_of
+from core.terminal.workstation.home import files_of_student
+
+
+def answers_of(enrollment: Enrollment) -> list[tuple[str, list[dict[str, Any]]]]:
+    """Return the title of each lab that the person has started, with the answers in the reader's language."""
+    found = []
+    for student in enrollment.students.order_by("classroom"):
+        lab = assignments.lab_of(student.classroom)
+        if lab and (rows := list(answers.table(student.classroom, lab.translations.say, only=student))):
+            found.append((assignments.choice_of(student.classroom).title, rows))
+    return found
+
+
+def grade_recipients(enrollment: Enrollment) -> list[str]:
+    """Return the names of the learning platforms that get the person's grades."""
+    links = ResourceLink.objects.filter(assignment__course=enrollment.course_id).select_related("provider")
+    identities = list(enrollment.identities.all())
+    return sorted({link.provider.name for link in links if any(map(link.takes_score_of, identities))})
+
+
+def export(enrollment: Enrollment) -> dict[str, Any]:
+    """Return the person's data as JSON. Times are seconds since the Unix epoch."""
+    return {
+        "name": enrollment.name,
+        "student_id": enrollment.student_id,
+        "joined": enrollment.joined,
+        "seen": enrollment.seen,
+        "assignments": [_assignment(student) for student in enrollment.students.order_by("classroom")],
+        "answers": [row | {"assignment": title} for title, rows in answers_of(enrollment) for row in rows],
+        "campus_accounts": list(enrollment.identities.values("subject", issuer=F("provider__issuer"))),
+        "grades_sent_to": grade_recipients(enrollment),
+        "votes": votes_of(enrollment),
+        "files": files_of_student(enrollment),
+    }
+
+
+def _submission(submission: FrozenSubmission, *, is_held: bool) -> dict[str, Any]:
+    """It has no expected values, and no cluster while the run hides a part of it, because they give away the solution."""
+    if submission.task and submission.task.exam.ended is None:  # the exam was reopened
+        is_held = True
+    files = {
+        f"~{to_text(path)}": b64encode(to_bytes(inode.data) + bytes(inode.zeros)).decode()
+        for path, inode in contents.all_files(submission).items()
+        if inode.kind == FILE
+    }
+    exported = {
+        "time": submission.time,
+        "reason": submission.reason,
+        "attempt": submission.attempt,
+        "task": submission.task.number if submission.task else None,
+        "commands": [entry["text"] for entry in submission.timeline if entry["kind"] == "command"],
+        "files": files,
+        "verdicts": [] if is_held else [_verdict(each) for each in submission.verdicts],
+        "cluster": None,
+    }
+    if submission.cluster and not (is_held or _hides_cluster(submission.student)):
+        with suppress(BadFile):
+            exported["cluster"] = b64encode(contents.cluster_file(submission)).decode()
+    return exported
+
+
+def _hides_cluster(student: Student) -> bool:
+    runs = LabRun.objects.filter(cluster__in=student.clusters())
+    return any(run.fog or holds_download(run.cluster) for run in runs)
+
+
+def _verdict(verdict: dict[str, Any]) -> dict[str, Any]:
+    goals = [goal["status"] for goal in verdict.get("goals", ())]
+    return {"step": verdict["step"], "answer": verdict["answer"], "goals": goals}
+
+
+def _assignment(student: Student) -> dict[str, Any]:
+    """The points of unfinished work appear only for a lab, because an exam keeps them secret until it ends."""
+    assignment, ended = student.classroom, ExamTask.objects.filter(exam__student=student, exam__ended__isnull=False)
+    is_held = policy_of(student).holds_debrief(WallClock().wall())
+    submissions = gradebook.submissions_of(student, WallClock().wall())
+    return {
+        "title": assignments.choice_of(assignment).title,
+        "kind": assignment.kind,
+        "activity": assignment.lab,
+        "started": student.joined,
+        "extension": student.extension,
+        "active_seconds": student.active_seconds,
+        "points": student.points if submissions or assignments.lab_of(assignment) else None,
+        "maximum": student.maximum,
+        "submissions": submissions,
+        "frozen_submissions": [_submission(each, is_held=is_held) for each in student.frozen_submissions.all()],
+        "commands": [command.text for command in StudentCommand.objects.filter(cluster__student=student)],
+        "attempt": student.attempt,
+        "extra_minutes": student.extra_minutes,
+        "exam_browsers": sorted(time for exam in student.exams.all() for time in exam.browsers.values()),
+        "manual_grade": student.override,
+        "is_excused": student.is_excused,
+        "changes": list(student.changes.order_by("pk").values("time", "action", "detail", "note")),
+        "earlier_answers": [
+            {step: record.get("given") for step, record in run.steps.items()} for run in student.archived_runs.all()
+        ],
+        "exam_tasks": [] if is_held else list(ended.values("number", "drill", "is_diagnosed", "outcome", "met")),
+    }

@@ -1,0 +1,155 @@
+"""How far each student is, and who needs help. The number of queries does not depend on the size of the class."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from django.db.models import Q, QuerySet, TextField
+from django.db.models.functions import Cast
+
+from core.models import Classroom, Component, EtcdMember, State, Student
+from core.models.fields import load_json
+from core.models.prepared import prepared
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom.gradebook import counted, grade_in
+from core.teaching.classroom.grades import Work
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.records import has_passed
+
+STUCK = 240.0  # wall seconds at one step after which a student may want help
+AWAY = 60.0  # wall seconds without a request
+NEEDS_HELP = 2  # a `Progress.need` from which the console marks the student
+
+
+class Seat(NamedTuple):
+    """A student who has a cluster. `step`, `moved` and `records` come from its lab run, if it has one."""
+
+    student: int
+    enrollment: int
+    name: str
+    roster_id: str
+    joined: float | None
+    seen: float
+    submissions: list[Any]
+    points: float | None
+    maximum: float | None
+    cluster: int
+    asleep: float | None
+    step: int | None
+    moved: float | None
+    records: dict[str, Any]
+    note: str = ""
+
+
+class Row(NamedTuple):
+    """What the console shows about a student, apart from the time.
+
+    place    the number of the step, from 1; there are `steps`, or 0 if the assignment has no single lab
+    parts    the name and state of each etcd member and node, and of each other component that is not running
+    """
+
+    code: str
+    student: int
+    enrollment: int
+    name: str
+    roster_id: str
+    place: int
+    steps: int
+    title: str
+    passed: int
+    tries: int
+    hints: int
+    points: float | None
+    maximum: float | None
+    parts: tuple[tuple[str, str], ...]
+    has_handed_in: bool
+    is_away: bool
+    is_stuck: bool
+    is_asleep: bool
+    is_projected: bool
+    note: str = ""
+
+
+class Progress(NamedTuple):
+    """`since` is the wall seconds at this step. `need` grows with that time, with attempts and with hints."""
+
+    row: Row
+    since: float
+    need: float
+
+
+def seats_of(classroom: Classroom) -> list[Seat]:
+    """Return the students who have a cluster, by name."""
+    now = WallClock().wall()
+    return [_seat(classroom, row, now) for row in _seats(classroom.pk)]
+
+
+def _seat(classroom: Classroom, row: tuple[Any, ...], now: float) -> Seat:
+    enrollment, name, roster_id, seen, cluster, asleep, step, moved, records, *fields = row
+    work = counted(Work._make(fields), classroom, now)
+    person = work.pk, enrollment, name, roster_id, work.joined, seen
+    grade = grade_in(work, classroom, now)
+    score = work.submissions, grade.points if grade.note else work.points, work.maximum
+    return Seat(*person, *score, cluster, asleep, step, moved, load_json(records or "{}"), grade.note)
+
+
+def progress_of(classroom: Classroom, lab: Lab | None, seats: list[Seat], now: float) -> list[Progress]:
+    """Return the progress of these students. Those who most likely need help come first."""
+    parts = defaultdict(list)
+    components = sorted(_components(classroom.pk), key=lambda row: row[3] != "node")
+    for cluster, name, state, *_ in (*_members(classroom.pk), *components):
+        parts[cluster].append((name, state))
+    found = (_progress(classroom, lab, seat, parts, now) for seat in seats)
+    return sorted(found, key=lambda each: (-each.need, each.row.name))
+
+
+def _progress(classroom: Classroom, lab: Lab | None, seat: Seat, parts: Mapping[int, Any], now: float) -> Progress:
+    place, records = seat.step or 0, seat.records
+    step = lab.steps[min(place, len(lab.steps) - 1)] if lab else None
+    record = records.get(step.id, {}) if step else {}
+    tries, hints = record.get("tries", 0), record.get("hints", 0)
+    since, is_away = now - max(seat.moved or 0, seat.joined or now), now - seat.seen > AWAY
+    need = 0.0 if is_away or not lab or seat.submissions else since / STUCK + tries / 3 + hints / 3
+    row = Row(
+        code=classroom.code,
+        student=seat.student,
+        enrollment=seat.enrollment,
+        name=seat.name,
+        roster_id=seat.roster_id,
+        place=place + 1,
+        steps=len(lab.steps) if lab else 0,
+        title=lab.translations.say(step.heading) if lab and step else "",
+        passed=sum(map(has_passed, records.values())),
+        tries=tries,
+        hints=hints,
+        points=seat.points,
+        maximum=seat.maximum,
+        parts=tuple(parts[seat.cluster]),
+        has_handed_in=bool(seat.submissions),
+        is_away=is_away,
+        is_stuck=need >= NEEDS_HELP,
+        is_asleep=seat.asleep is not None,
+        is_projected=seat.student == classroom.mirrored_id,
+        note=seat.note,
+    )
+    return Progress(row, since, need)
+
+
+@prepared
+def _seats(classroom_id: int) -> QuerySet[Student, Any]:
+    person = "enrollment_id", "enrollment__name", "enrollment__student_id", "seen", "cluster_id", "cluster__asleep"
+    run = "cluster__run__step", "cluster__run__moved", Cast("cluster__run__steps", TextField())  # for orjson
+    students = Student.objects.filter(classroom_id=classroom_id, cluster__isnull=False)
+    return students.order_by("enrollment__name", "pk").values_list(*person, *run, *Work._fields)
+
+
+@prepared
+def _members(classroom_id: int) -> QuerySet[EtcdMember, Any]:
+    members = EtcdMember.objects.filter(cluster__student__classroom=classroom_id)
+    return members.order_by("node_id").values_list("cluster_id", "name", "state")
+
+
+@prepared
+def _components(classroom_id: int) -> QuerySet[Component, Any]:
+    shown = Component.objects.filter(Q(kind="node") | ~Q(state=State.RUNNING), cluster__student__classroom=classroom_id)
+    return shown.order_by("id").values_list("cluster_id", "target", "state", "kind")

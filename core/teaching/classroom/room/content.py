@@ -1,0 +1,88 @@
+"""Decides what the room view shows: a poll, else a projected cluster, else how to join and the progress.
+
+Only a lab shows its title, steps, polls and clusters. For a drill, an exam or a game day, any of them could give the cause
+or the repair away, so the room view only counts the students.
+"""
+
+from collections import Counter
+from dataclasses import dataclass
+
+from core.lib.language import tr
+from core.models import Classroom, Course, LabRun, Student
+from core.teaching.classroom.answers import Reveal
+from core.teaching.classroom.assignments import lab_of
+from core.teaching.classroom.progress import seats_of
+from core.teaching.classroom.room.chart import Bar, Chart, counted_bar
+from core.teaching.classroom.room.lab_polls import lab_chart
+from core.teaching.classroom.room.own_polls import active_poll, own_chart
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.runs.activities import LabActivity, activities
+from core.teaching.labs.runs.result import is_finished
+
+PROGRESS_BARS = 6  # a longer lab has several steps in each bar
+
+
+@dataclass(frozen=True, slots=True)
+class Content:
+    """All that the room view's templates know about a class. `student_name` is empty without the student's consent."""
+
+    title: str
+    chart: Chart | None = None
+    cluster: str = ""
+    student_name: str = ""
+    joined: int = 0
+    progress: tuple[Bar, ...] = ()
+
+
+def content_of(course: Course) -> Content:
+    """Return what the room may see now."""
+    classroom = course.current
+    lab = public_lab(classroom, lab_of(classroom)) if classroom else None
+    title = " · ".join(filter(None, (course.name, _title(classroom, lab) if classroom else ""))) or course.code
+    if poll := active_poll(course):
+        return Content(title, chart=own_chart(poll, poll.phase))
+    if classroom and lab:
+        if chart := _projected_chart(classroom, lab):
+            return Content(title, chart=chart)
+        mirrored = classroom.mirrored
+        if mirrored and mirrored.cluster and mirrored.shown != Student.Shown.NOT:
+            name = mirrored.name if mirrored.shown == Student.Shown.NAMED else ""
+            return Content(title, cluster=mirrored.cluster.name, student_name=name)
+    progress = () if classroom is None else _step_bars(classroom, lab) if lab else _finished_bars(classroom)
+    return Content(title, joined=course.enrollments.exclude(joined=None).count(), progress=progress)
+
+
+def public_lab(classroom: Classroom, lab: Lab | None) -> Lab | None:
+    """Return the assignment's lab, or None if the assignment is of a kind that must stay secret."""
+    return lab if lab and not lab.drill and classroom.kind == LabActivity.kind else None
+
+
+def _title(classroom: Classroom, lab: Lab | None) -> str:
+    return classroom.title or (lab.translations.say(lab.title) if lab else tr(activities()[classroom.kind].label))
+
+
+def _projected_chart(classroom: Classroom, lab: Lab) -> Chart | None:
+    step = next((step for step in lab.steps if step.id == classroom.projected_step), None)
+    if step is None or not hasattr(step, "question"):
+        return None
+    records = [seat.records.get(step.id, {}) for seat in seats_of(classroom)]
+    return lab_chart(lab, step, step.question, records, Reveal(classroom.told.get(step.id, "")))
+
+
+def _step_bars(classroom: Classroom, lab: Lab) -> tuple[Bar, ...]:
+    """Steps have numbers here, because the title of a later step can answer an earlier question."""
+    runs = [LabRun(step=seat.step or 0, steps=seat.records) for seat in seats_of(classroom)]
+    width = -(-len(lab.steps) // PROGRESS_BARS)
+    counts = Counter(run.step // width for run in runs if not is_finished(run, lab))
+    bars = []
+    for index, start in enumerate(range(0, len(lab.steps), width)):
+        first, last = start + 1, min(start + width, len(lab.steps))
+        label = tr("Steps {first}–{last}", first=first, last=last) if last > first else tr("Step {first}", first=first)
+        bars.append(counted_bar(label, counts[index], len(runs)))
+    return (*bars, counted_bar(tr("Finished"), len(runs) - counts.total(), len(runs)))
+
+
+def _finished_bars(classroom: Classroom) -> tuple[Bar, ...]:
+    seats = seats_of(classroom)
+    total, finished = len(seats), sum(bool(seat.submissions) for seat in seats)
+    return counted_bar(tr("Working"), total - finished, total), counted_bar(tr("Handed in"), finished, total)

@@ -1,0 +1,182 @@
+"""Starts a student's run of an assignment when the student first opens it, and deletes runs.
+
+The cluster's name is derived from the student, so the next start finds what a crash left behind.
+"""
+
+from contextlib import AbstractContextManager
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.http import Http404
+from django.utils.crypto import salted_hmac
+
+from core.lib.language import retold, tr
+from core.models import ApiToken, Classroom, Cluster, Enrollment, Exam, Student
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.loop.control import pause
+from core.teaching.classroom import dates, scores, waiting
+from core.teaching.classroom.submissions import freezing
+from core.teaching.labs.drills.jobs import JobFailed
+from core.teaching.labs.exams import timing
+from core.teaching.labs.runs.activities import activities
+from core.teaching.labs.runs.policy import policy_of
+from core.teaching.labs.runs.start_lock import start_lock
+from core.web.common.guards.class_pause import FROZEN
+
+SALT = "core.classroom.runs"
+SEED_MAX = 999_999
+
+
+class NotStarted(ValueError):
+    """The run cannot start. The message says why."""
+
+
+class MustWait(NotStarted):
+    """The server is over capacity. The student has a place in line."""
+
+    def __init__(self, place: int) -> None:
+        super().__init__(tr("the server is busy; your place in line is {place}", place=place))
+        self.place = place
+
+
+def is_open(assignment: Classroom, now: float) -> bool:
+    """Whether students can start the assignment. They still can after its due date."""
+    return assignment.opens is None or assignment.opens <= now
+
+
+def student_in(assignment: Classroom, enrollment: Enrollment) -> Student:
+    """Return the person's row in the assignment, and create it if necessary."""
+    with turn():
+        return Student.objects.get_or_create(classroom=assignment, enrollment=enrollment)[0]
+
+
+def url_of(student: Student) -> str | None:
+    """Return the page of the student's run, or None if it has not started or its cluster was deleted."""
+    return activities()[student.classroom.kind].url(student)
+
+
+def open_run(assignment: Classroom, enrollment: Enrollment) -> Student:
+    """Return the student with a run of the assignment, and start one if there is none. Raises NotStarted or MustWait."""
+    student = student_in(assignment, enrollment)
+    with _lock(student):
+        student.refresh_from_db()
+        if url_of(student) is None:
+            _start(student)
+    return student
+
+
+def end_attempt(student: Student, attempt: int) -> None:
+    """Hand in this attempt and delete its clusters, so that the next opening starts another. Raises NotStarted.
+
+    It does nothing unless `attempt` is the current one, so a double click costs only one.
+    """
+    with _lock(student):
+        student.refresh_from_db()
+        if student.attempt != attempt or url_of(student) is None:
+            return
+        _refuse_if_closed(student)
+        if attempt >= policy_of(student).attempts:
+            raise NotStarted(tr("you have no attempts left"))
+        if activities()[student.classroom.kind].is_busy(student):
+            raise NotStarted(tr("finish your current attempt, and wait for its result"))
+        scores.hand_in(student, now=WallClock().wall())
+        freezing.copy_pending(student)
+        student.attempt += 1
+        with turn():
+            student.save(update_fields=["attempt"])
+        _delete_clusters(student)
+
+
+def _refuse_if_closed(student: Student) -> None:
+    if policy_of(student).is_closed(WallClock().wall()):
+        raise NotStarted(tr("this assignment is closed"))
+
+
+def _start(student: Student) -> None:
+    assignment, now = student.classroom, WallClock().wall()
+    if not is_open(assignment, now):
+        opens = dates.as_text(assignment.opens, assignment.course.time_zone)
+        raise NotStarted(tr("this assignment opens on {date}", date=opens))
+    _refuse_if_closed(student)
+    if assignment.kind == "exam" and assignment.frozen and assignment.closed is None:
+        raise NotStarted(tr(FROZEN))
+    if place := waiting.place_of(student):
+        raise MustWait(place)
+    _delete_clusters(student)
+    seed = 1 + int(_digest(student, student.attempt)[-8:], 16) % SEED_MAX
+    try:
+        activities()[assignment.kind].start(assignment.lab, student, seed, _cluster_name(student))
+    except (clusters.BadCluster, Http404, JobFailed) as error:
+        _delete_clusters(student)
+        raise NotStarted(
+            tr("the assignment could not start; tell your instructor: {why}", why=retold(str(error)))
+        ) from None
+    student.joined, student.seen = student.joined or now, now
+    with turn():
+        student.save(update_fields=["joined", "seen"])
+        scores.record(student)
+    if Classroom.objects.filter(pk=assignment.pk, frozen=True).exists():
+        timing.set_paused(Exam.objects.filter(student=student), is_paused=assignment.closed is None)
+        for cluster in student.clusters():
+            pause(cluster)
+        student.refresh_from_db()
+
+
+def revoke_credentials(students: QuerySet[Student]) -> None:
+    """End access to these students' clusters from outside. A student who is signed in can get new credentials."""
+    owned = Cluster.objects.filter(Q(student__in=students) | Q(other_students__in=students))
+    cluster_ids = set(owned.values_list("pk", flat=True))
+    with turn(), transaction.atomic():
+        Cluster.note(cluster_ids, credentials_revoked=WallClock().wall())
+        ApiToken.objects.filter(cluster__in=cluster_ids).delete()
+
+
+def delete(student: Student) -> None:
+    """Delete a run and its grade. The clusters go first, so that a crash leaves no orphan."""
+    with _lock(student):
+        _delete_clusters(student)
+        for copy in Cluster.objects.filter(copied_submissions__student=student):
+            clusters.delete(copy)
+        student.delete()
+
+
+def delete_all(assignment: Classroom) -> None:
+    """Delete every run of the assignment."""
+    for student in assignment.students.all():
+        delete(student)
+    if assignment.template is not None:
+        clusters.delete(assignment.template)
+
+
+def delete_interrupted(student: Student) -> None:
+    """Delete the clusters that an interrupted start created but did not assign. A start in progress finishes first."""
+    with _lock(student):
+        for cluster in _named_for(student).filter(student=None, other_students=None, guest=False):
+            clusters.delete(cluster)
+
+
+def _delete_clusters(student: Student) -> None:
+    for cluster in {*student.clusters(), *_named_for(student).filter(guest=False)}:
+        clusters.delete(cluster)
+    student.cluster = None
+
+
+def _named_for(student: Student) -> QuerySet[Cluster]:
+    name = _cluster_name(student)
+    return Cluster.objects.filter(Q(name=name) | Q(name__startswith=f"{name}-"))
+
+
+def _cluster_name(student: Student) -> str:
+    """The name omits the class code, because people who may not join can see it."""
+    return f"class-{_digest(student)[:5]}-{student.pk}"
+
+
+def _digest(student: Student, attempt: int = 1) -> str:
+    suffix = f"/{attempt}" if attempt > 1 else ""
+    return salted_hmac(SALT, f"{student.classroom.code}/{student.pk}{suffix}", algorithm="sha256").hexdigest()
+
+
+def _lock(student: Student) -> AbstractContextManager[None]:
+    return start_lock("student", student.pk)

@@ -1,0 +1,206 @@
+"""Stores each student's score, and hands work in.
+
+Only a better score replaces a stored one, so trying something else, starting over or losing the cluster costs no points.
+"""
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from dataclasses import asdict
+from math import inf
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Q
+from django.db.models.signals import post_save
+from django.dispatch import receiver
+
+from core.models import Classroom, Exam, LabRun, Student
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import exam_scores
+from core.teaching.classroom.grades import Attempt, Submission, adjusted_by_attempt, best_of, rescaled
+from core.teaching.classroom.submissions import freezing
+from core.teaching.classroom.submissions.freezing import Reason
+from core.teaching.classroom.submissions.points import rescore
+from core.teaching.labs.exams import ending
+from core.teaching.labs.loading.registry import UnknownLab
+from core.teaching.labs.runs.activities import Score, activities, score_changed
+from core.teaching.labs.runs.points import points_on_scale
+from core.teaching.labs.runs.policy import policy_of
+
+FIELDS = ("points", "maximum", "scored", "reported_seconds", "submissions", "needs_review")
+DOUBLE_CLICK = 10.0  # wall seconds
+UNSCORED_FIELDS = frozenset({"fog", "step", "moved"})  # of a lab run
+
+
+def record(student: Student) -> None:
+    """Store the current score. A finished run is handed in, as of the student's last activity."""
+    if score := _score_of(student):
+        _store(student, score, is_handed_in=score.is_finished)
+
+
+def hand_in(student: Student, *, now: float, reason: str = Reason.HAND_IN) -> None:
+    """End the run if its kind can end, and hand in its best score at the wall-clock time `now`."""
+    activities()[student.classroom.kind].finish(student)
+    stored = Score(student.points, student.maximum or 0, student.reported_seconds, needs_review=student.needs_review)
+    _store(student, _score_of(student) or stored, is_handed_in=True, now=now, reason=reason)
+
+
+def collect(assignment: Classroom) -> None:
+    """Hand in the work of every student who has started, as of their last point, so that collecting makes nobody late."""
+    ending.end_all(Exam.objects.filter(student__classroom=assignment))
+    if assignment.kind != "exam":  # its timer resumes an interrupted ending
+        assignment.collecting_since = WallClock().wall()
+        with turn():
+            assignment.save(update_fields=["collecting_since"])
+    resume_collection(assignment)
+
+
+def resume_collection(assignment: Classroom) -> None:
+    """Hand in the work that a collection has not reached. The periodic job calls it after a crash or a full disk."""
+    for student in assignment.students.exclude(joined=None).select_related("cluster"):
+        hand_in(student, now=student.scored or student.joined or 0, reason=Reason.COLLECTION)
+    with turn():
+        unfinished = Classroom.objects.filter(pk=assignment.pk, collecting_since=assignment.collecting_since)
+        unfinished.update(collecting_since=None)
+
+
+def is_finished_and_frozen(student: Student) -> bool:
+    """Return whether another submission would add nothing to the grade's record."""
+    score = _score_of(student)
+    return score is not None and score.is_finished and freezing.has_frozen_records(student)
+
+
+@contextmanager
+def regrading(student: Student, answered: float) -> Iterator[None]:
+    """Wrap an instructor's change to the points of an answer, which the student gave at the wall-clock time `answered`.
+
+    Unlike the student's own changes, it can lower the grade, and it applies to work that is already handed in.
+    """
+    with turn(), transaction.atomic():
+        row, before = Student.objects.select_for_update().get(pk=student.pk), _attempts(student)
+        frozen = list(student.frozen_submissions.values_list("pk", flat=True))
+        yield
+        after = _attempts(student)
+        change = best_of(after) - best_of(before)
+        row.points = round(row.points + change, 2)
+        row.submissions = adjusted_by_attempt(row.submissions, answered, before, after)
+        row.scored = max(row.scored, answered) if change > 0 else row.scored
+        row.save(update_fields=FIELDS)  # replaces what `_on_saved_run` has stored in the meantime
+        student.frozen_submissions.exclude(pk__in=frozen).delete()  # likewise
+        _rescore_frozen(row)
+
+
+def recompute(student: Student, maximum: float) -> None:
+    """Replace the score of a locked row with that of its best attempt in the assignment's edition, even if it is lower."""
+    found = [attempt.points for attempt in _attempts(student) if attempt.ended < inf]
+    if score := _score_of(student):
+        found.append(score.points)
+        maximum = score.maximum
+    points = max(found, default=min(student.points, maximum))
+    student.submissions = rescaled(student.submissions, student.points, points)
+    student.points, student.maximum = points, maximum
+    student.save(update_fields=FIELDS)
+    _rescore_frozen(student)
+
+
+def _rescore_frozen(student: Student) -> None:
+    """If the grade now rests on an answer from after the last submission, freeze that answer too."""
+    assignment, frozen = student.classroom, student.frozen_submissions
+    if not frozen.exists() or (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
+        return
+    rescore(student, lab)
+    is_handed_in = any(each["points"] == student.points for each in student.submissions)
+    if is_handed_in and not frozen.filter(points__gte=student.points).exists():
+        freezing.freeze(student, Reason.REGRADE)
+
+
+def _attempts(student: Student) -> list[Attempt]:
+    """Return the student's runs of a lab, oldest first."""
+    assignment = student.classroom
+    if (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
+        return []
+    runs = [(each.as_run(), each.ended) for each in student.archived_runs.order_by("pk")]
+    runs += [(run, inf) for run in LabRun.objects.filter(cluster__student=student)]
+    return [Attempt(points_on_scale(run, lab, assignment.scale), _last_answered(run), ended) for run, ended in runs]
+
+
+def _last_answered(run: LabRun) -> float:
+    return max((record.get("answered") or 0.0 for record in run.steps.values()), default=0.0)
+
+
+def record_missing() -> None:
+    """Store the scores of runs from a release that stored none."""
+    for student in Student.objects.filter(maximum=None).exclude(cluster=None).select_related("classroom"):
+        record(student)
+
+
+def _score_of(student: Student) -> Score | None:
+    try:
+        return activities()[student.classroom.kind].score(student)
+    except UnknownLab:  # the stored score stands
+        return None
+
+
+def _store(student: Student, score: Score, *, is_handed_in: bool, now: float | None = None, reason: str = "") -> None:
+    with turn(), transaction.atomic():
+        row = Student.objects.select_for_update().filter(pk=student.pk).first()
+        if row is None:
+            return
+        before = [getattr(row, name) for name in FIELDS]
+        is_first_score, has_risen, hand_ins = row.maximum is None, score.points > row.points, len(row.submissions)
+        if has_risen:
+            row.points, row.scored = score.points, row.seen if row.maximum is None else WallClock().wall()
+        row.maximum, row.reported_seconds = max(score.maximum, row.points), score.seconds
+        row.needs_review = score.needs_review
+        if is_handed_in and all(earlier["points"] < row.points for earlier in row.submissions):
+            seconds = row.active_seconds if score.seconds is None else score.seconds
+            submission = Submission(score.ended or now or max(row.scored, row.seen), row.points, seconds)
+            row.submissions = [*row.submissions, asdict(submission)]
+        if before != [getattr(row, name) for name in FIELDS]:
+            row.save(update_fields=FIELDS)
+        if reason or not is_first_score:  # a first score with points is that of an earlier release
+            _freeze(student, reason, has_risen=has_risen, is_new_hand_in=len(row.submissions) > hand_ins)
+    for name in FIELDS:
+        setattr(student, name, getattr(row, name))
+
+
+def _freeze(student: Student, reason: str, *, has_risen: bool, is_new_hand_in: bool) -> None:
+    """Freeze the work in the transaction that makes its score count. `reason` is empty unless a person hands it in."""
+    assignment = student.classroom
+    if assignment.kind == "exam":
+        return
+    if has_risen and assignment.kind == "game-day":
+        freezing.freeze_passing_experiment(student)
+    if reason and policy_of(student).is_closed(WallClock().wall()):
+        return  # the closing freezes the work, and later changes must not replace that
+    if reason:
+        if (is_new_hand_in or not _is_repeated(student, reason)) and not is_finished_and_frozen(student):
+            freezing.freeze(student, reason, assignment.collecting_since if reason == Reason.COLLECTION else None)
+    elif (is_new_hand_in or (has_risen and assignment.closed is not None)) and not freezing.has_frozen_records(student):
+        freezing.freeze(student, Reason.HAND_IN)
+
+
+def _is_repeated(student: Student, reason: str) -> bool:
+    earlier = student.frozen_submissions.filter(reason=reason, attempt=student.attempt)
+    if reason == Reason.COLLECTION:
+        since = (student.classroom.collecting_since or 0) - DOUBLE_CLICK
+        earlier = earlier.filter(Q(time__gte=since) | Q(copied__gte=since))
+    return earlier.exists()
+
+
+@receiver(post_save, sender=LabRun)
+def _on_saved_run(instance: LabRun, update_fields: Collection[str] | None, **_: Any) -> None:
+    """The score commits in the same transaction as the step that earned it. That of an exam does not depend on runs."""
+    if update_fields is not None and UNSCORED_FIELDS.issuperset(update_fields):
+        return
+    if (student := Student.owning(instance.cluster_id)) and student.classroom.kind != "exam":
+        record(student)
+
+
+@receiver(score_changed)
+def _on_changed_score(sender: object, student: Student, exam_id: int | None = None, **_: Any) -> None:
+    if sender is Exam:
+        exam_scores.record_result(student, exam_id)
+    else:
+        record(student)

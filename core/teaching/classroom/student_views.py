@@ -1,0 +1,239 @@
+"""A student's pages: the join form, the assignments, the instructor's notices, and the student's own data."""
+
+from contextlib import suppress
+from http import HTTPStatus
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET, require_http_methods, require_POST
+from django_htmx.http import HttpResponseClientRedirect
+
+from core.lib.language import ENGLISH, marked, speaking, tr
+from core.models import Classroom, Enrollment, Student
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import courses, forms, personal_data, roster, runs, scores, waiting
+from core.teaching.classroom.grade_labels import work_of
+from core.teaching.classroom.lookup import enrollment_in, student_of
+from core.teaching.classroom.next_assignment import next_assignment
+from core.teaching.classroom.retention import kept_until
+from core.teaching.classroom.roster import NotJoined
+from core.teaching.labs.pages.forms import parse_index
+from core.teaching.labs.runs.policy import policy_of
+from core.web.common.access import student_sessions
+from core.web.common.errors import BadRequest
+from core.web.common.guards import exam_access
+from core.web.common.guards.attempts import Tries
+from core.web.common.security import HtmxHttpRequest
+
+TOO_MANY = marked("too many attempts; wait a minute and try again")
+_tries = Tries(60, name="join")  # join attempts from one address, which a whole class may share
+_browser_failures = Tries(20, name="browser-join")  # so that one browser cannot use up the attempts of its address
+
+
+@ensure_csrf_cookie
+@require_http_methods(["GET", "POST"])
+def join(request: HtmxHttpRequest, code: str = "") -> HttpResponse:
+    """Take a class code and a name or student ID, and redirect to the student's work."""
+    problem = name = ""
+    if request.method == "POST":
+        try:
+            fields = forms.JoinForm.read({"code": code} | request.POST.dict())
+            code, name = fields["code"], fields["name"]
+            return _enter(request, _admit(request, code, name, fields["word"]))
+        except (BadRequest, NotJoined) as error:
+            problem = str(error)
+    context = {"code": code, "name": name, "problem": problem}
+    return render(request, "classroom/join.html", context, status=400 if problem else 200)
+
+
+def _admit(request: HtmxHttpRequest, code: str, name: str, word: str) -> Enrollment:
+    """Sign the browser in. Raises NotJoined.
+
+    A repeated join counts against its browser, and a correct access word against nobody, so a class can share an address.
+    """
+    browser = student_sessions.browser_key(request)
+    joined = Enrollment.objects.filter(browser=browser).exclude(browser="").values_list("course__code", "name")
+    client = browser if (code.strip().upper(), name.strip()) in joined else request.META.get("REMOTE_ADDR", "")
+    course, is_limited = courses.find(code), _tries.are_spent(client)
+    if _browser_failures.are_spent(browser) or (is_limited and not (course and roster.needs_access_word(course, name))):
+        raise NotJoined(tr(TOO_MANY))
+    enrollment = None
+    try:
+        if course is None:
+            raise NotJoined(tr(courses.UNKNOWN, code=code))
+        signed_in = [each.pk for each in student_sessions.enrollments_of(request.session)]
+        enrollment = roster.admit(course, name, word, browser=browser, signed_in=signed_in)
+    except NotJoined:
+        _browser_failures.note(browser)
+        if is_limited:  # the reason would confirm a guessed code
+            raise NotJoined(tr(TOO_MANY)) from None
+        raise
+    finally:
+        if not is_limited and (enrollment is None or not enrollment.is_on_roster):
+            _tries.note(client)
+    student_sessions.sign_in(request.session, enrollment)
+    return enrollment
+
+
+def _enter(request: HtmxHttpRequest, enrollment: Enrollment) -> HttpResponse:
+    """A class with one lab leads straight to it. Nothing else starts by itself, because an exam has a time limit."""
+    found = list(enrollment.course.assignments.all()[:2])
+    if len(found) == 1 and found[0].kind == "lab" and runs.is_open(found[0], WallClock().wall()):
+        return open_or_wait(request, found[0], enrollment)
+    return redirect("my-labs")
+
+
+@never_cache
+@require_GET
+def my_assignments(request: HtmxHttpRequest) -> HttpResponse:
+    """List the assignments of each class that this browser has joined, with their due dates and grades."""
+    classes = []
+    for enrollment in student_sessions.enrollments_of(request.session):
+        for student in enrollment.students.filter(submissions=[]).exclude(joined=None).select_related("classroom"):
+            scores.record(student)  # an exam ends without a request
+        works = sorted(work_of(enrollment), key=lambda work: (work.grade.due is None, work.grade.due or 0))
+        pending = [work for work in works if work.is_pending]
+        to_do = [work for work in pending if work.is_open]
+        later = [work for work in pending if not work.is_open]
+        classes.append((enrollment, to_do, later, [work for work in works if not work.is_pending]))
+    return render(request, "classroom/my-labs.html", {"classes": classes}) if classes else redirect("join")
+
+
+@require_POST
+def open_assignment(request: HtmxHttpRequest, number: int) -> HttpResponse:
+    """Redirect to the student's run of an assignment, and start it if necessary. `after` names an attempt to end first."""
+    assignment, enrollment = _own_assignment(request, number)
+    if attempt := parse_index(request.POST.get("after", "")):
+        try:
+            runs.end_attempt(runs.student_in(assignment, enrollment), attempt)
+        except runs.NotStarted as error:
+            messages.error(request, str(error))
+            return redirect("my-labs")
+    return open_or_wait(request, assignment, enrollment)
+
+
+@require_POST
+def open_next_assignment(request: HtmxHttpRequest) -> HttpResponse:
+    """Open the assignment that follows the one with the ID `assignment`, or else the first that is to do."""
+    after = parse_index(request.POST.get("assignment", ""))
+    enrollment = _own_assignment(request, after)[1] if after else _enrollment(request)
+    if enrollment is None:
+        return redirect("join")
+    if assignment := next_assignment(work_of(enrollment), after):
+        return open_or_wait(request, assignment, enrollment)
+    messages.info(request, tr("No other exercise is open right now. This list shows your exams and what opens later."))
+    return redirect("my-labs")
+
+
+def open_or_wait(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment) -> HttpResponse:
+    """Redirect to the student's run, or to the line for a cluster."""
+    try:
+        return redirect(runs.url_of(runs.open_run(assignment, enrollment)) or "my-labs")
+    except runs.MustWait as error:
+        return _in_line(request, assignment, enrollment, error.place)
+    except runs.NotStarted as error:
+        messages.error(request, str(error))
+        return redirect("my-labs")
+
+
+@never_cache
+@require_GET
+def wait(request: HtmxHttpRequest, number: int) -> HttpResponse:
+    """Show the student's place in line, or redirect to the run when the turn has come. Only a POST joins the line."""
+    enrollments = student_sessions.enrollments_of(request.session)
+    student = Student.objects.filter(classroom=number, enrollment__in=enrollments).first()
+    if student is not None and waiting.is_waiting(student):
+        response = open_or_wait(request, student.classroom, student.enrollment)
+    else:
+        response = redirect((student and runs.url_of(student)) or "my-labs")
+    return HttpResponseClientRedirect(response["Location"]) if request.htmx and "Location" in response else response
+
+
+def _in_line(request: HtmxHttpRequest, assignment: Classroom, enrollment: Enrollment, place: int) -> HttpResponse:
+    """Redirect a form to the waiting page, or show that page. The status codes tell a script that it has no cluster yet."""
+    if request.method == "POST":
+        response: HttpResponse = redirect("wait-for-cluster", assignment.pk)
+        response.status_code = HTTPStatus.SEE_OTHER
+    else:
+        context = {"person": enrollment, "assignment": assignment, "place": place, "seconds": waiting.ADMIT_EVERY}
+        template = "classroom/waiting-place.html" if request.htmx else "classroom/waiting.html"
+        response = render(request, template, context, status=HTTPStatus.ACCEPTED)
+    response["Retry-After"] = str(waiting.ADMIT_EVERY)
+    return response
+
+
+@require_POST
+def hand_in(request: HtmxHttpRequest, number: int) -> HttpResponse:
+    """Hand in the student's work on an assignment."""
+    assignment, enrollment = _own_assignment(request, number)
+    student = get_object_or_404(assignment.students.exclude(joined=None), enrollment=enrollment)
+    now = WallClock().wall()
+    is_closed = policy_of(student).is_closed(now)  # the points are then from before, so they are not late
+    scores.hand_in(student, now=(student.scored or student.joined or now) if is_closed else now)
+    messages.info(request, tr("Your work is handed in. The best result that you have handed in counts."))
+    return redirect("my-labs")
+
+
+def _own_assignment(request: HtmxHttpRequest, number: int) -> tuple[Classroom, Enrollment]:
+    """Raises Http404 unless the browser has joined the assignment's class."""
+    for enrollment in student_sessions.enrollments_of(request.session):
+        with suppress(Classroom.DoesNotExist):
+            return enrollment.course.assignments.get(pk=number), enrollment
+    raise Http404
+
+
+@require_http_methods(["GET", "POST"])
+def word(request: HtmxHttpRequest) -> HttpResponse:
+    """Show the instructor's notices on the lab page, and take the student's choice about the projector."""
+    enrollment = _enrollment(request)
+    if enrollment is None or (student := student_of(enrollment, request.GET.get("assignment", ""))) is None:
+        return HttpResponse()
+    student_sessions.record_seen(enrollment, student)
+    if request.method == "POST" and (answer := forms.ProjectorConsentForm.read(request.POST)["answer"]):
+        student.shown = answer
+        student.save(update_fields=["shown"])
+    is_mirrored = student.classroom.mirrored_id == student.pk
+    context = {"student": student, "is_mirrored": is_mirrored, "choices": Student.Shown.choices}
+    return render(request, "classroom/word.html", context)
+
+
+@never_cache
+@ensure_csrf_cookie
+@require_http_methods(["GET", "POST"])
+def me(request: HtmxHttpRequest) -> HttpResponse:
+    """Show, export or delete what is kept about a student in one class."""
+    enrollment = _enrollment(request)
+    if enrollment is None:
+        return redirect("join")
+    action = forms.MyDataForm.read(request.POST)["deed"]
+    if action in ("forget", "withdraw") and enrollment.is_on_roster:
+        roster.request_deletion(enrollment, is_wanted=action == "forget")
+        return redirect(request.get_full_path())
+    is_export = request.GET.get("as") == "json"
+    if (is_export or action == "forget") and exam_access.withholds_data(request.session, enrollment):
+        return exam_access.refusal(request)
+    if action == "forget":
+        roster.forget(enrollment)
+        if not student_sessions.enrollments_of(request.session):
+            request.session.flush()
+        return redirect("join")
+    if action == "leave":
+        student_sessions.sign_out(request)
+        request.session.flush()
+        return redirect("home")
+    if is_export:
+        with speaking(ENGLISH):
+            return JsonResponse(personal_data.export(enrollment))
+    context: dict[str, Any] = {"student": enrollment, "until": kept_until(enrollment.course)}
+    context["hides_word"] = student_sessions.is_unproven(request.session, enrollment)
+    context["platforms"] = ", ".join(personal_data.grade_recipients(enrollment))
+    return render(request, "classroom/me.html", context | {"kept": personal_data.answers_of(enrollment)})
+
+
+def _enrollment(request: HtmxHttpRequest) -> Enrollment | None:
+    """Return the session's person in the class `?class=CODE`; without a code, the one who joined last."""
+    return enrollment_in(request, request.GET.get("class", ""))

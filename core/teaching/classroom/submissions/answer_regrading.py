@@ -1,0 +1,49 @@
+"""Judges stored answers again for a regrade, in the steps whose lab lists the correct answer.
+
+Other steps depend on the cluster's history, which a submission does not have.
+"""
+
+from typing import Any
+
+from django.db.models import QuerySet
+
+from core.models import ArchivedRun, Classroom, FrozenSubmission, LabRun
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.records import has_passed
+from core.teaching.labs.steps.order import Arrange
+from core.teaching.labs.steps.write import Write
+
+
+def judge_again(assignment: Classroom, earlier: Lab, lab: Lab) -> None:
+    """Update the passes of every run and submission. The caller computes the scores in the same transaction."""
+    students = assignment.students.all()
+    tables: list[QuerySet[Any]] = [
+        LabRun.objects.filter(cluster__in=students.values("cluster")),
+        ArchivedRun.objects.filter(student__in=students),
+        FrozenSubmission.objects.filter(student__in=students),
+    ]
+    for rows in tables:
+        for pk, records in list(rows.select_for_update().values_list("pk", "steps")):
+            if (judged := _judged_records(records, earlier, lab)) != records:
+                rows.filter(pk=pk).update(steps=judged)  # `save` would score it as new work
+
+
+def _judged_records(records: dict[str, Any], earlier: Lab, lab: Lab) -> dict[str, Any]:
+    earlier_steps = {step.id: step for step in earlier.steps}
+    judged = dict(records)
+    for step in lab.steps:
+        before = earlier_steps.get(step.id)
+        if step.id in records and isinstance(step, Write | Arrange) and isinstance(before, type(step)):
+            judged[step.id] = records[step.id] | _changes(records[step.id], before, step)
+    return judged
+
+
+def _changes(record: dict[str, Any], before: Write | Arrange, step: Write | Arrange) -> dict[str, Any]:
+    """A pass stays if the answer that earned it is no longer stored."""
+    answers = [record[name] for name in ("given", "passing_answer", "first") if record.get(name) is not None]
+    accepted = [answer for answer in answers if step.accepts(answer)]
+    if accepted and not has_passed(record):
+        return {"passed": record["began"]["time"], "passing_answer": accepted[0]}
+    if not accepted and any(map(before.accepts, answers)):
+        return {"passed": None, "has_earlier_pass": False}
+    return {}

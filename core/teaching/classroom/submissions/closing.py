@@ -1,0 +1,77 @@
+"""The periodic job that freezes work when it closes. It reads only stored state, so it also resumes after a crash."""
+
+import logging
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from django.db import transaction
+from django.db.models import F, Q
+
+from core.models import Classroom, FrozenSubmission, Student
+from core.models.refusals import refusal
+from core.models.turns import turn
+from core.simulator import periodic
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import scores
+from core.teaching.classroom.submissions import drill_regrading, freezing
+from core.teaching.labs.runs.policy import MINUTE, policy_in
+
+logger = logging.getLogger(__name__)
+
+JOB = "freeze-submissions"
+
+
+def freeze_due() -> None:
+    """Freeze all work that is due, and run again at the next full minute, when an assignment can close."""
+    now = WallClock().wall()
+    periodic.wake(JOB, within=MINUTE - now % MINUTE)
+    pending = FrozenSubmission.objects.filter(is_pending=True, task=None)
+    for submission_id in list(pending.values_list("pk", flat=True)):
+        with _logging_errors(f"submission {submission_id}"):
+            freezing.copy_cluster(submission_id)
+    for assignment in Classroom.objects.exclude(collecting_since=None):
+        with _logging_errors(f"assignment {assignment.pk}"):
+            scores.resume_collection(assignment)
+    ended = Classroom.objects.filter(Q(closes__lt=now) | Q(course__closed__isnull=False)).exclude(kind="exam")
+    for assignment in ended.select_related("course").order_by("-pk"):
+        _freeze_closed(assignment, now)
+    drill_regrading.queue_checks()
+
+
+def wake() -> None:
+    """Tell the job that work has closed or awaits a regrade."""
+    periodic.wake(JOB)
+
+
+def _freeze_closed(assignment: Classroom, now: float) -> None:
+    """The clusters that are in use go first."""
+    usual = _closing_time(assignment, Student())
+    students = assignment.students.exclude(joined=None).exclude(extension=None, frozen_closing=usual)
+    for student in students.order_by(F("cluster__asleep").desc(nulls_first=True)):
+        closing = _closing_time(assignment, student)
+        if closing is not None and closing <= now and closing != student.frozen_closing:
+            with _logging_errors(f"student {student.pk}"):
+                _freeze_once(student, closing)
+
+
+def _closing_time(assignment: Classroom, student: Student) -> float | None:
+    """Work without a date stays open, but it counts from the end of the class."""
+    return policy_in(assignment, student).closes or assignment.closed
+
+
+def _freeze_once(student: Student, closing: float) -> None:
+    with turn(), transaction.atomic():
+        unclaimed = Student.objects.filter(pk=student.pk).exclude(frozen_closing=closing)
+        if unclaimed.update(frozen_closing=closing) and not scores.is_finished_and_frozen(student):
+            freezing.freeze(student, FrozenSubmission.Reason.CLOSING, closing)
+
+
+@contextmanager
+def _logging_errors(subject: str) -> Iterator[None]:
+    """One failure must not delay the other students. A full disk fails them all, so it ends the run."""
+    try:
+        yield
+    except Exception as error:
+        if refusal(error):
+            raise
+        logger.exception("Cannot freeze the work of %s", subject)

@@ -1,0 +1,139 @@
+"""Freezes the work on an assignment that is not an exam.
+
+The verdicts, files and commands commit with the score. The cluster is copied after that commit, because its lock must be
+taken before those of the run and the student. Until then, the submission is pending, and `closing.py` repeats the copy.
+"""
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from django.db import transaction
+from django.db.models.signals import post_save
+from django.dispatch import receiver
+
+from core.linux.kernel.inodes import Tree
+from core.models import ArchivedRun, Cluster, FrozenSubmission, LabRun, SavedCheckpoint, Student
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history.clusterfile import Header, write
+from core.simulator.engine.history.clusterfile.layout import fields_of
+from core.simulator.engine.lifecycle.checkpoint import PARTS, Checkpoint, Table
+from core.teaching.labs.drills.session import DrillSession, check_scored
+from core.teaching.labs.exams import early_checks
+from core.teaching.labs.expressions import BadExpression
+from core.teaching.labs.frozen.capture import add_home, capture
+from core.teaching.labs.frozen.reports import Findings, reports_of
+from core.teaching.labs.frozen.session import exercise_of
+from core.teaching.labs.game_days.session import best_of, outcome_of
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.records import has_passed
+from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.steps.act import ActStep
+from core.terminal.workstation.task_files import encode_files, student_files
+
+Reason = FrozenSubmission.Reason
+
+
+def freeze(student: Student, reason: str, due: float | None = None) -> None:
+    """Store the work as it is now, if the student has a cluster. Call it in a transaction that locks the student.
+
+    `due` is the wall-clock time of the closing or collection, so that the review can tell that the copy is later.
+    """
+    if submission := _capture_current(student, reason):
+        submission.time = due or submission.time
+        submission.is_pending = True
+        submission.save()
+        transaction.on_commit(lambda: copy_cluster(submission.pk), robust=True)
+
+
+def has_frozen_records(student: Student) -> bool:
+    """Return whether the latest submission has the answers and verdicts that the student's run has now."""
+    frozen = student.frozen_submissions.values_list("source_id", "steps").last()
+    current = LabRun.objects.filter(cluster__student=student).values_list("cluster", "steps").first()
+    return frozen is not None and frozen == current
+
+
+def freeze_passing_experiment(student: Student) -> None:
+    """Store the cluster that a game day's first passing run has measured. A rewind or a later design cannot replace it."""
+    run = LabRun.objects.filter(cluster__student=student).first()
+    if run is None or student.frozen_submissions.filter(reason=Reason.CHECK, source_id=run.cluster_id).exists():
+        return
+    best = best_of(list(run.experiments.all()))
+    if best is None or (result := outcome_of(best)) is None or not result.is_met:
+        return
+    saved = SavedCheckpoint.objects.filter(pk=best.checkpoint, cluster=run.cluster_id).first()
+    if saved and (submission := _capture_current(student, Reason.CHECK)):
+        submission.cluster, submission.copied = saved.packed, submission.time
+        submission.save()
+
+
+def copy_cluster(submission_id: int) -> None:
+    """Complete a pending submission. If its cluster was deleted, it stays without one."""
+    row = FrozenSubmission.objects.filter(pk=submission_id, task=None, is_pending=True)
+    if (submission := row.first()) is None:
+        return
+    fields: dict[str, Any] = {}
+    with suppress(Cluster.DoesNotExist):
+        cluster = Cluster.objects.get(pk=submission.source_id or 0)
+        fields = {"cluster": early_checks.snapshot_of(cluster), "copied": WallClock().wall()}
+        if (lab := exercise_of(submission)) and (findings := _open_goals(submission, lab, cluster)):
+            fields["reports"] = reports_of(submission, lab, findings)
+    with turn():
+        row.update(is_pending=False, **fields)
+
+
+def copy_pending(student: Student) -> None:
+    """Complete the student's submissions, before their cluster is deleted."""
+    for submission_id in list(student.frozen_submissions.filter(is_pending=True).values_list("pk", flat=True)):
+        copy_cluster(submission_id)
+
+
+def _capture_current(student: Student, reason: str) -> FrozenSubmission | None:
+    if student.classroom.kind == "exam" or (cluster := Cluster.objects.filter(student=student).first()) is None:
+        return None
+    submission = capture(student, cluster, getattr(cluster, "run", None))
+    submission.reason = reason
+    add_home(submission, student_files(student))
+    return submission
+
+
+def _open_goals(submission: FrozenSubmission, lab: Lab, cluster: Cluster) -> Findings:
+    """Return what the goals find in the steps that were opened but not passed. A lab stores only passes."""
+    run = LabRun(cluster=cluster, steps=submission.steps, has_teacher_faults=submission.has_teacher_faults)
+    session, findings = LabSession(run, lab, is_read_only=True), {}
+    for position, step in enumerate(lab.steps):
+        if isinstance(step, ActStep) and step.id in run.steps and not has_passed(run.steps[step.id]):
+            with suppress(BadExpression):
+                view = session.view(position, session.moment)
+                findings[step.id] = [clause.check(view) for clause in step.wants]
+    return findings
+
+
+def _file_of(state: Checkpoint) -> bytes:
+    """A check's copy omits some tables, but a cluster file must have them all."""
+    empty = {model: Table(tuple(fields_of(model)), ()) for model in PARTS}
+    return write(replace(state, parts={**empty, **state.parts}), Header("task"))
+
+
+@receiver(check_scored)
+def _on_scored_check(session: DrillSession, state: Checkpoint, home: Tree, **_: Any) -> None:
+    """The best check counts, so its input is what earned the grade."""
+    if (student := Student.owning(session.run.cluster_id)) is None or student.classroom.kind == "exam":
+        return
+    submission = capture(student, Cluster.read(session.run.cluster_id), session.run)
+    add_home(submission, home)
+    submission.files |= encode_files(session.expectations().files)
+    submission.reason = Reason.CHECK
+    submission.cluster, submission.copied = _file_of(state), submission.time
+    submission.save()
+
+
+@receiver(post_save, sender=ArchivedRun)
+def _on_archived_run(instance: ArchivedRun, *, created: bool, raw: bool, **_: Any) -> None:
+    """Points outlive their cluster, so their verdicts must too. A copy of the cluster would defeat the deletion."""
+    if raw or not created or (student := instance.student) is None or not student.points:
+        return
+    is_frozen = student.frozen_submissions.filter(points__gte=student.points).exists()
+    if not is_frozen and (submission := _capture_current(student, Reason.DELETION)):
+        submission.save()

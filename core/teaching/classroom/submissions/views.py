@@ -1,0 +1,118 @@
+"""One submission, for the staff of its class."""
+
+import io
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET, require_POST
+
+from core.lib.language import retold
+from core.linux.kernel.inodes import Tree
+from core.models import Cluster, FrozenSubmission
+from core.simulator.engine.history import forks
+from core.simulator.engine.history.clusterfile import SUFFIX, BadFile
+from core.simulator.engine.history.credentials import redacted
+from core.teaching.classroom import dates
+from core.teaching.classroom.lookup import course_with
+from core.teaching.classroom.submissions import contents
+from core.teaching.classroom.submissions.points import Reason
+from core.teaching.labs.drills.steps import Repair
+from core.teaching.labs.drills.timeline import Entry
+from core.teaching.labs.parsing.text import html_without_dashboard, inline_html
+from core.teaching.labs.runs.start_lock import start_lock
+from core.terminal.kubectl.printers.formats import print_yaml
+from core.web.common.access import staff
+from core.web.common.access.visitor import visitor_of
+from core.web.dashboard.gallery import free_name
+
+
+@never_cache
+@require_GET
+def page(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Show a submission with all of its files and objects. `?object=` has the UID of one to show as YAML."""
+    submission = _submission(code, number)
+    course = submission.student.classroom.course
+    context = {
+        "course": course,
+        "student": submission.student,
+        "work": work_context(submission, contents.all_files(submission)),
+        "can_copy": staff.role_in(course, visitor_of(request).user) > staff.StaffRole.ASSISTANT,
+        **_cluster_context(submission, request.GET.get("object", "")),
+    }
+    return render(request, "classroom/submission.html", context)
+
+
+@never_cache
+@require_GET
+def download(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Return the cluster as a file."""
+    submission = _submission(code, number, cluster__isnull=False)
+    try:
+        content = contents.cluster_file(submission)
+    except BadFile:  # the page reports why
+        return redirect("submission", code, number)
+    headers = {"Content-Disposition": f'attachment; filename="{contents.cluster_name(submission)}{SUFFIX}"'}
+    return HttpResponse(content, "application/gzip", headers=headers)
+
+
+@require_POST
+def open_copy(request: HttpRequest, code: str, number: int) -> HttpResponse:
+    """Open a running copy of the cluster, which only the class's staff can see. A second request finds the same copy."""
+    submission = _submission(code, number, cluster__isnull=False)
+    course, name = submission.student.classroom.course, contents.cluster_name(submission)
+
+    def restrict(copy: Cluster) -> None:
+        course.forks.add(copy)
+        submission.staff_copies.add(copy)
+
+    with start_lock("student", submission.student_id):  # deleting the student takes the same lock
+        if (copy := submission.staff_copies.first()) is None:
+            try:
+                copy = forks.unpack(io.BytesIO(submission.cluster or b""), free_name(name), restrict=restrict)
+            except BadFile as error:
+                messages.error(request, retold(str(error)))
+                return redirect("submission", code, number)
+    return redirect("stage", copy.name)
+
+
+def work_context(submission: FrozenSubmission, files: Tree) -> dict[str, Any]:
+    """Return `work` for `classroom/submission-work.html`."""
+    zone = submission.student.classroom.course.time_zone
+    is_checked = bool(submission.steps.get(Repair.kind, {}).get("verdict"))
+    return {
+        "submission": submission,
+        "time": dates.as_text(submission.time, zone),
+        "late_copy": dates.as_text(submission.copied, zone) if submission.is_late_copy else "",
+        "has_earlier_check": is_checked and submission.task_id is None and submission.reason != Reason.CHECK,
+        "text": html_without_dashboard(submission.report.get("text", "")),
+        "verdicts": [_rendered(verdict) for verdict in redacted(submission.verdicts)],
+        "timeline": [Entry(**entry) for entry in redacted(submission.timeline)],
+        "files": contents.displayed(files),
+    }
+
+
+def _rendered(verdict: dict[str, Any]) -> dict[str, Any]:
+    return verdict | {
+        "text": html_without_dashboard(verdict.get("text", "")),
+        "problems": [inline_html(problem) for problem in verdict.get("problems", ())],
+        "goals": [
+            goal | {"name": inline_html(goal["name"]), "feedback": inline_html(goal.get("feedback", ""))}
+            for goal in verdict.get("goals", ())
+        ],
+    }
+
+
+def _cluster_context(submission: FrozenSubmission, uid: str) -> dict[str, Any]:
+    try:
+        objects = contents.objects_of(submission) if submission.cluster else []
+    except BadFile as error:
+        return {"problem": retold(str(error))}
+    selected = next((obj for obj in objects if obj["metadata"].get("uid") == uid), None)
+    return {"objects": objects, "selected": selected, "yaml": selected and print_yaml(selected)}
+
+
+def _submission(code: str, number: int, **filters: bool) -> FrozenSubmission:
+    return get_object_or_404(FrozenSubmission, student__classroom__course=course_with(code), pk=number, **filters)

@@ -1,0 +1,196 @@
+"""The live pages of a class's current assignment: the instructor's console, the projector and the results."""
+
+from collections import Counter
+from dataclasses import asdict
+from typing import Any
+
+import segno
+from django.contrib import messages
+from django.db.models import QuerySet
+from django.http import Http404, HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET, require_POST
+from django_htmx.http import HttpResponseClientRefresh
+
+from core.lib.language import ENGLISH, speaking, tr
+from core.models import Classroom, Enrollment, Student
+from core.models.prepared import prepared
+from core.simulator.engine.clock import WallClock
+from core.teaching.classroom import (
+    answers,
+    assignments,
+    exam_progress,
+    exam_results,
+    exam_statistics,
+    forms,
+    gradebook,
+    progress,
+    stuck_students,
+)
+from core.teaching.classroom.actions import ACTIONS, Arguments, StalePage, last_action, perform
+from core.teaching.classroom.console_rows import render_exam_tables, render_rows
+from core.teaching.classroom.lookup import course_with, current_assignment, current_of
+from core.teaching.classroom.room import own_polls
+from core.teaching.classroom.room.views import console_context
+from core.teaching.labs.game_days.activity import GameDayActivity, ranking
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.runs.policy import holds_debriefs
+from core.teaching.labs.runs.report import as_csv
+from core.web.common.access.visitor import visitor_of
+from core.web.common.errors import BadRequest
+from core.web.common.forms import UNKNOWN_ACTION
+from core.web.common.origins import absolute_url
+from core.web.common.security import BOTH, HtmxHttpRequest, framed
+from core.web.dashboard.actions import person
+from core.web.dashboard.templatetags.navigation import configures
+
+
+@ensure_csrf_cookie
+@require_GET
+def console(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Show the instructor's console. An htmx request gets only the part that changes."""
+    course, now = course_with(code), WallClock().wall()
+    if request.htmx and request.GET.get("shown") not in (None, str(course.current_id or "")):
+        return HttpResponseClientRefresh()  # another instructor has selected another assignment
+    context: dict[str, Any] = {"course": course, "said": last_action(course), "since": now - course.acted}
+    lab = assignments.lab_of(course.current) if course.current else None
+    context |= console_context(request, course, lab)
+    context["can_act"] = configures(visitor_of(request), course)
+    if course.current is not None and course.current.kind == "exam":
+        return _exam_console(request, current_of(course), context, now)
+    if course.current is not None:
+        context |= _progress(current_of(course), lab, now, can_act=context["can_act"])
+    if request.htmx:
+        return render(request, "classroom/grid.html", context)
+    address = absolute_url(request, reverse("join-class", args=[course.code]))
+    picture = segno.make(address).svg_inline(scale=5, border=2, omitsize=True, svgclass="code", lineclass=None)
+    columns = gradebook.columns_of(course)
+    title = next((column.title for column in columns if column.assignment == course.current), "")
+    context |= {"address": address, "picture": picture, "columns": columns, "title": title}
+    return render(request, "classroom/console.html", context)
+
+
+def _exam_console(request: HtmxHttpRequest, assignment: Classroom, shared: dict[str, Any], now: float) -> HttpResponse:
+    people = exam_progress.progress_of(assignment, now)
+    phases = Counter(each.row.phase for each in people)
+    context = shared | {
+        "classroom": assignment,
+        "tables": render_exam_tables(people),
+        "phases": [(phase.value, phases[phase]) for phase in exam_progress.Phase if phases[phase]],
+        "is_held": holds_debriefs(assignment, now),
+    }
+    if request.htmx:
+        return render(request, "classroom/exam-grid.html", context)
+    context["title"] = assignments.choice_of(assignment).title
+    context["columns"] = gradebook.columns_of(assignment.course)
+    context["started"] = [each.row for each in people if each.row.tasks]
+    return render(request, "classroom/exam-console.html", context)
+
+
+def _progress(classroom: Classroom, lab: Lab | None, now: float, *, can_act: bool) -> dict[str, Any]:
+    seats = progress.seats_of(classroom)
+    return {
+        "classroom": classroom,
+        "lab": lab,
+        "rows": render_rows(progress.progress_of(classroom, lab, seats, now), can_act=can_act),
+        "seated": len(seats),
+        "ranking": ranking(classroom) if classroom.kind == GameDayActivity.kind else None,
+        "without_cluster": _without_cluster(classroom.course_id, classroom.pk),
+        "polls": answers.polls(classroom, lab, seats, lab.translations.say if lab else str),
+        "misconceptions": answers.misconceptions(classroom, lab, seats),
+    }
+
+
+@prepared
+def _without_cluster(course_id: int, classroom_id: int) -> QuerySet[Enrollment]:
+    seated = Student.objects.filter(classroom_id=classroom_id, cluster__isnull=False).values("enrollment_id")
+    return Enrollment.objects.filter(course_id=course_id).exclude(pk__in=seated).order_by("name")
+
+
+@require_GET
+def stuck(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Return the groups of students who may need help, for htmx."""
+    course = course_with(code)
+    lab = assignments.lab_of(course.current) if course.current else None
+    groups = stuck_students.groups_of(current_of(course), lab, WallClock().wall()) if lab else []
+    return render(request, "classroom/stuck-students.html", {"groups": groups})
+
+
+@require_GET
+def class_results(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
+    """Show how the class did on each task and topic of an exam."""
+    course = course_with(code)
+    assignment = get_object_or_404(course.assignments, pk=number, kind="exam")
+    tasks = exam_statistics.counted_tasks(assignment)
+    context = {
+        "course": course,
+        "assignment": assignment,
+        "title": assignments.choice_of(assignment).title,
+        "students": exam_statistics.count_students(tasks),
+        "tasks": exam_statistics.by_task(tasks, assignment.edition),
+        "without_results": sorted(exam_statistics.without_results(assignment, tasks).items()),
+        "reopened": exam_statistics.reopened_students(assignment),
+        "topics": exam_statistics.by_topic(tasks),
+        "is_held": holds_debriefs(assignment, WallClock().wall()),
+        "can_act": configures(visitor_of(request), course),
+    }
+    return render(request, "classroom/exam-results.html", context)
+
+
+@require_POST
+def do(request: HtmxHttpRequest, code: str, deed: str) -> HttpResponse:
+    """Apply an instructor's action, and show its result on the console."""
+    course = course_with(code)
+    if deed not in ACTIONS:
+        raise Http404(tr(UNKNOWN_ACTION, name=deed, names=", ".join(ACTIONS)))
+    try:
+        arguments = Arguments(**forms.ClassActionForm.read(request.POST))
+        messages.info(request, perform(course, deed, arguments, person(request)))
+    except (BadRequest, StalePage) as error:
+        messages.warning(request, str(error))
+    return redirect("classes") if course.pk is None else redirect("class", course.code)
+
+
+@require_GET
+def projector(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """Show the chosen student's dashboard, with the student's name only if they agreed."""
+    shown = current_assignment(code).mirrored
+    if shown is not None and (shown.cluster is None or shown.shown == Student.Shown.NOT):
+        shown = None
+    context = {"code": code, "shown": shown, "is_named": shown is not None and shown.shown == Student.Shown.NAMED}
+    part = "classroom/mirror.html" if request.htmx else "classroom/projector.html"
+    return framed(render(request, part, context), BOTH)
+
+
+@require_GET
+@speaking(ENGLISH)
+def results(request: HtmxHttpRequest, code: str, form: str) -> HttpResponse:
+    """Export the answers or exam tasks of an assignment as CSV or JSON, in English. JSON adds polls and misconceptions."""
+    classroom = _exported(request, code)
+    source = exam_results if classroom.kind == "exam" else answers
+    rows = list(source.table(classroom))
+    if form == "json":
+        lab, seats = assignments.lab_of(classroom), progress.seats_of(classroom)
+        return JsonResponse(
+            {
+                "class": classroom.code,
+                "lab": classroom.lab,
+                "answers": rows,
+                "polls": [poll.as_json() for poll in answers.polls(classroom, lab, seats)],
+                "questions": own_polls.results_of(classroom.course),
+                "misconceptions": [asdict(each) for each in answers.misconceptions(classroom, lab, seats)],
+            }
+        )
+    headers = {"Content-Disposition": f'attachment; filename="{classroom.code}.csv"'}
+    return HttpResponse(as_csv(source.FIELDS, rows), "text/csv; charset=utf-8", headers=headers)
+
+
+def _exported(request: HtmxHttpRequest, code: str) -> Classroom:
+    """Return the assignment that `?assignment=` names, or the current one. Raises Http404."""
+    try:
+        number = forms.ResultsForm.read(request.GET)["assignment"]
+    except BadRequest as error:
+        raise Http404(str(error)) from None
+    return current_assignment(code) if number is None else get_object_or_404(course_with(code).assignments, pk=number)

@@ -1,0 +1,100 @@
+"""The page on which an instructor reads and grades the written answers of a class."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods
+
+from core.lib.language import decimal, tr, trn
+from core.models import ArchivedRun, Classroom, Course, LabRun, Student
+from core.teaching.classroom import assignments, grade_changes
+from core.teaching.classroom.lookup import course_to_edit
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.parsing.numbers import read_number
+from core.teaching.labs.runs.written_answers import BadAward, WrittenAnswer, written_answers
+from core.teaching.labs.steps import Write
+
+
+class Row(NamedTuple):
+    """One student's answer."""
+
+    student: Student
+    run: LabRun | ArchivedRun
+    answer: WrittenAnswer
+
+    @property
+    def is_archived(self) -> bool:
+        """Whether the answer is from an earlier attempt, or from a deleted cluster."""
+        return isinstance(self.run, ArchivedRun)
+
+    @property
+    def key(self) -> str:
+        """The suffix of the row's field names."""
+        return f"{self.student.pk}-{self.run.pk}" if self.is_archived else str(self.student.pk)
+
+    @property
+    def awarded(self) -> str:
+        """The awarded points, as the reader would type them."""
+        return "" if self.answer.awarded is None else decimal(f"{self.answer.awarded:g}")
+
+
+class Sheet(NamedTuple):
+    """The answers to one step of one assignment. `key` identifies its form."""
+
+    key: str
+    lab: Lab
+    step: Write
+    rows: list[Row]
+
+
+@never_cache
+@require_http_methods(["GET", "POST"])
+def page(request: HttpRequest, code: str) -> HttpResponse:
+    """List the answers by question. A POST stores the points that were changed in the form of one question."""
+    course = course_to_edit(request, code)
+    sheets = list(_sheets(course))
+    if request.method == "GET":
+        return render(request, "classroom/written_answers.html", {"course": course, "sheets": sheets})
+    saved = sum(_save(request, row) for sheet in sheets if sheet.key == request.POST.get("sheet") for row in sheet.rows)
+    messages.info(request, trn("Saved the points for {count} answer.", "Saved the points for {count} answers.", saved))
+    return redirect("written-answers", course.code)
+
+
+def _sheets(course: Course) -> Iterator[Sheet]:
+    for assignment in course.assignments.order_by("pk"):
+        lab = assignments.lab_of(assignment)
+        if lab is None or not (steps := [step for step in lab.steps if isinstance(step, Write)]):
+            continue
+        rows = [Row(student, run, answer) for student, run in _runs(assignment) for answer in written_answers(run, lab)]
+        for step in steps:
+            key = f"{assignment.pk}-{lab.steps.index(step)}"
+            yield Sheet(key, lab, step, [row for row in rows if row.answer.step is step])
+
+
+def _runs(assignment: Classroom) -> Iterator[tuple[Student, LabRun | ArchivedRun]]:
+    students = assignment.students.select_related("cluster__run", "enrollment").prefetch_related("archived_runs")
+    for student in students.order_by("enrollment__name", "pk"):
+        yield from ((student, run) for run in student.archived_runs.all())
+        if student.cluster is not None:
+            yield student, student.cluster.run
+
+
+def _save(request: HttpRequest, row: Row) -> bool:
+    """The form says what it showed, so that an old page does not undo another instructor's grades."""
+    typed = request.POST.get(f"points-{row.key}", "").strip()
+    digest, _, shown = request.POST.get(f"shown-{row.key}", "").partition(" ")
+    if typed == shown:
+        return False
+    try:
+        if (points := read_number(typed, ("",), decimal("."))) is None and typed:
+            raise BadAward(tr("Enter a number from 0 to {most:g}.", most=float(row.answer.step.points)))
+        reason = grade_changes.Reason(request.user.get_username())
+        grade_changes.grade_answer(row.student, row.run, row.answer, points, digest, reason)
+    except BadAward as error:
+        messages.error(request, f"{row.student.name}: {error}")
+        return False
+    return True

@@ -1,0 +1,57 @@
+"""Finds all errors of a lab in one pass, for `lab check` and for uploads."""
+
+from collections.abc import Iterator
+from http import HTTPStatus
+from pathlib import Path
+
+from core.lib.kube.errors import ApiError
+from core.lib.kube.leniencies import UPLOAD_CHECKS
+from core.teaching.labs.authoring.check import check_of
+from core.teaching.labs.authoring.static_checks import static_problems
+from core.teaching.labs.expressions import TOO_COSTLY
+from core.teaching.labs.loading.loader import CARD, read_leniently
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.parsing.fields import text_of
+from core.teaching.labs.parsing.problems import BadLab, Problems
+from core.teaching.labs.parsing.sections import split_card
+from core.teaching.labs.worlds.server import Server
+from core.terminal.kubectl.manifest.documents import InvalidManifest, read
+from core.web.dashboard import gallery
+
+
+def check_lab(folder: Path, *, is_trusted: bool = False, is_upload: bool = False) -> tuple[Lab | None, list[BadLab]]:
+    """Return the lab, as far as it can be read, and its errors. A trusted lab skips the checks that run something."""
+    problems = Problems()
+    lab = read_leniently(folder, problems)
+    if lab is not None:
+        problems += lab.translations.problems
+    if lab is not None and not is_trusted:
+        is_lenient = is_upload and UPLOAD_CHECKS.name in lab.beginning.leniencies
+        problems += (each for each in static_problems(lab) if not is_lenient or str(each).endswith(TOO_COSTLY))
+        if not check_of(lab).has_own_trial:
+            problems += _rejections(folder, lab)
+    return lab, problems.in_order()
+
+
+def upload_warnings(lab: Lab) -> list[BadLab]:
+    """Return the problems that do not stop the upload of an earlier release's exercise."""
+    return static_problems(lab) if UPLOAD_CHECKS.name in lab.beginning.leniencies else []
+
+
+def _rejections(folder: Path, lab: Lab) -> Iterator[BadLab]:
+    """Create the lab's objects in an API server that needs no database, and yield the errors of its validation."""
+    _, manifest, first = split_card(text_of(folder / CARD))
+    try:
+        documents = read(manifest)
+    except InvalidManifest:  # the loader has reported it
+        return
+    server = Server(lambda change: None, lambda leniency: leniency.name in lab.beginning.leniencies)
+    for document in documents:
+        if not isinstance(document.obj.get("metadata"), dict):
+            document.obj["metadata"] = {}
+    for document, request in zip(documents, gallery.requests_for(each.obj for each in documents), strict=True):
+        try:
+            server.execute(request)
+        except ApiError as error:
+            if error.code == HTTPStatus.UNPROCESSABLE_ENTITY:  # other errors depend on what a real cluster has
+                yield BadLab(CARD, first + document.line - 1, f"the API server rejects this object: {error.message}")

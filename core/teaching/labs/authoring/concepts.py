@@ -1,0 +1,18 @@
+"""Checks that a lab teaches the concepts that its `lab.yaml` lists."""
+
+import re
+
+from core.teaching.labs.loading.loader import CARD, LESSON
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.parsing.fields import BadLab
+from core.teaching.labs.parsing.text import displayed_text
+
+
+def concept_problems(lab: Lab) -> list[BadLab]:
+    """Report each concept that no step's text mentions. Case does not matter, and a word may have an ending."""
+    text = " ".join(displayed_text(step.text) for step in lab.steps)
+    return [
+        BadLab(CARD, 1, f"the concept {concept!r} does not occur in {LESSON}; teach it or remove it from 'concepts'")
+        for concept in lab.concepts
+        if not re.search(rf"(?<!\w){re.escape(concept)}", text, re.IGNORECASE)
+    ]

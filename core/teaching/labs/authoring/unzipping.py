@@ -1,0 +1,138 @@
+"""Finds the labs in a zip archive: any folder with a `lab.yaml` or a `lesson.md`, at any depth, or the archive itself.
+
+Only a picture keeps its path below the lab's folder. Sizes are counted during unpacking, because an archive can
+misreport them.
+"""
+
+import io
+import re
+import stat
+import zipfile
+from pathlib import PurePosixPath
+from typing import IO
+
+from core.kubernetes.runtime.descriptions.configmaps import name_in
+from core.lib.language import phrase
+from core.simulator.engine.archives import METHODS, ZIP_ERRORS, user_files
+from core.teaching.labs.loading.loader import CARD, LESSON, folder_slug
+from core.teaching.labs.loading.registry import BAD_NAME, NAME, PARTS
+from core.teaching.labs.parsing.fields import BYTES_MAX
+from core.teaching.labs.parsing.pictures import PICTURE_MAX, SUFFIXES, comparable
+
+PACKED_MAX = 4 * 1024 * 1024
+UNPACKED_MAX = 4 * 1024 * 1024
+FILES_MAX, LABS_MAX = 200, 20
+ENCRYPTED_FLAG = 0x1
+OUTSIDE = re.compile(r"^/|^[A-Za-z]:|(^|/)\.\.(/|$)")
+BYPRODUCT = re.compile(r"(readme|licen[cs]e|copying)(\..*)?|.*(\.mo|\.pot|\.bak|\.orig|~)|~\$.*")
+"""Files that often lie in a lab's folder and are no part of the lab."""
+SHOWN_MAX = 80  # characters of a path in a message
+FILE_NAME_MAX = 200  # bytes
+
+NO_ZIP = phrase("this is not a zip file, or it is damaged")
+PACKED_TOO_LARGE = phrase("a zip file of labs can be at most {most} KiB", most=PACKED_MAX // 1024)
+UNPACKED_TOO_LARGE = phrase("the labs in a zip file can be at most {most} KiB when unpacked", most=UNPACKED_MAX // 1024)
+FILE_TOO_LARGE = phrase("{name!r} is too large; a lab file can be at most {most} KiB")
+TOO_MANY_FILES = phrase("a zip file of labs can contain at most {most} files", most=FILES_MAX)
+TOO_MANY_LABS = phrase("a zip file can contain at most {most} labs", most=LABS_MAX)
+NAME_TOO_LONG = phrase("the name of {name!r} is too long; the limit is {most} bytes")
+BAD_PATH = phrase("{name!r} points outside the zip file; use relative paths without “..”")
+NO_FILE = phrase("{name!r} is a link, a device or encrypted; only regular files are accepted")
+BAD_METHOD = phrase("{name!r} uses an unsupported compression method; create the zip file with Deflate")
+NO_PART = phrase("{name!r} is not a lab file; a lab's folder can contain {parts}, pictures and solutions (.txt)")
+BOTH = phrase("{name!r} occurs twice in the zip file")
+NOTHING = phrase("the zip file contains no lab; a lab is a folder with {card} and {lesson}", card=CARD, lesson=LESSON)
+
+Members = list[tuple[PurePosixPath, zipfile.ZipInfo]]
+
+
+class BadPack(ValueError):
+    """The zip is not taken; `problems` say why, each with its file."""
+
+    def __init__(self, *problems: str) -> None:
+        super().__init__("; ".join(problems))
+        self.problems = problems
+
+
+def lab_files(file: IO[bytes], default_name: str, problems: list[str]) -> dict[PurePosixPath, bytes]:
+    """Return the content of each lab's files by `LAB/FILE`, and add an error to `problems` for each file that is refused.
+
+    A lab at the top of the archive, or in a folder whose name has no Latin letter or digit, is called `default_name`.
+    Raises BadPack if the archive as a whole is refused.
+    """
+    data = file.read(PACKED_MAX + 1)
+    if len(data) > PACKED_MAX:
+        raise BadPack(PACKED_TOO_LARGE)
+    try:
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            return _extract(archive, _select(_members(archive), default_name, problems), problems)
+    except BadPack:
+        raise
+    except ZIP_ERRORS:
+        raise BadPack(NO_ZIP) from None
+
+
+def _members(archive: zipfile.ZipFile) -> Members:
+    members = list(user_files(archive))
+    for path, _ in members:
+        if OUTSIDE.search(path):
+            raise BadPack(BAD_PATH.format(name=path[:SHOWN_MAX]))
+    return [(PurePosixPath(path), info) for path, info in members]
+
+
+def _select(members: Members, default_name: str, problems: list[str]) -> dict[PurePosixPath, zipfile.ZipInfo]:
+    """Map `LAB/FILE` to the member that holds it. Skip files outside every lab, and all but pictures in subfolders."""
+    folders = {path.parent for path, _ in members if path.name.lower() in (CARD, LESSON)}
+    if not folders or len(folders) > LABS_MAX:
+        raise BadPack(TOO_MANY_LABS if folders else NOTHING)
+    selected: dict[PurePosixPath, zipfile.ZipInfo] = {}
+    for path, info in members:
+        searched = path.parents if _is_picture(path) else [path.parent]
+        folder = next((each for each in searched if each in folders), None)
+        if folder is None or BYPRODUCT.fullmatch(path.name.lower()):
+            continue
+        lab, name = folder_slug(folder.name) or default_name, comparable(str(path.relative_to(folder)))
+        if not NAME.fullmatch(lab) or len(lab) > FILE_NAME_MAX:
+            raise BadPack(BAD_NAME.format(name=lab[:SHOWN_MAX]))
+        place, shown = PurePosixPath(lab, name), str(path)[:SHOWN_MAX]
+        if problem := _refusal(shown, name, info):
+            problems.append(problem)
+        elif any(place.is_relative_to(each) or each.is_relative_to(place) for each in selected):
+            problems.append(BOTH.format(name=shown))
+        else:
+            selected[place] = info
+        if len(selected) + len(problems) > FILES_MAX:
+            raise BadPack(TOO_MANY_FILES)
+    return selected
+
+
+def _is_picture(path: PurePosixPath) -> bool:
+    return path.suffix.lower() in SUFFIXES
+
+
+def _refusal(shown: str, name: str, info: zipfile.ZipInfo) -> str:
+    mode = info.external_attr >> 16
+    if info.flag_bits & ENCRYPTED_FLAG or (stat.S_IFMT(mode) and not stat.S_ISREG(mode)):
+        return NO_FILE.format(name=shown)
+    if info.compress_type not in METHODS:
+        return BAD_METHOD.format(name=shown)
+    if name not in PARTS and not name_in(name) and not name.endswith((".txt", *SUFFIXES)):
+        return NO_PART.format(name=shown, parts=", ".join((*PARTS, "image.NAME.toml")))
+    return NAME_TOO_LONG.format(name=shown, most=FILE_NAME_MAX) if len(name.encode()) > FILE_NAME_MAX else ""
+
+
+def _extract(
+    archive: zipfile.ZipFile, selected: dict[PurePosixPath, zipfile.ZipInfo], problems: list[str]
+) -> dict[PurePosixPath, bytes]:
+    files, left = {}, UNPACKED_MAX
+    for place, info in selected.items():
+        most = PICTURE_MAX if _is_picture(place) else BYTES_MAX
+        with archive.open(info) as member:
+            content = member.read(most + 1)
+        if len(content) > most:
+            problems.append(FILE_TOO_LARGE.format(name=str(place), most=most // 1024))
+        else:
+            files[place] = content
+        if (left := left - len(content)) < 0:
+            raise BadPack(*problems, UNPACKED_TOO_LARGE)
+    return files

@@ -1,0 +1,129 @@
+"""Installs the labs of an uploaded zip. Either all of them are kept, or none.
+
+Each lab gets the same checks as in `lab check`, and is then started once. `unzipping.py` finds the files in the archive.
+"""
+
+import io
+import re
+import shutil
+import tempfile
+import unicodedata
+import zipfile
+from collections.abc import Mapping
+from pathlib import Path
+from typing import IO
+
+from core.lib.language import phrase
+from core.teaching.labs.authoring.check import check_of
+from core.teaching.labs.authoring.checking import check_lab
+from core.teaching.labs.authoring.unzipping import FILES_MAX, LABS_MAX, PACKED_MAX, UNPACKED_MAX, BadPack, lab_files
+from core.teaching.labs.loading.loader import CARD, PLACE, folder_slug
+from core.teaching.labs.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.parsing.fields import BYTES_MAX
+
+__all__ = [
+    "BYTES_MAX",
+    "FILES_MAX",
+    "LABS_MAX",
+    "PACKED_MAX",
+    "UNPACKED_MAX",
+    "BadPack",
+    "export",
+    "install",
+    "remove",
+    "try_out",
+    "unpack",
+    "zipped",
+]
+
+PACK_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,79}")
+NAME_MAX = 40
+WOULD_DELETE = phrase(
+    "this zip would delete {labs} from the upload {name!r}; rename the zip, or remove that upload first"
+)
+
+
+def name_of(file_name: str) -> str:
+    """Return the name of the upload that a zip file becomes."""
+    stem = unicodedata.normalize("NFC", Path(file_name).stem)
+    return re.sub(r"[^a-z0-9]+", "-", stem.lower()).strip("-")[:NAME_MAX] or "labs"
+
+
+def install(file: IO[bytes], name: str, *, may_delete: bool = True) -> list[Lab]:
+    """Keep the labs of the zip called `name`, and replace those of an earlier zip of that name.
+
+    Raises BadPack, or OSError if the data folder cannot be written. In both cases the earlier labs stay.
+    """
+    stem = unicodedata.normalize("NFC", Path(name).stem)
+    name = name_of(name)
+    uploads_folder().mkdir(exist_ok=True)
+    with tempfile.TemporaryDirectory(prefix=".new-", dir=uploads_folder()) as folder:
+        fresh = Path(folder) / name
+        labs = unpack(file, fresh, folder_slug(stem)[:NAME_MAX].strip("-"))
+        before = {PLACE.sub("", path.parent.name) for path in (uploads_folder() / name).glob(f"*/{CARD}")}
+        if not may_delete and (lost := before - {lab.name for lab in labs}):
+            raise BadPack(WOULD_DELETE.format(labs=", ".join(sorted(lost)), name=name))
+        there = [*({*lab_catalog().labs, *drill_catalog().labs} - before), *(lab.name for lab in labs)]
+        if taken := {lab.name for lab in labs if there.count(lab.name) > 1}:
+            raise BadPack(*(TWICE.format(name=each) for each in sorted(taken)))
+        for lab in labs:
+            try_out(lab)
+        _replace(uploads_folder() / name, fresh, Path(folder) / ".replaced")
+    return labs
+
+
+def _replace(installed: Path, fresh: Path, backup: Path) -> None:
+    if installed.exists():
+        installed.rename(backup)
+    try:
+        fresh.rename(installed)
+    except OSError:
+        if backup.exists():
+            backup.rename(installed)
+        raise
+
+
+def remove(name: str) -> None:
+    """Delete the labs of the upload `name`. The lab pages of their runs then report that the lab is missing."""
+    if PACK_NAME.fullmatch(name):
+        shutil.rmtree(uploads_folder() / name, ignore_errors=True)
+
+
+def export(name: str) -> bytes | None:
+    """Return the labs of the upload `name` as a zip file, or None if there is no such upload."""
+    home = uploads_folder() / name
+    if not PACK_NAME.fullmatch(name) or not home.is_dir():
+        return None
+    return zipped(
+        {str(path.relative_to(home)): path.read_bytes() for path in sorted(home.rglob("*")) if path.is_file()}
+    )
+
+
+def zipped(files: Mapping[str, bytes]) -> bytes:
+    """Return a zip file with these contents, by path."""
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:
+        for path, content in files.items():
+            archive.writestr(path, content)
+    return packed.getvalue()
+
+
+def unpack(file: IO[bytes], folder: Path, default_name: str = "") -> list[Lab]:
+    """Write the labs of a zip into `folder` and read them. `default_name` names a lab without a folder. Raises BadPack."""
+    problems: list[str] = []
+    folder.mkdir(parents=True, exist_ok=True)
+    for path, content in lab_files(file, default_name or folder.name, problems).items():
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_bytes(content)
+    checked = {path.name: check_lab(path, is_upload=True) for path in sorted(folder.iterdir())}
+    problems += (f"{name}/{problem}" for name, (_, found) in checked.items() for problem in found)
+    if problems:
+        raise BadPack(*problems)
+    return [lab for lab, _ in checked.values() if lab]
+
+
+def try_out(lab: Lab) -> None:
+    """Start the lab once. Raises BadPack."""
+    if problem := check_of(lab).try_out():
+        raise BadPack(f"{lab.name}/{problem}")

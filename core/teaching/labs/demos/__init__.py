@@ -1,0 +1,18 @@
+"""Demo scripts, which a presenter plays on a live cluster, one scene for each key press.
+
+A script has the syntax and the actions of `core.teaching.labs.runner`. Its comments are the captions, and blank lines
+separate the scenes. To add a demo, add a text file to `shipped/`.
+
+    script, script_registry     parsing a script, and the built-in ones
+    playback, views             the progress of a demo, and its page
+
+Start with: `script.py`.
+"""
+
+from core.teaching.labs.kinds import Kind
+
+KIND = Kind(
+    "demo",
+    result="core.teaching.labs.demos.kind.DemoRules",
+    urls="core.teaching.labs.demos.urls",
+)

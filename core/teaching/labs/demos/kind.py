@@ -1,0 +1,19 @@
+"""The result rules that `KIND` registers for demos."""
+
+from core.models.labs import DEMO_PREFIX, LabRun
+from core.teaching.labs.demos.script import Script
+from core.teaching.labs.demos.script_registry import script_named
+from core.teaching.labs.runs.result import Result, Status
+
+
+class DemoRules(Result):
+    """The runs come from `Showing.as_run`."""
+
+    def exercise_named(self, name: str) -> Script:
+        """Return the script. Raises UnknownScript."""
+        return script_named(name)
+
+    def status_of(self, run: LabRun) -> Status:
+        """A demo is complete once its last scene has started, even if the viewer goes back."""
+        last = len(script_named(run.lab.removeprefix(DEMO_PREFIX)).acts) - 1
+        return Status.PASSED if str(last) in run.steps else Status.STARTED

@@ -1,0 +1,194 @@
+"""Plays a demo script: tracks the current scene and action, and moves forward and back.
+
+Progress is stored after every action, so it survives a reload, a second window and a server restart. Several pages can
+follow one demo; a page claims the next action in the database row before it runs it. A scene with actions starts with a
+checkpoint, which going back restores. If the script pauses its scenes, a finished scene holds: the clock pauses, so that
+its caption stays true.
+"""
+
+from dataclasses import asdict
+from typing import Any
+
+from core.journal.events import UNTOLD
+from core.lib.language import noted
+from core.models import Cluster, JournalEntry, SavedCheckpoint, Showing
+from core.simulator.engine.history import checkpoints, forks
+from core.teaching.labs.cel_context import Mark, mark
+from core.teaching.labs.demos.script import DemoScene, Script
+from core.teaching.labs.expressions import BadExpression
+from core.teaching.labs.runner.actions import ActionContext, ActionFailed, ActionPending, ScriptAction, filled
+from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
+
+WENT_THROUGH = noted("this command was expected to fail, but it succeeded: {typed}")
+NOT_KEPT = noted("the checkpoint before this scene no longer exists, so the cluster was not restored")
+
+
+class Playback:
+    """One running demo. `driver` applies its actions to the cluster."""
+
+    def __init__(self, row: Showing, script: Script, driver: ClusterDriver) -> None:
+        self.row = row
+        self.script = script
+        self.driver = driver
+
+    @property
+    def act(self) -> DemoScene:
+        """The current scene."""
+        return self.script.acts[self.row.act]
+
+    @property
+    def action(self) -> ScriptAction | None:
+        """The next action of the scene, or None if the scene has finished."""
+        return self.act.actions[self.row.line] if self.row.line < len(self.act.actions) else None
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the scene is still running, so that the page should poll."""
+        return self.action is not None and not self.row.problem
+
+    @property
+    def is_held(self) -> bool:
+        """Whether the scene has paused the clock. It does so once, so the presenter can resume it."""
+        return bool(self._record().get("held"))
+
+    @property
+    def is_about_to_hold(self) -> bool:
+        """Whether the scene has finished but has yet to pause the clock, so that the page should poll."""
+        return self.action is None and not self.is_held and self.script.hold_delay(self.row.act) is not None
+
+    @property
+    def said(self) -> list[list[str]]:
+        """The commands that have run in this scene, each with its output."""
+        return list(self._record().get("said", []))
+
+    @property
+    def caption(self) -> str:
+        """The caption of the last finished scene."""
+        last = self.row.act if self.action is None else self.row.act - 1
+        return self.script.acts[last].say(self.row.known, self.script.translations) if last >= 0 else ""
+
+    def end(self) -> int:
+        """Return the newest journal entry, which the diagram must play before the caption appears.
+
+        Return 0 if the presenter has paused the clock, because the diagram plays nothing then.
+        """
+        cluster = Cluster.read(self.row.cluster_id)
+        told = JournalEntry.objects.filter(cluster=cluster).exclude(kind__in=UNTOLD)
+        newest = told.order_by("-seq").values_list("seq", flat=True).first()
+        return 0 if (cluster.paused and not self.is_held) or newest is None else newest
+
+    def follow(self) -> None:
+        """Run the scene's actions until one has to wait."""
+        while self.is_waiting and not self.row.busy and self._next():
+            pass
+        if self.is_about_to_hold and not self.row.busy:
+            delay = self.script.hold_delay(self.row.act)
+            if not delay or self.driver.now() >= self._since().time + delay:
+                self._hold()
+
+    def go_on(self, at: int, *, skips: bool = False) -> None:
+        """Move from scene `at` to the next. Leaving a scene that is still running requires `skips`."""
+        is_done = skips or not self.is_waiting
+        if at != self.row.act or not is_done or at + 1 >= len(self.script.acts):
+            return
+        if not self._move(act=at + 1, line=0, busy=True, waits=None, problem=""):
+            return
+        if self.act.actions:
+            kept = checkpoints.keep(self.row.cluster, SavedCheckpoint.Why.ASKED, f"{self.script.title}, {at + 1}")
+            self._note(kept=kept.pk, since=self.row.since, said=[])
+        else:
+            self._note()
+        if self.act.needs_clock and self.script.hold_delay(at) is not None:
+            self._resume(at + 1)
+        self._move(busy=False)  # from here on any page may do what comes next
+        self.follow()
+
+    def go_back(self, at: int) -> None:
+        """Move from scene `at` to the previous one, and restore the cluster to the end of that scene."""
+        if at != self.row.act or not at or not self._move(busy=True):
+            return
+        record, problem = self._record(), ""
+        kept = SavedCheckpoint.objects.filter(pk=record.get("kept", 0)).first()
+        if kept is not None:
+            forks.reset(self.row.cluster, checkpoints.opened(kept), by=self.driver.login)
+        elif "kept" in record:
+            problem = NOT_KEPT
+        since = record.get("since", self.row.since)
+        before = len(self.script.acts[at - 1].actions)
+        self._move(act=at - 1, line=before, busy=False, waits=None, problem=problem, since=since)
+        if self.script.hold_delay(at - 1) is not None:
+            self._hold()
+        elif record.get("held"):
+            self._resume(at)
+
+    def _hold(self) -> None:
+        if self._note(**{**self._record(), "held": True}):
+            self.driver.pace(0)
+
+    def _resume(self, scene: int) -> None:
+        """Give the clock the speed that it has at the start of `scene`."""
+        speed = self.script.speed_before(scene)
+        self.driver.pace(Cluster.read(self.row.cluster_id).speed if speed is None else speed)
+
+    def _next(self) -> bool:
+        """Try the next action, and return whether it has finished."""
+        action, now, since = self.action, self.driver.now(), self._since()
+        assert action is not None, "who goes on has something to do"
+        if action.turns:
+            since = mark(self.driver.look())
+            if not self._move(busy=True):
+                return False
+        context = ActionContext(self.driver, since, dict(self.row.known), now - (self.row.waits or now))
+        problem = ""
+        try:
+            said = action.do(context)
+            if action.is_to_fail:
+                problem = WENT_THROUGH.format(typed=action.typed)
+        except ActionPending:
+            if self.row.waits is None:
+                self._move(waits=now)
+            return False
+        except Declined as error:
+            said, problem = str(error), "" if action.is_to_fail else str(error)
+        except (ActionFailed, BadExpression) as error:
+            said, problem = "", str(error)
+        return self._conclude(action, context, said.rstrip("\n"), problem)
+
+    def _conclude(self, action: ScriptAction, context: ActionContext, said: str, problem: str) -> bool:
+        """Store the result of an action. A failed action remains the current one."""
+        changes: dict[str, Any] = {
+            "busy": False,
+            "problem": problem,
+            "known": context.known,
+            "since": asdict(context.since),
+        }
+        if not problem:
+            changes |= {"line": self.row.line + 1, "waits": None}
+        if not self._move(**changes):
+            return False
+        self._note(**{**self._record(), "said": [*self.said, [filled(action.typed, context.known), said]]})
+        return not problem
+
+    def _since(self) -> Mark:
+        """Return the position of the script's last change, or the current position if it has made none."""
+        if not self.row.since:
+            self._move(since=asdict(mark(self.driver.look())))
+        return Mark(**self.row.since)
+
+    def _record(self) -> dict[str, Any]:
+        found: dict[str, Any] = self.row.acts.get(str(self.row.act), {})
+        return found
+
+    def _note(self, **record: Any) -> bool:
+        return self._move(acts={**self.row.acts, str(self.row.act): record})
+
+    def _move(self, **changes: Any) -> bool:
+        """Update the row unless another page changed it first; in that case, reload it and return False."""
+        known = Showing.objects.filter(pk=self.row.pk, act=self.row.act, line=self.row.line, busy=self.row.busy)
+        is_ours = known.update(**changes) == 1
+        if is_ours:
+            for name, value in changes.items():
+                setattr(self.row, name, value)
+        else:
+            self.row.refresh_from_db()
+        return is_ours

@@ -1,0 +1,213 @@
+"""Parses a demo script. `shipped/election.txt` is a short example.
+
+    # Leader election
+    # A description for the card on the home page.
+
+    > cluster --members 5 --workers 1 --pause-scenes yes
+    | the initial objects, as a manifest
+
+    > kill etcd-0
+    # The caption that appears afterward. It can highlight a component: [[member/etcd-1]].
+
+The first paragraph has the title and description, and the second describes the cluster. Every later paragraph is a scene:
+its actions, and then one caption.
+"""
+
+from dataclasses import dataclass, field
+from functools import cached_property
+from itertools import groupby, takewhile
+from pathlib import Path
+from typing import Any
+
+from core.lib.language import decimal
+from core.simulator.engine.creation.clusters import BadCluster, check_shape
+from core.teaching.labs.demos.releases import has_new_term, is_new_command
+from core.teaching.labs.loading.loader import read_objects
+from core.teaching.labs.model.lab import Beginning
+from core.teaching.labs.parsing.fields import BadLab, text_of
+from core.teaching.labs.parsing.presentation import Presentation
+from core.teaching.labs.parsing.text import misfits
+from core.teaching.labs.parsing.translations import Translations
+from core.teaching.labs.runner.actions import NAME, ScriptAction, filled, read_action, spoken
+from core.teaching.labs.runner.scenario import Exchange, parse
+
+SHAPE: dict[str, Any] = {"--members": 3, "--workers": 3, "--profile": "classroom", "--layout": "managed"}
+PAUSE_OPTION = "--pause-scenes"
+OPTIONS = (*SHAPE, PAUSE_OPTION)
+FIRST_LEVEL = "internals"  # until a script names another; only this level draws everything that a caption can link to
+LETTERS = 17.0  # that an audience reads in a second
+PAUSE = 4.0  # seconds in which it thinks, or the presenter speaks
+AFTER_COMMAND = 10.0  # cluster seconds in which a scene's last command takes effect, before the scene holds
+
+NO_HEAD = "a demo script must start with a title line and a description, both as # comments"
+NO_CLUSTER = "the second paragraph must describe the cluster, as in `> cluster --members 3 --workers 2`"
+NO_SHAPE = f"`cluster` accepts {', '.join(OPTIONS)}, each followed by a value"
+INVALID_PAUSE = f"{PAUSE_OPTION} must be yes or no"
+NO_ACTS = "a demo script needs at least one scene"
+NO_CAPTION = "a scene must end with a caption"
+LATE = "the actions of a scene must come before its caption"
+NAMELESS = "{name!r} is not defined; set it with `let` first"
+
+
+@dataclass(frozen=True, slots=True)
+class DemoScene:
+    """What is done, one after the other, and what the audience reads then."""
+
+    actions: tuple[ScriptAction, ...]
+    caption: str
+
+    def say(self, known: dict[str, Any], translations: Translations) -> str:
+        """The caption for its reader, with what has a name by now."""
+        numbers = {name: decimal(spoken(value)) for name, value in known.items() if isinstance(value, float)}
+        return filled(translations.say(self.caption), known | numbers)
+
+    @property
+    def needs_clock(self) -> bool:
+        """Whether an action may have to wait for the cluster before the scene sets a speed of its own."""
+        earlier = takewhile(lambda action: action.word != "speed", self.actions)
+        return any(action.turns or action.word in ("within", "run", "let") for action in earlier)
+
+    def opens(self, known: dict[str, Any]) -> str:
+        """The panel that is to be open then."""
+        found = self.arguments("open")
+        return filled(found[-1], known) if found else ""
+
+    def arguments(self, word: str) -> list[str]:
+        """The argument of each action named `word`."""
+        return [action.argument for action in self.actions if action.word == word]
+
+
+@dataclass(frozen=True)
+class Script:
+    """`about` is for who chooses one; `beginning` the cluster that it is shown on."""
+
+    name: str
+    title: str
+    about: str
+    beginning: Beginning
+    acts: tuple[DemoScene, ...]
+    translations: Translations = field(default_factory=Translations, compare=False)
+    pauses_scenes: bool = True
+
+    @cached_property
+    def minutes(self) -> int:
+        """That it takes to read and to think; what is waited for comes on top."""
+        return round(sum(len(act.caption) / LETTERS + PAUSE for act in self.acts) / 60) or 1
+
+    def speed_before(self, scene: int) -> float | None:
+        """Return the speed that the script has set when a scene begins, if any."""
+        speeds = [speed for act in self.acts[:scene] for speed in act.arguments("speed")]
+        return float(speeds[-1]) if speeds else None
+
+    def hold_delay(self, scene: int) -> float | None:
+        """Return the cluster seconds from the last command until a finished scene holds, or None if it keeps running."""
+        if not self.pauses_scenes:
+            return None
+        if self.speed_before(scene + 1) == 0:
+            return 0.0
+        for action in reversed([action for act in self.acts[: scene + 1] for action in act.actions]):
+            if action.word == "speed":
+                return None
+            if action.word in ("within", "run"):
+                return 0.0
+            if action.turns:
+                return AFTER_COMMAND
+        return None
+
+    def presentation(self, scene: int, known: dict[str, Any]) -> Presentation:
+        """Return how the page shows a scene. A level or layout lasts until the next one; highlights last one scene."""
+        layouts, levels = (
+            [argument for act in self.acts[: scene + 1] for argument in act.arguments(word)]
+            for word in ("layout", "level")
+        )
+        highlight = filled(" ".join(self.acts[scene].arguments("highlight")), known).split()
+        last = next(
+            (act for act in self.acts[scene::-1] if act.arguments("parts") or act.arguments("level")), self.acts[0]
+        )
+        parts = filled(" ".join(last.arguments("parts")[-1:]), known).split()
+        return Presentation(
+            layouts[-1] if layouts else "", levels[-1] if levels else FIRST_LEVEL, tuple(highlight), tuple(parts)
+        )
+
+
+def read_script(path: Path) -> Script:
+    """Raises BadLab."""
+    exchanges = parse(text_of(path))
+    blank = [not each.command and each.expected == [""] for each in exchanges]
+    paragraphs = [
+        [each for each, _ in found]
+        for is_blank, found in groupby(zip(exchanges, blank, strict=True), key=lambda pair: pair[1])
+        if not is_blank
+    ]
+    if not paragraphs or any(each.command for each in paragraphs[0]) or len(paragraphs[0]) < 2:
+        raise BadLab(path.name, 1, NO_HEAD)
+    head, *rest = paragraphs
+    if not rest or len(rest[0]) != 1 or not rest[0][0].command.startswith("cluster "):
+        raise BadLab(path.name, rest[0][0].line if rest else 1, NO_CLUSTER)
+    (wanted,), *acts = rest
+    if not acts:
+        raise BadLab(path.name, wanted.line, NO_ACTS)
+    title, about = caption(head[:1]), caption(head[1:])
+    options = _options(path.name, wanted)
+    beginning = _beginning(path.name, wanted, SHAPE | options)
+    scenes = tuple(_act(path.name, each) for each in acts)
+    if PAUSE_OPTION in options:
+        pauses = options[PAUSE_OPTION] == "yes"
+    else:
+        pauses = any(map(is_new_command, exchanges)) or any(has_new_term(scene.caption) for scene in scenes)
+    script = Script(path.stem, title, about, beginning, scenes, pauses_scenes=pauses)
+    _check_names(path.name, script, acts)
+    return script
+
+
+def caption(remarks: list[Exchange]) -> str:
+    """Lines `# …` as one text."""
+    return " ".join(line.lstrip("#").strip() for each in remarks for line in each.expected).strip()
+
+
+def _options(place: str, header: Exchange) -> dict[str, str]:
+    words = header.command.split()[1:]
+    options = dict(zip(words[::2], words[1::2], strict=False))
+    if len(words) % 2 or options.keys() - OPTIONS:
+        raise BadLab(place, header.line, NO_SHAPE)
+    if options.get(PAUSE_OPTION) not in (None, "yes", "no"):
+        raise BadLab(place, header.line, INVALID_PAUSE)
+    return options
+
+
+def _beginning(place: str, wanted: Exchange, shape: dict[str, Any]) -> Beginning:
+    try:
+        size = int(shape["--members"]), int(shape["--workers"]), shape["--profile"]
+        check_shape(*size, layout=shape["--layout"])
+    except (BadCluster, ValueError) as error:
+        raise BadLab(place, wanted.line, str(error)) from None
+    return Beginning(*size, read_objects(place, "\n".join(wanted.given), wanted.line + 1), shape["--layout"])
+
+
+def _act(place: str, paragraph: list[Exchange]) -> DemoScene:
+    actions = [each for each in paragraph if each.command]
+    remarks = paragraph[len(actions) :]
+    if any(each.command for each in remarks):
+        raise BadLab(place, remarks[0].line, LATE)
+    if not remarks:
+        raise BadLab(place, paragraph[-1].line, NO_CAPTION)
+    for _, problem in misfits(caption(remarks)):
+        raise BadLab(place, remarks[0].line, problem)
+    return DemoScene(tuple(_action(place, each) for each in actions), caption(remarks))
+
+
+def _action(place: str, exchange: Exchange) -> ScriptAction:
+    try:
+        return read_action(exchange)
+    except ValueError as error:
+        raise BadLab(place, exchange.line, str(error)) from None
+
+
+def _check_names(place: str, script: Script, acts: list[list[Exchange]]) -> None:
+    """Nobody reads a name that nothing has."""
+    known: set[str] = set()
+    for act, paragraph in zip(script.acts, acts, strict=True):
+        known |= {action.typed.split()[1] for action in act.actions if action.word == "let"}
+        for name in NAME.findall(" ".join([act.caption, *act.arguments("highlight"), *act.arguments("parts")])):
+            if name not in known:
+                raise BadLab(place, paragraph[-1].line, NAMELESS.format(name=name))

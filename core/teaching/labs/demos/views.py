@@ -1,0 +1,115 @@
+"""The views of a demo, which shows the captions of a demo script below the live dashboard."""
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.safestring import SafeString
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET, require_POST
+
+from core.models import Cluster, Showing
+from core.teaching.labs.course.topics import DEMO
+from core.teaching.labs.demos.playback import Playback
+from core.teaching.labs.demos.script import Script
+from core.teaching.labs.demos.script_registry import script_named
+from core.teaching.labs.pages.forms import SceneActionForm
+from core.teaching.labs.pages.next_item import NextItem
+from core.teaching.labs.parsing.text import html
+from core.teaching.labs.runner.actions import TURNS
+from core.teaching.labs.runner.cluster_driver import ClusterDriver
+from core.teaching.labs.runs.progress import key_of
+from core.web.common.found import cluster_named
+from core.web.dashboard import gallery
+from core.web.dashboard.actions import person
+from core.web.dashboard.views.stage import context_of
+
+TAG_OR_NAME = re.compile(r"<[^>]*>|(\w+(?:-\w+)+)")
+
+
+@require_GET
+def demo_list(request: HttpRequest) -> HttpResponse:
+    """List the demos."""
+    return render(request, "labs/demos.html")
+
+
+@require_POST
+def begin(request: HttpRequest, script: str) -> HttpResponse:
+    """A cluster of its own, on a stage in large type."""
+    cluster = start_demo(script_named(script))
+    return redirect(f"{reverse('showing', args=[cluster.name])}?big=yes")
+
+
+def start_demo(script: Script) -> Cluster:
+    """Create the cluster of a demo. Raises BadCluster."""
+    cluster = gallery.begin(script.beginning, gallery.free_name(script.name))
+    Showing.objects.create(cluster=cluster, script=script.name)
+    return cluster
+
+
+@ensure_csrf_cookie
+@require_GET
+def showing(request: HttpRequest, name: str) -> HttpResponse:
+    """The stage, with the caption below it."""
+    cluster = cluster_named(name)
+    return render(
+        request, "labs/showing.html", context_of(request, cluster) | _caption(request, play_in(request, cluster))
+    )
+
+
+@require_POST
+def do(request: HttpRequest, name: str, deed: str) -> HttpResponse:
+    """Go on, go back, skip, or only see how far it is; answered with the caption. `act` is the one that the page is at."""
+    play = play_in(request, cluster_named(name))
+    form = SceneActionForm(request.POST)
+    if deed not in ACTIONS:
+        raise Http404(f"unknown action {deed!r}; choose from: {', '.join(ACTIONS)}")
+    if not form.is_valid():
+        raise Http404(form.errors["act"][0])
+    ACTIONS[deed](play, form.cleaned_data["act"])
+    return render(request, "labs/caption.html", _caption(request, play))
+
+
+def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
+    """Raises Http404 where nothing is shown."""
+    row = get_object_or_404(Showing.objects.select_related("cluster"), cluster=cluster)
+    return Playback(row, script_named(row.script), ClusterDriver(row.cluster, person(request)))
+
+
+def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:
+    return told(play) | {"following": NextItem(request, key_of(DEMO, play.script.name))}
+
+
+def told(play: Playback) -> dict[str, Any]:
+    """All that stands below the stage."""
+    return {
+        "cluster": play.row.cluster,
+        "play": play,
+        "title": play.script.translations.say(play.script.title),
+        "caption": with_unbroken_names(html(play.caption)),
+        "shown": [(typed, said) for typed, said in play.said if typed.split()[0] in TURNS],
+        "opens": "" if play.is_waiting else play.act.opens(play.row.known),
+        "presentation": play.script.presentation(play.row.act, play.row.known),
+        "end": 0 if play.is_waiting or not play.act.actions else play.end(),
+        "number": play.row.act + 1,
+        "total": len(play.script.acts),
+    }
+
+
+def with_unbroken_names(caption: SafeString) -> SafeString:
+    """Mark words such as `etcd-1` in rendered HTML, which a browser would otherwise break at the hyphen."""
+    return SafeString(
+        TAG_OR_NAME.sub(lambda found: f'<span class="name">{found[1]}</span>' if found[1] else found[0], caption)
+    )
+
+
+ACTIONS: dict[str, Callable[[Playback, int], None]] = {
+    "follow": lambda play, _: play.follow(),
+    "on": Playback.go_on,
+    "back": Playback.go_back,
+    "skip": lambda play, at: play.go_on(at, skips=True),
+}
+"""What the presenter can do, by the last part of its address."""

@@ -1,0 +1,56 @@
+"""Drills as assignments of a class."""
+
+from typing import ClassVar
+
+from core.lib.language import marked, tr
+from core.models import LabRun, Student
+from core.simulator.engine.creation.clusters import BadCluster
+from core.teaching.labs.drills.jobs import JobFailed
+from core.teaching.labs.drills.results import result_of
+from core.teaching.labs.drills.session import NOT_EVALUATED, lab_of
+from core.teaching.labs.drills.starting import NOT_SET_UP, start_drill
+from core.teaching.labs.drills.steps import Repair
+from core.teaching.labs.loading.registry import drill_catalog
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.activities import Choice, LabActivity, Score, assign_cluster, assigned_points
+from core.teaching.labs.runs.points import maximum_of
+
+
+class DrillActivity(LabActivity):
+    """Each student gets the variant of their own seed."""
+
+    kind: ClassVar[str] = "drill"
+    label: ClassVar[str] = marked("Drill")
+
+    def choices(self) -> list[Choice]:
+        """Return the drills that this server can run, in the order of the list."""
+        labs = [lab for lab in drill_catalog().labs.values() if lab.drill.is_available]
+        return [Choice(lab.name, lab.translations.say(lab.title), maximum_of(lab)) for lab in labs]
+
+    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+        """Create the broken cluster."""
+        try:
+            run = start_drill(name, seed, cluster_name, student)
+        except JobFailed as error:
+            raise BadCluster(tr(NOT_SET_UP, name=name)) from error
+        assign_cluster(student, run.cluster)
+
+    def score(self, student: Student) -> Score | None:
+        """Return the points for the diagnosis and the repair. If the drill cannot be read any more, each is worth one."""
+        run = LabRun.objects.filter(cluster__student=student).select_related("cluster").first()
+        if run is None:
+            return None
+        lab, result = lab_of(run), result_of(run)
+        if lab.drill is None and result.is_task:
+            return Score(result.earned, result.maximum, is_finished=result.is_finished)
+        if lab.drill is None:
+            return Score(result.is_diagnosed + result.is_repaired, 2, is_finished=result.is_finished)
+        needs_review = not result.is_repaired and run.steps[Repair.kind].get("verdict") == [NOT_EVALUATED]
+        failed_regrades = student.frozen_submissions.filter(regrade__isnull=False, exercise_digest="")
+        needs_review = needs_review or failed_regrades.exists()
+        points, maximum = assigned_points(run, lab, student.classroom)
+        return Score(points, maximum, is_finished=result.is_finished, needs_review=needs_review)
+
+    def is_busy(self, student: Student) -> bool:
+        """Return whether a check is queued or running."""
+        return any(checks.position(run.pk) is not None for run in LabRun.objects.filter(cluster__student=student))

@@ -1,0 +1,63 @@
+"""Exempts from a check's protections whatever a drill's own repairs do, such as draining a node."""
+
+from contextlib import suppress
+from dataclasses import dataclass
+
+from core.lib.kube.leniencies import OWN_PROGRAMS
+from core.teaching.labs.drills.baseline import ACCESS, Setting, regressions, settings_of
+from core.teaching.labs.drills.script import DrillScripts
+from core.teaching.labs.drills.setup import AFTER, BrokenCluster, set_up_drill
+from core.teaching.labs.drills.tampering.override import ADOPTION, ANNOTATIONS, DESCRIPTIONS, IMAGES, MUTATION, STATUS
+from core.teaching.labs.drills.tampering.protection import overrides_in
+from core.teaching.labs.model.lab import Beginning
+from core.teaching.labs.runner.virtual_cluster import START, ScriptFailed
+
+
+@dataclass(frozen=True, slots=True)
+class ReferenceRepairs:
+    """What it takes to replay the repairs of one variant."""
+
+    beginning: Beginning
+    scripts: DrillScripts
+    seed: int
+    broken: BrokenCluster | None = None  # the set-up at START, if the caller has it
+
+    def _set_up(self) -> BrokenCluster:
+        return self.broken or set_up_drill(self.beginning, self.scripts, self.seed, START)
+
+    def access_snapshot(self, baseline: frozenset[Setting] | None) -> str:
+        """Return the snapshot in a baseline. For a run that began without access goals, repeat the set-up."""
+        if not any(each.rail == ACCESS for each in baseline or ()):
+            baseline = self._set_up().baseline
+        return next(each.detail for each in baseline or () if each.rail == ACCESS)
+
+    def exemptions(self) -> set[str]:
+        """Return entries for `allow`. This costs a set-up, so call it only for a repair that would otherwise fail."""
+        broken, found = self._set_up(), set[str]()
+        for script in self.scripts.repairs:
+            with broken.restore() as cluster, suppress(ScriptFailed):
+                cluster.play(script)
+                cluster.run(AFTER)
+                current = settings_of(cluster.all, self.beginning.objects, cluster.cluster.allows)
+                found |= {f"{each.rail} {each.reference}" for each in regressions(broken.baseline or current, current)}
+        return found
+
+    def own_overrides(self) -> set[str]:
+        """Return the keys of the set-up's overrides, and the category of each that a repair adds. This costs a set-up.
+
+        Without a repair, nothing shows that the learner is not meant to change the simulation.
+        """
+        broken, originals = self._set_up(), self.beginning.objects
+        with broken.restore() as cluster:
+            found = {each.key for each in overrides_in(cluster, originals)}
+        for script in self.scripts.repairs:
+            with broken.restore() as cluster:
+                with suppress(ScriptFailed):
+                    cluster.play(script)
+                cluster.run(AFTER)
+                found |= {each.category for each in overrides_in(cluster, originals) if each.key not in found}
+        if self.scripts.repairs:
+            return found
+        if OWN_PROGRAMS.name in broken.leniencies:  # its author needed no repair to ask for a status
+            found.add(STATUS)
+        return found | {ADOPTION, ANNOTATIONS, DESCRIPTIONS, IMAGES, MUTATION}

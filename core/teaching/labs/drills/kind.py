@@ -1,0 +1,121 @@
+"""The page, the result and the checks that `KIND` registers for drills."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+
+from core.analysis.readmodel.secrecy import BUTTONS, EXPLANATIONS, INTERNALS, TERMINAL_ONLY, UNTIL_DEBRIEF
+from core.models import ExamTask, LabRun, Student
+from core.simulator.engine.clock import WallClock
+from core.teaching.labs.authoring.check import Check
+from core.teaching.labs.drills import jobs, page, views
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.drills.exam_column import correction_of, flagged_tasks
+from core.teaching.labs.drills.results import is_drill, result_of
+from core.teaching.labs.drills.session import UNAVAILABLE, DrillSession
+from core.teaching.labs.drills.steps import Cause, Repair
+from core.teaching.labs.model.hidden_parts import WHY_HIDDEN
+from core.teaching.labs.model.lab import Beginning, Lab
+from core.teaching.labs.model.step import Step
+from core.teaching.labs.pages.page import Actions, Page
+from core.teaching.labs.pages.step_state import announced_faults
+from core.teaching.labs.records import Record
+from core.teaching.labs.runner.jobs import Note
+from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.runs.result import Result, Status
+from core.teaching.labs.steps import Broken
+
+
+class DrillPage(Page):
+    """Shows the four steps together."""
+
+    template = "drills/column.html"
+
+    def begin(self, request: HttpRequest, lab: Lab) -> HttpResponse:
+        """Start a run in a broken cluster."""
+        return views.begin(request, lab.name)
+
+    def actions(self, of_lab: Actions) -> Actions:
+        """A drill has none of a lab's actions."""
+        return page.ACTIONS
+
+    def context(self, session: LabSession) -> dict[str, Any]:
+        """Return only what is revealed."""
+        faults = announced_faults(session)
+        return page.column_context(DrillSession(session.run, session.lab)) | {"teacher_faults": faults}
+
+    def poll(self, session: LabSession) -> tuple[object, ...]:
+        """Return the place of the run's check, the instructor's actions, whether the debrief is held, and the flags."""
+        is_held = session.policy.holds_debrief(WallClock().wall())
+        exam = flagged_tasks(session.run), correction_of(session.run)
+        return page.poll(session.run), announced_faults(session), is_held, exam
+
+
+class DrillRules(Result):
+    """A history cannot show that a repair lasts, or that a diagnosis was the first one."""
+
+    def status_of(self, run: LabRun) -> Status:
+        """A passed repair counts with or without the diagnosis, as it does in an exam."""
+        result = result_of(run)
+        if result.is_repaired:
+            return Status.PASSED
+        return Status.FAILED if result.is_finished else Status.STARTED
+
+    def is_finished(self, run: LabRun, lab: Lab) -> bool:
+        """Return whether the result can no longer change."""
+        return result_of(run).is_finished
+
+    def hidden_parts(self, run: LabRun, lab: Lab, parts: list[str]) -> dict[str, str]:
+        """Hide the internals until the diagnosis, and the explanations until the debrief."""
+        result = result_of(run)
+        if run.pk and not result.has_debrief and ExamTask.objects.filter(run=run, exam__has_diagnosis=False).exists():
+            return {EXPLANATIONS: UNTIL_DEBRIEF, INTERNALS: UNTIL_DEBRIEF, BUTTONS: TERMINAL_ONLY}
+        internals = {} if result.is_answered else {INTERNALS: UNTIL_DEBRIEF if result.is_task else WHY_HIDDEN}
+        is_wrong = result.is_answered and not result.is_diagnosed
+        if is_wrong and not result.is_repair_decided and _can_withhold_buttons(run):
+            internals = {INTERNALS: UNTIL_DEBRIEF}  # a button would earn the points of the repair
+        return {} if result.has_debrief else {EXPLANATIONS: UNTIL_DEBRIEF} | internals
+
+    def stand_in(self, run: LabRun) -> Lab | None:
+        """Return a lab that says that the drill is gone, because the learner still needs the page of the cluster."""
+        if not is_drill(run):
+            return None
+        steps = (Broken.instead(1, UNAVAILABLE.format(name=run.lab)),)
+        return Lab(run.lab, run.lab, "", 0, (), (), (), (), Beginning(0, 0, "", ()), steps, "")
+
+    def needs_seal(self, step: Step) -> bool:
+        """The diagnosis and the repair do."""
+        return isinstance(step, Cause | Repair)
+
+    def confirms(self, step: Step, record: Record, seed: int) -> bool:
+        """Only a diagnosis can be checked again."""
+        return not isinstance(step, Cause) or bool(record.given and step.is_correct(record.given, seed))
+
+
+def _can_withhold_buttons(run: LabRun) -> bool:
+    """The repair must be possible without them. In an exam, their absence would reveal that the diagnosis is wrong."""
+    has_terminal_repair = run.steps[Cause.kind].get("follows_repair")
+    is_assigned = Student.owning(run.cluster_id) is not None
+    return bool(has_terminal_repair) and is_assigned and not ExamTask.objects.filter(run=run).exists()
+
+
+class DrillCheck(Check):
+    """`drill check` proves the repairs."""
+
+    has_own_trial = True
+
+    def try_out(self) -> str:
+        """Run the set-up."""
+        try:
+            self.leniencies = jobs.set_up(DrillLab(self.lab)).leniencies
+        except jobs.JobFailed as error:
+            return str(error)
+        return ""
+
+    def play(self, folder: Path) -> Iterator[Note]:
+        """Run the set-up, and refer to the command that plays the rest."""
+        yield Note("not played; `drill check` plays the repairs of a drill", False)
+        if problem := self.try_out():
+            yield Note(problem)

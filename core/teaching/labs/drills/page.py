@@ -1,0 +1,179 @@
+"""A drill's column on the lab page: its template context and its actions. The context has only what is revealed."""
+
+from collections.abc import Callable
+from typing import Any
+
+from core.lib.language import retold, tr
+from core.models import LabRun
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.drill import DIFFICULTIES, DOMAINS
+from core.teaching.labs.drills.exam_column import exam_context
+from core.teaching.labs.drills.goal_list import goal_states, is_diagnosis_open, without_faulty_objects
+from core.teaching.labs.drills.history import debrief_history
+from core.teaching.labs.drills.path_output import LINES_SHOWN, excerpt, path_outputs
+from core.teaching.labs.drills.post_mortem import fenced
+from core.teaching.labs.drills.session import NOT_EVALUATED, PASSED, DrillSession
+from core.teaching.labs.drills.steps import Cause, Repair
+from core.teaching.labs.drills.timeline import timeline_of
+from core.teaching.labs.drills.verdict import STAGES
+from core.teaching.labs.drills.worked_repair import worked_repair
+from core.teaching.labs.pages.study import study_links
+from core.teaching.labs.parsing.pictures import picture_urls
+from core.teaching.labs.parsing.text import html, inline_html
+from core.teaching.labs.runner import checks
+from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.runs.policy import DEBRIEF_HELD
+
+
+def poll(run: LabRun) -> int | None:
+    """Return the place of the run's check in the queue, and keep the server of the checks running."""
+    jobs.forks.start()
+    if (position := checks.position(run.pk)) is None:
+        run.refresh_from_db(fields=["steps"])  # a check may have ended since the row was read
+    return position
+
+
+def column_context(session: DrillSession) -> dict[str, Any]:
+    """Return the context of `drills/column.html`."""
+    position = poll(session.run)
+    session.open_exam_debrief()
+    drill, result = session.drill, session.result
+    say = drill.lab.translations.say
+    return {
+        "cluster": session.run.cluster,
+        "lab": drill.lab,
+        "heading": _heading(session),
+        "domain": say(DOMAINS[drill.card.domain]),
+        "difficulty": say(DIFFICULTIES[drill.card.difficulty]),
+        "presentation": drill.ticket.presentation,
+        "result": result,
+        "ticket": html(say(drill.ticket.text), _pictures(session)),
+        "limits_changes": drill.repair.criteria.changes is not None,
+        "hints": [html(say(hint), _pictures(session)) for hint in drill.ticket.hints[: result.hints]],
+        "has_more_hints": result.hints < len(drill.ticket.hints),
+        "diagnosis": _diagnosis(session) if session.has_diagnosis else None,
+        "repair": _repair(session) | {"is_checking": position is not None, "position": position},
+        "debrief": _debrief(session) if result.has_debrief else None,
+        "held": say(DEBRIEF_HELD) if session.is_debrief_held else "",
+        "study": study_links(drill.lab.name) if _needs_study(session) else None,
+        "exam": exam_context(session),
+    }
+
+
+def _needs_study(session: DrillSession) -> bool:
+    """The links hint at the solution, so graded work gets them only when nothing is left to earn."""
+    result = session.result
+    if result.is_repaired or session.is_debrief_held:
+        return False
+    if session.exam_task:
+        return result.has_debrief
+    return result.is_finished or (bool(result.checks) and not session.is_assigned)
+
+
+def _heading(session: DrillSession) -> str:
+    """A title would tell the candidate of an exam where to look."""
+    if session.exam_task and not session.result.has_debrief:
+        return tr("Task {number}", number=session.exam_task.number)
+    return session.drill.lab.translations.say(session.drill.lab.title)
+
+
+def _pictures(session: DrillSession) -> dict[str, str]:
+    return picture_urls(session.drill.lab.pictures, session.run.cluster.name)
+
+
+def _diagnosis(session: DrillSession) -> dict[str, Any]:
+    cause, seed, say = session.drill.cause, session.drill.card.seed, session.drill.lab.translations.say
+    record = session.record(Cause.kind)
+    if record.given is not None:
+        choice, chosen = cause.chosen(record.given, seed)
+        return {"object": choice, "cause": html(say(chosen))}
+    if session.are_choices_hidden:
+        return {"is_hidden": True}
+    groups: dict[str, list[tuple[str, str]]] = {}
+    for choice in sorted(record.offered, key=lambda each: (" -n " not in each, each.partition(" -n ")[2])):
+        name, _, namespace = choice.partition(" -n ")
+        group = tr("Namespace {name}", name=namespace) if namespace else tr("Cluster")
+        groups.setdefault(group, []).append((choice, name))
+    return {
+        "text": html(say(cause.text), _pictures(session)),
+        "groups": groups,
+        "causes": [html(say(each)) for each in cause.choices(seed)],
+    }
+
+
+def _repair(session: DrillSession) -> dict[str, Any]:
+    say = session.drill.lab.translations.say
+    stage, *problems = session.record(Repair.kind).verdict or [""]
+    goals = [goal._replace(name=inline_html(goal.name)) for goal in goal_states(session)]
+    if hides_cause := is_diagnosis_open(session):
+        goals = [without_faulty_objects(goal, session.drill) for goal in goals]
+    own = {goal.say for goal in session.drill.repair.criteria.conditions}
+    unmet = {goal.say: goal for goal in reversed(goals)}
+    if session.drill.card.is_task:  # its goals have their own list
+        problems = [each for each in problems if each not in own]
+    return {
+        "text": html(say(session.drill.repair.text), _pictures(session)),
+        "has_passed": stage == PASSED,
+        "has_met_goals": any(session.record(Repair.kind).met),
+        "is_unknown": stage == NOT_EVALUATED,
+        "stage": retold(STAGES.get(stage, "")),
+        "problems": [(html(say(each) if each in own else retold(each)), unmet.get(each)) for each in problems],
+        "has_names": not hides_cause and any(goal.name for goal in session.drill.repair.criteria.wants),
+        "goals": [(goal, html(goal.text)) for goal in goals],
+    }
+
+
+def _debrief(session: DrillSession) -> dict[str, Any]:
+    say = session.drill.lab.translations.say
+    path = [
+        {
+            "command": _commands(clue.run),
+            "excerpt": excerpt(output, clue.shows, LINES_SHOWN),
+            "output": output,
+            "finding": html(say(clue.say)),
+        }
+        for clue, output in path_outputs(session.run.cluster, session.drill.debrief.path)
+    ]
+    return _solution(session) | {"path": path, "history": debrief_history(session.run)}
+
+
+def _commands(text: str) -> str:
+    """Render a code block with *Run in terminal*."""
+    return html(fenced(text, language="sh")) if text else ""
+
+
+def review_context(session: DrillSession) -> dict[str, Any]:
+    """Return the solution and the timeline so far, for the staff of a class. It does not open the debrief."""
+    return {"solution": _solution(session), "timeline": timeline_of(session.run)}
+
+
+def _solution(session: DrillSession) -> dict[str, Any]:
+    drill, say = session.drill, session.drill.lab.translations.say
+    return {
+        "object": "" if drill.card.is_task else drill.cause.objects[0],
+        "cause": "" if drill.card.is_task else html(say(drill.cause.cause)),
+        "text": html(say(drill.debrief.text), _pictures(session)),
+        "path": [(html(f"~~~~\n{clue.run}\n~~~~"), html(say(clue.say))) for clue in drill.debrief.path],
+        "repair": _commands(worked_repair(drill.scripts)),
+        "prevention": html(say(drill.debrief.prevention)),
+    }
+
+
+def _action(method: Callable[[DrillSession], None]) -> Callable[[LabSession, list[str]], object]:
+    return lambda session, _: method(DrillSession(session.run, session.lab))
+
+
+def _diagnose(session: LabSession, answers: list[str]) -> None:
+    """The form has the object before the cause."""
+    DrillSession(session.run, session.lab).diagnose(" ".join(reversed(answers)))
+
+
+ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
+    "hint": _action(DrillSession.hint),
+    "answer": _diagnose,
+    "check": _action(DrillSession.check),
+    "abandon": _action(DrillSession.abandon_repair),
+    "debrief": _action(DrillSession.open_debrief),
+    "over": _action(DrillSession.start_over),
+}
+"""The learner's actions, by the last segment of their URL."""

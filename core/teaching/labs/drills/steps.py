@@ -1,0 +1,197 @@
+"""The four steps of a drill. The page shows them together, and each has its kind as its id."""
+
+import random
+from dataclasses import dataclass, replace
+from typing import Any, ClassVar, Self
+
+from core.lib.language import phrase
+from core.teaching.labs.answer_types import BadAnswer
+from core.teaching.labs.cel_context import CelContext
+from core.teaching.labs.drills.goals import Criteria, read_criteria
+from core.teaching.labs.model.step import Step, StepResult, StepStatus
+from core.teaching.labs.parsing.fields import Fields
+
+OTHERS_MIN = 3
+INCOMPLETE = phrase("Select an object and a cause.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DrillStep(Step):
+    """A step whose title is its `word`."""
+
+    takes_hints: ClassVar[bool] = False
+
+    @classmethod
+    def read(cls, fields: Fields, text: str) -> Self:
+        """Create the step. Raises BadLab."""
+        for name in ("id", "title", "fog", "setup", *(() if cls.takes_hints else ("hints",))):
+            if fields.has(name):
+                fields.report(f"a {cls.kind} step has no field {name!r}", name)
+        fields.found |= cls.identity(fields)
+        return super(DrillStep, cls).read(fields, text)
+
+    @classmethod
+    def identity(cls, fields: Fields) -> dict[str, str]:
+        """Return the step's id and title."""
+        return {"id": cls.kind, "title": cls.word}
+
+    def judge(self, view: CelContext, given: Any) -> StepResult:
+        """Reading is enough."""
+        return StepResult(StepStatus.PASSED)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Ticket(DrillStep):
+    """The symptom, and the hints."""
+
+    kind: ClassVar[str] = "ticket"
+    word: ClassVar[str] = phrase("Ticket")
+    takes_hints: ClassVar[bool] = True
+    worth: ClassVar[float] = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cause(DrillStep):
+    """The diagnosis. An answer is the position of a cause in `choices`, a space, and an object."""
+
+    kind: ClassVar[str] = "cause"
+    word: ClassVar[str] = phrase("Diagnosis")
+
+    objects: tuple[str, ...]
+    cause: str
+    others: tuple[str, ...]
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """The faulty objects, the cause, and the wrong causes."""
+        objects = read_faulty_objects(fields)
+        cause, others = fields.take("cause", str), fields.texts("others")
+        if len(set(others) - {cause}) < max(OTHERS_MIN, len(others)):
+            fields.report(f"'others' must list at least {OTHERS_MIN} different wrong causes", "others")
+        return {"objects": objects, "cause": cause, "others": others}
+
+    def choices(self, seed: int) -> list[str]:
+        """Return all causes, in the order of a run with this seed."""
+        causes = [self.cause, *self.others]
+        return random.Random(f"{seed} {self.objects}").sample(causes, len(causes))
+
+    def is_faulty(self, choice: str) -> bool:
+        """Return whether an object, as in `service/web -n shop`, is a correct answer."""
+        return not {choice, choice.partition(" -n ")[0]}.isdisjoint(self.objects)
+
+    def take(self, text: str) -> str:
+        """Return the answer. Raises BadAnswer."""
+        position, _, choice = text.partition(" ")
+        if not choice or position not in map(str, range(len(self.others) + 1)):
+            raise BadAnswer(INCOMPLETE)
+        return text
+
+    def chosen(self, given: str, seed: int) -> tuple[str, str]:
+        """Return the object and the cause of an answer. The cause is empty if the author has removed it since."""
+        position, _, choice = given.partition(" ")
+        return choice, "".join(self.choices(seed)[int(position) : int(position) + 1])
+
+    def is_correct(self, given: str, seed: int) -> bool:
+        """Return whether both parts of an answer are correct."""
+        choice, cause = self.chosen(given, seed)
+        return self.is_faulty(choice) and cause == self.cause
+
+    def judge(self, view: CelContext, given: Any) -> StepResult:
+        """Open until it is answered."""
+        if given is None:
+            return StepResult(StepStatus.OPEN)
+        return StepResult(StepStatus.PASSED if self.is_correct(given, view.moment.cluster.seed) else StepStatus.WRONG)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Repair(DrillStep):
+    """Passed by a check on a copy of the cluster (`verdict.py`)."""
+
+    kind: ClassVar[str] = "repair"
+    word: ClassVar[str] = phrase("Repair")
+
+    criteria: Criteria
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """The goals and the guard rails."""
+        return {"criteria": read_criteria(fields)}
+
+    def judge(self, view: CelContext, given: Any) -> StepResult:
+        """A view of one moment cannot show that a repair lasts."""
+        return StepResult(StepStatus.OPEN)
+
+
+@dataclass(frozen=True, slots=True)
+class Clue:
+    """A command of the diagnostic path, a part of its output, and what that tells you."""
+
+    run: str
+    shows: str
+    say: str
+    line: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Debrief(DrillStep):
+    """The explanation, the shortest diagnostic path, and how to prevent the fault."""
+
+    kind: ClassVar[str] = "debrief"
+    word: ClassVar[str] = phrase("Debrief")
+    worth: ClassVar[float] = 0
+
+    path: tuple[Clue, ...]
+    prevention: str
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """The path and the prevention."""
+        return {"path": tuple(map(_clue, fields.inner("path"))), "prevention": fields.take("prevention", str)}
+
+
+def read_faulty_objects(fields: Fields) -> tuple[str, ...]:
+    """Take the field `object`, which is one object or a list."""
+    is_list = isinstance(fields.found.get("object"), list)
+    objects = fields.texts("object") if is_list else (fields.take("object", str),)
+    if not objects:
+        fields.report("'object' must name the faulty object", "object")
+    return objects
+
+
+def _clue(fields: Fields) -> Clue:
+    clue = Clue(fields.take("run", str).strip(), fields.take("shows", str), fields.take("say", str), fields.line)
+    fields.end()
+    return clue
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskGoals(Repair):
+    """The `repair` step of a task. It is worth the points of its goals."""
+
+    @classmethod
+    def read(cls, fields: Fields, text: str) -> Self:
+        """Create the step. Raises BadLab."""
+        if fields.has("points"):
+            fields.report("in a task, set 'points' on each goal", "points")
+        step = super(TaskGoals, cls).read(fields, text)
+        return replace(step, points=step.criteria.maximum)
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """The goals and the guard rails."""
+        return {"criteria": read_criteria(fields, has_partial_credit=True)}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskDebrief(Debrief):
+    """The `debrief` step of a task."""
+
+    @classmethod
+    def own(cls, fields: Fields) -> dict[str, Any]:
+        """The path and the prevention are optional."""
+        fields.found = {"path": [], "prevention": ""} | fields.found
+        return Debrief.own(fields)
+
+
+TASK_STEPS: tuple[type[DrillStep], ...] = (Ticket, TaskGoals, TaskDebrief)
+DRILL_STEPS: tuple[type[DrillStep], ...] = (Ticket, Cause, Repair, Debrief)

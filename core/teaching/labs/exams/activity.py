@@ -1,0 +1,93 @@
+"""Exams as assignments of a class."""
+
+from contextlib import suppress
+from pathlib import Path
+from typing import ClassVar
+
+from django.http import Http404
+from django.urls import reverse
+
+from core.lib.language import marked
+from core.models import Classroom, ExamTask, Student
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation.clusters import BadCluster
+from core.teaching.labs.exams import plans
+from core.teaching.labs.exams.ending import UNDECIDED, end
+from core.teaching.labs.exams.formats import FORMATS
+from core.teaching.labs.exams.results import result_of_exam, tasks_to_review
+from core.teaching.labs.exams.running import open_task, start_exam
+from core.teaching.labs.exams.weighted import TOTAL_POINTS
+from core.teaching.labs.loading.loader import lab_name
+from core.teaching.labs.loading.registry import added_labs, editions_folder
+from core.teaching.labs.runs.activities import Activity, Choice, Score
+
+
+class ExamActivity(Activity):
+    """The timer starts when a student opens the assignment. Each student gets the variants of their own seed."""
+
+    kind: ClassVar[str] = "exam"
+    label: ClassVar[str] = marked("Exam")
+
+    def choices(self) -> list[Choice]:
+        """Return the full and the short exam of each curriculum."""
+        return [Choice(kind.name, kind.title, TOTAL_POINTS) for kind in FORMATS.values()]
+
+    def assigned_choice(self, assignment: Classroom) -> Choice | None:
+        """Return the maximum that every student of the assignment has."""
+        if (kind := FORMATS.get(assignment.lab)) is None:
+            return None
+        return Choice(kind.name, kind.title, plans.maximum_of(kind, assignment))
+
+    def sources(self, name: str) -> list[Path]:
+        """A draw uses no added drill."""
+        return []
+
+    def assigned_sources(self, assignment: Classroom) -> list[Path]:
+        """Return the added drills that the assignment uses. One whose original is gone keeps its pinned copy."""
+        started = ExamTask.objects.filter(exam__student__classroom=assignment).values_list("drill", flat=True)
+        used = {*assignment.exam_tasks, *started}
+        pinned = (editions_folder() / assignment.edition).glob("*") if assignment.edition else ()
+        folders = {lab_name(folder): folder for folder in pinned}
+        folders |= {lab.name: folder for folder, lab in added_labs().items() if lab.drill}
+        return [folder for name, folder in folders.items() if name in used]
+
+    def start(self, name: str, student: Student, seed: int, cluster_name: str) -> None:
+        """Start the timer, and set up the first task. If that fails, the student can try again on the exam's page."""
+        if name not in FORMATS:
+            raise Http404
+        exam = student.exams.filter(attempt=student.attempt).first() or start_exam(
+            FORMATS[name], seed, student=student, prefix=cluster_name, seen=_seen_in_exams(student)
+        )
+        exam.student = student
+        with suppress(BadCluster):
+            open_task(exam.tasks.get(number=1))
+
+    def url(self, student: Student) -> str | None:
+        """Return the exam's page."""
+        exam = student.exams.filter(attempt=student.attempt).first()
+        return reverse("exam", args=[exam.pk]) if exam else None
+
+    def score(self, student: Student) -> Score | None:
+        """Return the points of the best attempt. Those of an attempt are 0 until it ends."""
+        results = [(result_of_exam(exam), exam) for exam in student.exams.order_by("-attempt")]
+        if not results:
+            return None
+        result, exam = max(results, key=lambda pair: pair[0].total.earned)
+        seconds = exam.seconds_spent(WallClock().wall())
+        needs_review = tasks_to_review(student.pk).exists()
+        return Score(result.total.earned, result.total.maximum, seconds, result.is_final, exam.handed_in, needs_review)
+
+    def is_busy(self, student: Student) -> bool:
+        """Return whether an exam is running, or is waiting for its checks."""
+        return student.exams.filter(tasks__outcome__in=UNDECIDED).exists()
+
+    def finish(self, student: Student) -> None:
+        """End the exam. The points follow when its tasks are checked."""
+        for exam in student.exams.all():
+            end(exam)
+
+
+def _seen_in_exams(student: Student) -> set[str]:
+    """Return the tasks that the student has opened in the earlier attempts and exams of the class."""
+    tasks = ExamTask.objects.filter(exam__student__enrollment=student.enrollment_id).exclude(exam__ended=None)
+    return set(tasks.exclude(outcome=ExamTask.Outcome.SKIPPED).values_list("drill", flat=True))

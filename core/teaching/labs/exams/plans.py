@@ -1,0 +1,149 @@
+"""Decides which tasks an exam gets, how long it lasts, and by which rules it counts.
+
+All students of an assignment have one scale. A weighted exam always has the same total. Where tasks have equal points, the
+first exam of the assignment fixes their number and the rules.
+"""
+
+import random
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+
+from core.lib.language import noted
+from core.models import Classroom, Exam
+from core.models.drills import POINTS_PER_TASK
+from core.teaching.labs.course.topics import competencies_of
+from core.teaching.labs.drills.curricula import curricula_of
+from core.teaching.labs.drills.drill_lab import DrillLab
+from core.teaching.labs.exams import drawing, formats, weighted
+from core.teaching.labs.exams.drawing import Candidate
+from core.teaching.labs.exams.formats import MINUTES_PER_TASK, TASK_SEED_MAX, DrawnTask, Format
+from core.teaching.labs.loading.registry import EMPTY_EDITION, drill_catalog, lab_named
+from core.teaching.labs.model.lab import Lab
+
+NEEDS_BUTTON = noted("its repair needs a fault button, which an exam does not have")
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """The exam of one student. `Exam` describes `has_diagnosis`."""
+
+    tasks: list[DrawnTask]
+    minutes: int
+    has_diagnosis: bool = False
+
+
+def why_unsuitable(lab: Lab) -> str:
+    """Return why an exam cannot use a drill, or an empty string. Show it with `retold`."""
+    card = DrillLab(lab).card
+    if card.scripts.needs_button:
+        return NEEDS_BUTTON
+    return card.installation_advice
+
+
+def candidate_of(lab: Lab) -> Candidate:
+    """Return what a draw needs to know of a drill."""
+    card = DrillLab(lab).card
+    return Candidate(lab.name, card.domain, card.difficulty, lab.minutes, not card.is_task, competencies_of(lab.name))
+
+
+def candidates(without: Collection[str] = ()) -> list[Candidate]:
+    """Return what a draw can use. An added drill joins an exam only if an instructor chooses it."""
+    labs = drill_catalog(EMPTY_EDITION).labs.values()
+    return [candidate_of(lab) for lab in labs if lab.name not in without and not why_unsuitable(lab)]
+
+
+def unavailable(kind: Format) -> list[Lab]:
+    """Return the exercises of the curriculum that a draw leaves out because the server lacks a program."""
+    labs = drill_catalog(EMPTY_EDITION).labs.values()
+    return [lab for lab in labs if not lab.is_available and kind.curriculum in curricula_of(competencies_of(lab.name))]
+
+
+def is_weighted(assignment: Classroom | None) -> bool:
+    """Return whether tasks are drawn by competency and weighted. Otherwise, they have equal points."""
+    return assignment is None or not (assignment.exam_tasks or assignment.has_earlier_exam_rules)
+
+
+def minutes_of(kind: Format, assignment: Classroom | None = None) -> int:
+    """Return the time limit without extra time."""
+    return (assignment.exam_minutes if assignment else None) or MINUTES_PER_TASK * kind.size
+
+
+def blueprint_of(kind: Format, assignment: Classroom | None = None) -> list[Candidate]:
+    """Return the exam that every draw resembles."""
+    if is_weighted(assignment):
+        available = candidates(_chosen_elsewhere(assignment))
+        return [task for _, task in weighted.shortest(kind, available, minutes_of(kind, assignment))]
+    pool = drawing.pool_of(kind.curriculum, candidates(_homework(assignment)))
+    return drawing.blueprint(kind, pool, minutes_of(kind, assignment))
+
+
+def size_of(kind: Format, assignment: Classroom) -> int:
+    """Return the number of tasks that every student of the assignment gets."""
+    if first := _first_exam(assignment):
+        return first.tasks.count()
+    return len(assignment.exam_tasks or blueprint_of(kind, assignment))
+
+
+def maximum_of(kind: Format, assignment: Classroom) -> int:
+    """Return the points that every student of the assignment can earn."""
+    return weighted.TOTAL_POINTS if is_weighted(assignment) else POINTS_PER_TASK * size_of(kind, assignment)
+
+
+def plan_of(kind: Format, seed: int, assignment: Classroom | None = None, seen: Collection[str] = ()) -> Plan:
+    """Return the exam of a seed. A weighted one avoids what was `seen`. Raises UnknownLab if a chosen task is gone."""
+    if is_weighted(assignment):
+        return _weighted_plan(kind, seed, assignment, seen)
+    minutes = minutes_of(kind, assignment)
+    if assignment and assignment.exam_tasks:
+        chosen = [candidate_of(lab_named(name, edition=assignment.edition)) for name in assignment.exam_tasks]
+        return Plan(_variants({each.name: each.domain for each in chosen}, seed), minutes)
+    available = candidates(_homework(assignment))
+    first = _first_exam(assignment) if assignment else None
+    if first is None:
+        return Plan(_draw(kind, available, minutes, seed), minutes)
+    kind = replace(kind, size=first.tasks.count())
+    if first.has_diagnosis:
+        tasks = formats.draw(kind, {each.name: each.domain for each in available if each.is_repair}, seed)
+    else:
+        tasks = _draw(kind, available, minutes, seed)
+    if len(tasks) < kind.size:  # later homework has left too few
+        tasks = _variants(dict(first.tasks.values_list("drill", "domain")), seed)
+    return Plan(tasks, minutes, first.has_diagnosis)
+
+
+def _weighted_plan(kind: Format, seed: int, assignment: Classroom | None, seen: Collection[str]) -> Plan:
+    """Homework only counts as seen, because a whole course would leave too few tasks."""
+    minutes, available = minutes_of(kind, assignment), candidates(_chosen_elsewhere(assignment))
+    drawn = weighted.draw(kind, available, minutes, seed, {*seen, *_homework(assignment)})
+    points = weighted.points_of(kind.curriculum, drawn)
+    tasks = _variants({each.name: each.domain for each in drawn}, seed)
+    return Plan([task._replace(maximum=points[task.drill]) for task in tasks], minutes)
+
+
+def _draw(kind: Format, available: list[Candidate], minutes: int, seed: int) -> list[DrawnTask]:
+    drawn = drawing.draw(kind, drawing.pool_of(kind.curriculum, available), minutes, seed)
+    return _variants({each.name: each.domain for each in drawn}, seed)
+
+
+def _variants(domains: dict[str, str], seed: int) -> list[DrawnTask]:
+    chance = random.Random(seed)
+    return [DrawnTask(name, domain, chance.randint(1, TASK_SEED_MAX)) for name, domain in domains.items()]
+
+
+def _first_exam(assignment: Classroom) -> Exam | None:
+    return Exam.objects.filter(student__classroom=assignment).order_by("pk").first()
+
+
+def _homework(assignment: Classroom | None) -> set[str]:
+    """Return the drills that the class has as assignments, or as the chosen tasks of its other exams."""
+    return {name for other in _other_assignments(assignment) for name in (other.lab, *other.exam_tasks)}
+
+
+def _chosen_elsewhere(assignment: Classroom | None) -> set[str]:
+    return {name for other in _other_assignments(assignment) for name in other.exam_tasks}
+
+
+def _other_assignments(assignment: Classroom | None) -> list[Classroom]:
+    if assignment is None:
+        return []
+    return list(Classroom.objects.filter(course=assignment.course_id).exclude(pk=assignment.pk))

@@ -1,0 +1,53 @@
+"""Queues the frozen submissions of an exam for another check, after an upload or an upgrade has changed their tasks."""
+
+from django.db import transaction
+
+from core.lib.language import marked, tr
+from core.models import Classroom, ExamTask, FrozenSubmission
+from core.teaching.labs.drills.session import DrillSession, lab_of
+from core.teaching.labs.exams import ending
+from core.teaching.labs.loading.registry import UnknownLab, lab_named
+from core.web.common.errors import BadRequest
+
+STILL_GRADING = marked("the exam is still being graded; try again when it has its result")
+
+
+def queue(assignment: Classroom) -> bool:
+    """Queue the changed tasks in the caller's transaction, and return whether there are any. Raises BadRequest.
+
+    A task without a frozen submission keeps its result.
+    """
+    ended = list(ExamTask.objects.filter(exam__student__classroom=assignment).exclude(exam__ended=None))
+    digests = {name: _digest_of(name, assignment.edition) for name in {task.drill for task in ended}}
+    changed = [task for task in ended if _is_outdated(task, digests[task.drill])]
+    if any(task.outcome in ending.UNDECIDED for task in changed):
+        raise BadRequest(tr(STILL_GRADING))
+    for task in changed:
+        _add_pending_copy(task.frozen_submissions.latest("pk"), assignment.edition, digests[task.drill])
+        task.outcome = ExamTask.Outcome.WAITING
+        task.save(update_fields=["outcome"])
+        if task.run and (lab := lab_of(task.run)).drill:
+            DrillSession(task.run, lab).withdraw_verdict()
+    transaction.on_commit(ending.wake)
+    return bool(changed)
+
+
+def _digest_of(name: str, edition: str) -> str:
+    try:
+        return lab_named(name, edition=edition).edition
+    except UnknownLab:
+        return ""
+
+
+def _is_outdated(task: ExamTask, digest: str) -> bool:
+    judged_by = task.frozen_submissions.values_list("exercise_digest", flat=True).last()
+    return bool(digest) and judged_by not in (None, digest)
+
+
+def _add_pending_copy(submission: FrozenSubmission, edition: str, digest: str) -> None:
+    submission.pk = None
+    submission.reason = FrozenSubmission.Reason.REGRADE
+    submission.edition = edition
+    submission.exercise_digest = digest
+    submission.is_pending = True
+    submission.save(force_insert=True)

@@ -1,0 +1,76 @@
+"""A learner's runs. A run saves a checkpoint and queues its report, and leaves the learner's cluster as it is."""
+
+from functools import partial
+
+from core.lib.language import noted, phrase
+from core.models import ExperimentRun, SavedCheckpoint, Student
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
+from core.teaching.labs.answer_types import BadAnswer
+from core.teaching.labs.game_days.application_result import ApplicationResult
+from core.teaching.labs.game_days.own_application import guard_rails
+from core.teaching.labs.game_days.own_application.jobs import LOCAL, measure_application
+from core.teaching.labs.game_days.own_application.step import Resilience
+from core.teaching.labs.game_days.session import NOT_READY, add_run, best_of, outcome_of, queue_measurement
+from core.teaching.labs.runs.lab_run import LabSession
+from core.web.reports.client import JobError, Requester
+
+SHARE_USED = phrase("Your runs have used your share of this server. Try again in a few minutes.")
+NOT_MEASURED = noted("The run could not be measured. Try again, or deploy fewer workloads.")
+
+
+class ApplicationSession:
+    """Works on the resilience step of a lab run during a request."""
+
+    def __init__(self, session: LabSession, step: Resilience) -> None:
+        self.session = session
+        self.step = step
+        self.cluster = session.run.cluster
+        self.runs = list(session.run.experiments.all())
+
+    @property
+    def is_measuring(self) -> bool:
+        """Whether a run waits for its result."""
+        return any(run.outcome is None for run in self.runs)
+
+    def obstacles(self) -> list[str]:
+        """Return why a run cannot start."""
+        return guard_rails.before(self.session.moment, self.session.lab.beginning, self.step)
+
+    def start(self) -> None:
+        """Queue a run, unless there is one. Raises BadAnswer."""
+        if self.is_measuring:
+            return
+        if self.obstacles():
+            raise BadAnswer(NOT_READY)
+        try:
+            self._requester().check_share()
+        except JobError:
+            raise BadAnswer(SHARE_USED) from None
+        saved = checkpoints.keep(self.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
+        began = self.session.moment.now
+        self._queue(add_run(self.session.run, self.runs, began=began, checkpoint=saved.pk, is_over=True))
+
+    def settle(self) -> None:
+        """Queue a measurement that a restart has lost, and store the best result."""
+        for run in self.runs:
+            if run.outcome is None:
+                self._queue(run)
+        if (best := best_of(self.runs)) and (result := outcome_of(best)):
+            self.session.store_result(result.spent if result.is_met else None, tries=self.runs[-1].number)
+
+    def _requester(self) -> Requester:
+        if student := Student.owning(self.cluster.pk):
+            return Requester(f"student {student.enrollment_id}", is_limited=True)
+        if owner := self.cluster.owner:
+            return Requester(f"user {owner.pk}", is_limited=not owner.is_staff)
+        return LOCAL
+
+    def _queue(self, run: ExperimentRun) -> None:
+        failure = ApplicationResult(self.step.max_outage, problems=[NOT_MEASURED])
+        queue_measurement(self.session, run, partial(self._measure, run), failure, is_slow=True)
+
+    def _measure(self, run: ExperimentRun, state: Checkpoint) -> ApplicationResult:
+        first = checkpoints.opened(SavedCheckpoint.objects.filter(cluster=self.cluster).earliest("id"))
+        is_wanted = ExperimentRun.objects.filter(pk=run.pk).exists
+        return measure_application(state, first, self.session.lab, self._requester(), is_wanted)

@@ -1,0 +1,95 @@
+"""The view behind *Continue*, which starts or resumes an item of the course."""
+
+from http import HTTPStatus
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_http_methods
+
+from core.lib.language import retold, tr
+from core.models import LabRun
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.creation.clusters import BadCluster
+from core.teaching.labs.course.topics import DEMO, GAME_DAY, LAB
+from core.teaching.labs.demos.views import start_demo
+from core.teaching.labs.drills.starting import NOT_SET_UP, start_drill
+from core.teaching.labs.game_days.starting import start_game_day
+from core.teaching.labs.pages.next_item import NextItem
+from core.teaching.labs.pages.views import start_lab
+from core.teaching.labs.runner.jobs import JobFailed
+from core.teaching.labs.runs.progress import Item, progress_of
+from core.teaching.labs.runs.start_lock import start_lock
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import visitor_of
+from core.web.common.guards.middleware import refusal
+from core.web.common.security import HtmxHttpRequest
+
+
+@ensure_csrf_cookie
+@require_http_methods(["GET", "POST"])
+def continue_course(request: HtmxHttpRequest) -> HttpResponse:
+    """Open the item `item`, the one that follows `after`, or else the next one. A GET only shows which that is."""
+    visitor = visitor_of(request)
+    if visitor.enrollment is not None:
+        return _to_assignments(request)
+    if Permission.MAKE not in visitor.rights():
+        return refusal(request, visitor)
+    if request.method == "GET":
+        return _page(request, NextItem(request).item)
+    with start_lock("user", visitor.user.pk if visitor.user else 0):  # a second click resumes what the first started
+        if (item := _requested(request)) is None:
+            return redirect("learn-continue")
+        try:
+            return redirect(_resume(item) if item.can_resume else _start(item))
+        except BadCluster as error:
+            return _page(request, item, retold(str(error)))
+        except JobFailed:
+            return _page(request, item, tr(NOT_SET_UP, name=item.name))
+
+
+def _to_assignments(request: HtmxHttpRequest) -> HttpResponse:
+    """The assignments of the class are a student's course."""
+    if request.method == "GET":
+        return redirect("my-labs")
+    return redirect("next-assignment", preserve_request=True)
+
+
+def _requested(request: HtmxHttpRequest) -> Item | None:
+    """Raises Http404 if the form names an unknown item."""
+    if not (key := request.POST.get("item")):
+        return NextItem(request, request.POST.get("after", "")).item
+    item = progress_of(request).everything.find(key)
+    if item is None or item.exercise is None:
+        raise Http404(tr("the course has no such item"))
+    return item
+
+
+def _resume(item: Item) -> str:
+    """Make the item the visitor's position in the course, and return its page."""
+    with turn():
+        LabRun.objects.filter(cluster__name=item.attempts[-1].cluster).update(moved=WallClock().wall())
+    return item.url
+
+
+def _start(item: Item) -> str:
+    """Start an attempt, and return its page. Raises BadCluster or JobFailed."""
+    if item.kind == DEMO:
+        return reverse("showing", args=[start_demo(item.exercise).name])
+    if item.kind == LAB:
+        run = start_lab(item.exercise)
+    elif item.kind == GAME_DAY:
+        run = start_game_day(item.exercise)
+    else:
+        run = start_drill(item.name)
+    return reverse("lab", args=[run.cluster.name])
+
+
+def _page(request: HtmxHttpRequest, item: Item | None, problem: str = "") -> HttpResponse:
+    course = progress_of(request).course
+    context: dict[str, object] = {"item": item, "problem": problem, "course": course}
+    if item is None:
+        context["unavailable"] = [each for each in course.items if not each.is_passed]
+    return render(request, "learn/continue.html", context, status=HTTPStatus.CONFLICT if problem else HTTPStatus.OK)

@@ -1,0 +1,56 @@
+"""The learning path with its search, and the page of one topic."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET
+
+from core.lib.language import tr
+from core.teaching.labs.course.search import Query
+from core.teaching.labs.course.topics import topic_named, topics
+from core.teaching.labs.drills import jobs
+from core.teaching.labs.drills.curricula import WEIGHTS
+from core.teaching.labs.exams.views import list_context
+from core.teaching.labs.learn.overview import Overview
+
+
+@ensure_csrf_cookie
+@require_GET
+def path_page(request: HttpRequest) -> HttpResponse:
+    """Show every topic, or the items that match the query `q`."""
+    overview, typed = Overview(request), request.GET.get("q", "").strip()
+    query = Query(typed)
+    context: dict[str, Any] = {
+        "overview": overview,
+        "typed": typed,
+        "results": overview.search(query) if typed else [],
+        "added": [row for row in overview.added if row.matches(query)],
+        "curricula": list(WEIGHTS),
+    }
+    return render(request, "learn/path.html", context | list_context(request))
+
+
+@ensure_csrf_cookie
+@require_GET
+def topic_page(request: HttpRequest, topic: str) -> HttpResponse:
+    """Show the core and the further practice of a topic."""
+    if (found := topic_named(topic)) is None:
+        names = ", ".join(each.name for each in topics())
+        raise Http404(tr("unknown topic {name!r}; choose from: {names}", name=topic, names=names))
+    jobs.forks.start()
+    overview = Overview(request)
+    shown = overview.topics[found.number - 1]
+    by_number = {each.number: each for each in topics()}
+    context = {
+        "overview": overview,
+        "topic": found,
+        "shown": shown,
+        "core": overview.rows(shown.core.items),
+        "further": overview.rows(shown.further.items),
+        "suggested": shown.core.first_open(),
+        "previous": by_number.get(found.number - 1),
+        "following": by_number.get(found.number + 1),
+    }
+    return render(request, "learn/topic.html", context)

@@ -1,0 +1,101 @@
+"""The order of the built-in labs, and the parts into which the lab catalog groups them.
+
+A lab's number is its position in the catalog. Nothing stores it, and the number in a folder's name does not affect it.
+"""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from core.lib.language import marked, tr
+
+BASICS = (
+    "basics-pods",
+    "basics-deployments",
+    "basics-services",
+    "basics-configuration",
+    "basics-probes",
+    "basics-volumes",
+)
+INTERNALS = (
+    "who-talks-to-etcd",
+    "why-three",
+    "elections-and-terms",
+    "nobody-overwrites-me",
+    "the-gatekeepers",
+    "five-wanted",
+    "a-rollout-gone-wrong",
+    "where-does-it-run",
+    "from-bind-to-running",
+    "when-a-node-dies",
+    "one-packet",
+    "blind-drill",
+)
+OPERATIONS = (
+    "operations-static-pods",
+    "operations-etcd-backup",
+    "operations-slow-disks",
+    "operations-custom-resources",
+    "operations-admission",
+    "operations-resources",
+    "operations-cascading-failures",
+    "operations-image-builds",
+)
+APPLICATIONS = (
+    "apps-jobs",
+    "apps-init-containers",
+    "apps-daemonsets",
+    "apps-network-policies",
+    "apps-ingress",
+    "apps-gateways",
+    "apps-storage-classes",
+    "apps-projected-volumes",
+    "basics-namespaces",
+)
+ADMINISTRATION = (
+    "admin-rbac",
+    "admin-quotas",
+    "admin-kustomize",
+    "admin-helm",
+    "admin-node-maintenance",
+    "admin-cluster-upgrades",
+)
+PARTS = {
+    "basics": BASICS,
+    "internals": INTERNALS,
+    "operations": OPERATIONS,
+    "applications": APPLICATIONS,
+    "administration": ADMINISTRATION,
+}
+ORDER = tuple(lab for labs in PARTS.values() for lab in labs)
+
+HEADINGS = {
+    "basics": (marked("Kubernetes basics"), marked("Run an application with kubectl. You need to know only Docker.")),
+    "internals": (
+        marked("How Kubernetes works"),
+        marked("Look inside each component, break it, and see what happens."),
+    ),
+    "operations": (marked("Operating a cluster"), marked("Log in to the nodes, and run and repair the control plane.")),
+    "applications": (marked("Workloads, networking and storage"), marked("Short labs, each on one subject.")),
+    "administration": (marked("Access, packaging and maintenance"), marked("Short labs, each on one subject.")),
+    "added": (marked("More labs"), marked("Labs that were added to this server.")),
+}
+
+
+class Part(NamedTuple):
+    """A group of labs. `name` is a key of HEADINGS; `title` and `about` are in the reader's language.
+
+    `labs` maps each lab's name to its position in the catalog, from 1.
+    """
+
+    name: str
+    title: str
+    about: str
+    labs: dict[str, int]
+
+
+def lab_parts(labs: Iterable[str]) -> list[Part]:
+    """Number the lab names of the catalog and group them. A part without labs is left out."""
+    parts = {name: Part(name, tr(title), tr(about), {}) for name, (title, about) in HEADINGS.items()}
+    for number, lab in enumerate(labs, 1):
+        parts[next((name for name, names in PARTS.items() if lab in names), "added")].labs[lab] = number
+    return [part for part in parts.values() if part.labs]

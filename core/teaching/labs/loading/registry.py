@@ -1,0 +1,229 @@
+"""The lab catalog: the built-in labs, those in an instructor's folder (`up --labs DIR`), and the uploaded ones.
+
+Drills and game days come from the same places, and are listed separately. An invalid lab does not affect the others.
+A lab is read again when one of its files changes.
+"""
+
+import os
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from functools import lru_cache
+from itertools import islice
+from pathlib import Path
+from time import monotonic
+from typing import NamedTuple
+
+from django.conf import settings
+from django.http import Http404
+
+from core.kubernetes.runtime.descriptions.configmaps import name_in
+from core.lib.language import phrase, tr
+from core.teaching.catalog import CATALOG
+from core.teaching.labs.kinds import LAB
+from core.teaching.labs.loading.curriculum import ORDER
+from core.teaching.labs.loading.format import catalog_folder, formats
+from core.teaching.labs.loading.loader import CARD, LESSON, folder_slug, lab_name, read_lab
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.parsing.fields import BadLab, find_file
+from core.teaching.labs.parsing.translations import FILES
+from core.teaching.labs.steps import Broken
+
+CATALOGUE = CATALOG / "labs"
+DRILLS = catalog_folder("drill")
+GAME_DAYS = catalog_folder("game-day")
+PARTS = (CARD, LESSON, *(name for each in formats().values() for name in each.files), *FILES.values())
+RECHECK = 1.0  # wall seconds for which `is_current` relies on the last look at a lab's files
+LOOKUPS_MAX = 256
+EMPTY_EDITION = "empty"  # has no added exercises, and no folder
+FOLDERS_MAX = 10  # of one lab that are watched for changes
+NAME = re.compile(r"(\d+-)?[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")
+
+BAD_NAME = phrase("invalid lab folder name {name!r}; use at most 40 lowercase letters, digits and hyphens")
+TWICE = phrase("a lab named {name!r} already exists; rename the folder")
+
+
+class UnknownLab(Http404):
+    """The lab does not exist or can no longer be read. The message lists no uploads, which can be private."""
+
+
+class LabCatalog(NamedTuple):
+    """The labs by name, in order, and the first error of each folder that has one."""
+
+    labs: dict[str, Lab]
+    problems: dict[str, str]
+
+
+_lookups: dict[str, tuple[Lab, float]] = {}
+"""Name → the lab that `lab_named` returned last, and when."""
+
+
+def uploads_folder() -> Path:
+    """Return the folder that has a subfolder for each uploaded zip file."""
+    return Path(settings.DATA_DIR) / "labs"
+
+
+def editions_folder() -> Path:
+    """Return the folder that has a subfolder for each pinned edition. See `editions.py`."""
+    return Path(settings.DATA_DIR) / "editions"
+
+
+def added_labs(ending: str = "") -> dict[Path, Lab]:
+    """Return the valid exercises that are not built in, by folder."""
+    found = {folder: _read(folder, _written(folder)) for folder in _added_folders(ending)}
+    return {folder: lab for folder, lab in found.items() if isinstance(lab, Lab)}
+
+
+def lab_catalog() -> LabCatalog:
+    """Return all labs, as their files are now. The problems include those of added drills."""
+    labs, problems = _catalog([*builtin_folders(), *_added_folders("")])
+    return LabCatalog({name: lab for name, lab in labs.items() if _is_plain(lab)}, problems)
+
+
+def lab_names() -> list[str]:
+    """Return the names in `lab_catalog`, assuming that the built-in labs are valid. It does not read those."""
+    added = _catalog(_added_folders("")).labs
+    names = [*map(lab_name, builtin_folders()), *(name for name, lab in added.items() if _is_plain(lab))]
+    return list(dict.fromkeys(names))
+
+
+def _is_plain(lab: Lab) -> bool:
+    return lab.kind == LAB.name
+
+
+def drill_catalog(edition: str = "") -> LabCatalog:
+    """Return all drills with the seed 0. The problems include those of every other kind."""
+    return _catalog_of("drill", folders(edition=edition))
+
+
+def game_day_catalog() -> dict[str, Lab]:
+    """Return the game days by name."""
+    return _catalog_of("game-day", [*_folders_in(GAME_DAYS, ""), *_added_folders("")]).labs
+
+
+def _catalog_of(kind: str, candidates: Iterable[Path]) -> LabCatalog:
+    """Return the exercises of one kind: the built-in ones and then the added ones, each in the kind's order."""
+    labs, problems = _catalog(candidates)
+    built_in = {lab_name(folder) for folder in _folders_in(catalog_folder(kind), "")}
+    found = [lab for lab in labs.values() if lab.kind == kind]
+    found.sort(key=lambda lab: (lab.name not in built_in, formats()[kind].sort_key(lab)))
+    return LabCatalog({lab.name: lab for lab in found}, problems)
+
+
+def _catalog(candidates: Iterable[Path]) -> LabCatalog:
+    found = LabCatalog({}, {})
+    for folder in candidates:
+        lab = _read(folder, _written(folder))
+        if isinstance(lab, str):
+            found.problems[folder.name] = lab
+        elif lab.name in found.labs:
+            found.problems[folder.name] = TWICE.format(name=lab.name)
+        else:
+            found.labs[lab.name] = lab
+            if broken := [step.problem for step in lab.steps if isinstance(step, Broken)]:
+                found.problems[folder.name] = broken[0]
+            elif lab.translations.problems:
+                found.problems[folder.name] = str(lab.translations.problems[0])
+    return found
+
+
+def lab_named(name: str, seed: int = 0, edition: str = "") -> Lab:
+    """Return a lab, or a variant of a drill. Raises UnknownLab. It reads only the folders with that name."""
+    for folder in folders(name, edition):
+        lab = _read(folder, _written(folder))
+        if isinstance(lab, Lab) and seed and formats()[lab.kind].has_variants:
+            lab = _read(folder, _written(folder), seed)
+        if isinstance(lab, Lab) and lab.name == name:
+            if edition:
+                return lab
+            if len(_lookups) >= LOOKUPS_MAX:
+                _lookups.clear()
+            _lookups[name] = lab, monotonic()
+            return lab
+    _lookups.pop(name, None)
+    problems = _catalog(each for each in folders(name) if name in (lab_name(each), each.name)).problems
+    why = next((f": {why}" for why in problems.values()), "")
+    uploaded = set(map(lab_name, uploads_folder().glob("*/*")))
+    labs = [each for each in lab_names() if each not in uploaded]
+    raise UnknownLab(
+        tr("cannot find the lab {name!r}{why}; available labs: {names}", name=name, why=why, names=", ".join(labs))
+    )
+
+
+def is_current(lab: Lab) -> bool:
+    """Whether `lab_named` still returns this lab. A whole class shares one look at its files. Raises UnknownLab."""
+    found, checked = _lookups.get(lab.name, (None, 0.0))
+    return lab is (found if found and monotonic() - checked < RECHECK else lab_named(lab.name))
+
+
+def folders(ending: str = "", edition: str = "") -> Iterator[Path]:
+    """Yield every folder of a lab or drill whose name has this `ending`, in the order of the catalog.
+
+    A pinned `edition` takes the place of the added exercises, unless this host lacks its copy.
+    """
+    yield from builtin_folders(ending)
+    for each in formats().values():
+        if each.catalog:
+            yield from _folders_in(each.catalog, ending)
+    if edition and (editions_folder() / edition).is_dir():
+        yield from _folders_in(editions_folder() / edition, ending)
+    elif edition != EMPTY_EDITION:
+        yield from _added_folders(ending)
+
+
+def _added_folders(ending: str) -> Iterator[Path]:
+    for home in _added_homes():
+        yield from _folders_in(Path(home), ending)
+
+
+def builtin_folders(ending: str = "") -> list[Path]:
+    """Return the folders of the built-in labs, in the order of the curriculum. A lab that it omits comes last."""
+    places = {name: place for place, name in enumerate(ORDER)}
+    return sorted(_folders_in(CATALOGUE, ending), key=lambda folder: places.get(lab_name(folder), len(places)))
+
+
+def _folders_in(home: Path, ending: str) -> list[Path]:
+    try:
+        names = os.listdir(home)
+    except OSError:
+        return []
+    found = (home / name for name in sorted(names) if not name.startswith(".") and folder_slug(name).endswith(ending))
+    return [path for path in found if os.access(f"{path}/{CARD}", os.F_OK) or find_file(path, CARD).exists()]
+
+
+def _added_homes() -> Iterator[Path]:
+    yield from settings.LABS
+    yield from sorted(path for path in uploads_folder().glob("[!.]*") if path.is_dir())
+
+
+def _written(folder: Path) -> tuple[int, ...]:
+    """Return the modification time of each of a lab's files, or 0 for a missing file.
+
+    The times of its folders follow. They change when a picture is added. A catalog page calls this for every exercise,
+    so it lists each folder only once.
+    """
+    listings = list(islice(os.walk(folder), FOLDERS_MAX))
+    names = sorted(listings[0][2]) if listings else []
+    by_lowercase = {name.lower(): name for name in reversed(names)}  # as `find_file` chooses
+    files = [part if part in names else by_lowercase.get(part) for part in PARTS]
+    files += [name for name in names if name_in(name)]
+    times = [_modified(f"{folder}/{name}") if name else 0 for name in files]
+    return (*times, *(_modified(path) for path, _, _ in listings))
+
+
+def _modified(path: str) -> int:
+    try:
+        return os.stat(path).st_mtime_ns
+    except OSError:
+        return 0
+
+
+@lru_cache(512)
+def _read(folder: Path, written: tuple[int, ...], seed: int = 0) -> Lab | str:
+    """Return the lab, or its error. `written` is part of the cache key, so a changed lab is read again."""
+    if not NAME.fullmatch(folder_slug(folder.name)):
+        return BAD_NAME.format(name=folder.name)
+    try:
+        return replace(read_lab(folder, is_strict=False, seed=seed), modified=written)
+    except BadLab as error:
+        return str(error.problems[0])

@@ -1,0 +1,26 @@
+"""The components that a lab's `fog` field hides from the student.
+
+`core/simulator/engine/lifecycle/hidden_components.py` removes their state from the dashboard. The cluster itself hides
+nothing, so kubectl shows the same symptoms that an operator would see.
+"""
+
+from collections.abc import Collection, Iterable
+
+from core.lib.language import noted
+from core.models import Cluster
+from core.simulator.engine.lifecycle.shape import control_plane_rows, worker_rows
+
+WHY = noted("hidden until you pass “{title}”")
+WHY_HIDDEN = noted("hidden until you diagnose the fault")
+
+
+def parts_of(workers: int, members: int = 1, layout: str = "managed") -> frozenset[str]:
+    """Return the fault targets of a new cluster, without the etcd members."""
+    cluster = Cluster(layout=layout, clock_base=0.0)
+    return frozenset(row.target for row in (*control_plane_rows(cluster, members), *worker_rows(cluster, workers)))
+
+
+def covered(fog: Iterable[str], there: Collection[str]) -> list[str]:
+    """Return the components in `there` that `fog` names. `kubelet` matches the kubelet of every node."""
+    wanted = set(fog)
+    return [part for part in there if wanted & {part, part.partition("/")[0]}]

@@ -1,0 +1,88 @@
+"""The model of a lab: its metadata, its initial cluster and its steps."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+from unicodedata import normalize
+
+from core.teaching.labs.model.requirements import installation_advice
+from core.teaching.labs.model.step import Step
+from core.teaching.labs.parsing.controls import CONTROLS
+from core.teaching.labs.parsing.pictures import Picture
+from core.teaching.labs.parsing.translations import Translations
+from core.teaching.labs.runner.beginning import Beginning
+
+__all__ = ["Beginning", "Lab", "Misconception", "find_step"]
+
+
+@dataclass(frozen=True, slots=True)
+class Misconception:
+    """A common false belief, and the id of the step that disproves it."""
+
+    belief: str
+    step: str
+
+
+@dataclass(frozen=True, slots=True)
+class Lab:
+    """A lab that has been read from its folder.
+
+    name       the folder's name, without its leading number
+    about      a one-sentence description
+    minutes    the estimated duration
+    sentences  the rows of docs/reference/concepts.md that the lab demonstrates
+    fog        components that are hidden during every diagnose step
+    edition    a hash of `lab.yaml` and `lesson.md`; translations and `release` do not affect it
+    drill      a `drills.drill.Drill` if the lab is a drill, whose texts and objects are then those of one seed
+    pictures   by the path that the lesson gives
+    kind       the name of its kind in `core.teaching.labs.kinds`
+    modified   the modification times of its files, if it comes from the catalog
+    release    the release that it was written for, if `lab.yaml` names one
+    requires   the optional programs of the server that the student needs
+    """
+
+    name: str
+    title: str
+    about: str
+    minutes: int
+    concepts: tuple[str, ...]
+    misconceptions: tuple[Misconception, ...]
+    sentences: tuple[str, ...]
+    fog: tuple[str, ...]
+    beginning: Beginning
+    steps: tuple[Step, ...]
+    edition: str
+    translations: Translations = field(default_factory=Translations, compare=False)
+    drill: Any = None
+    pictures: Mapping[str, Picture] = field(default_factory=dict, compare=False)
+    modified: tuple[int, ...] = field(default=(), compare=False)
+    kind: str = "lab"
+    release: str = ""
+    controls: tuple[str, ...] = CONTROLS
+    requires: tuple[str, ...] = ()
+
+    @property
+    def installation_advice(self) -> str:
+        """What the server must install before the lab can start, or an empty string. Show it with `retold`."""
+        return installation_advice(self.requires)
+
+    @property
+    def is_available(self) -> bool:
+        """Whether the server has every program that the lab requires."""
+        return not self.installation_advice
+
+    @property
+    def experiment(self) -> Any:
+        """The step that makes this lab a game day, if it has one."""
+        return next((step for step in self.steps if step.kind in ("experiment", "resilience")), None)
+
+    def title_of(self, step_id: str) -> str:
+        """Return the current title of a step, or `step_id` itself if the lab no longer has that step."""
+        return next((step.heading for step in self.steps if step.id == step_id), step_id)
+
+
+def find_step(steps: Sequence[Step], name: str) -> Step | None:
+    """Return the step whose id is `name`, or else the one with that title."""
+    named = [*((step.id, step) for step in steps), *((step.title, step) for step in steps)]
+    wanted = normalize("NFC", name)  # two editors may compose accents differently
+    return next((step for each, step in named if normalize("NFC", each) == wanted), None)

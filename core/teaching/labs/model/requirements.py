@@ -1,0 +1,55 @@
+"""The optional programs of the server that an exercise can require with `requires`."""
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from django.conf import settings
+
+from core.lib.instance import paths
+from core.lib.language import noted
+from core.simulator.engine.creation.clusters import BadCluster
+from core.teaching.labs.parsing.fields import Fields
+from core.teaching.labs.runner.script import Script
+
+
+class Requirement(NamedTuple):
+    """`setting` holds the program's path, and `advice` says what to do if it is empty."""
+
+    setting: str
+    advice: str
+
+
+NO_HELM = noted(
+    "this exercise requires Helm, which this server does not have; its administrator can run "
+    "“{command} install_clients”, and then restart cluster-viz",
+    command=paths.COMMAND,
+)
+REQUIREMENTS = {"helm": Requirement("HELM", NO_HELM)}
+
+
+def read_requirements(card: Fields) -> tuple[str, ...]:
+    """Return the programs that a card requires, and report the unknown ones."""
+    programs = card.texts("requires", [])
+    for program in programs:
+        if program not in REQUIREMENTS:
+            card.report(f"unknown program {program!r}; choose from: {', '.join(REQUIREMENTS)}", "requires")
+    return tuple(program for program in programs if program in REQUIREMENTS)
+
+
+def installation_advice(programs: Sequence[str]) -> str:
+    """Return what to install for the first program that the server lacks, or an empty string."""
+    requirements = (REQUIREMENTS[program] for program in programs)
+    return next((each.advice for each in requirements if not getattr(settings, each.setting)), "")
+
+
+def check_installed(programs: Sequence[str]) -> None:
+    """Raise BadCluster, with what to install, if the server lacks one of the programs."""
+    if advice := installation_advice(programs):
+        raise BadCluster(advice)
+
+
+def needs_server(script: Script, programs: Sequence[str]) -> bool:
+    """Return whether a script runs one of the programs. They need a running server, which a proof does not have."""
+    lines = "\n".join(exchange.command for exchange in script.commands)
+    return any(re.search(rf"(?:^\$?|[;&|(]) *{program} ", lines, re.MULTILINE) for program in programs)

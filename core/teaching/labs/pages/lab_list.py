@@ -1,0 +1,37 @@
+"""Numbers and groups the labs for the lab catalog, each with the visitor's progress."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from core.teaching.labs.course.topics import LAB
+from core.teaching.labs.loading.curriculum import Part, lab_parts
+from core.teaching.labs.runs.progress import Item, Progress, Tally
+
+
+@dataclass(frozen=True, slots=True)
+class ListedLab:
+    """A lab, and its position in the catalog."""
+
+    number: int
+    item: Item
+
+
+@dataclass(frozen=True, slots=True)
+class LabList:
+    """The labs by part. `next` is the lab to work on, or None if all are finished."""
+
+    parts: list[tuple[Part, list[ListedLab]]]
+    tally: Tally
+    next: ListedLab | None
+
+
+def lab_list(names: Iterable[str], progress: Progress) -> LabList:
+    """Return the list of these labs."""
+    parts = [
+        (part, [ListedLab(number, progress.item(LAB, name)) for name, number in part.labs.items()])
+        for part in lab_parts(names)
+    ]
+    by_item = {each.item: each for _, labs in parts for each in labs}
+    tally = Tally(list(by_item))
+    following = tally.next_item()
+    return LabList(parts, tally, by_item[following] if following else None)

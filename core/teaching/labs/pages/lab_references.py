@@ -1,0 +1,29 @@
+"""Built-in lessons refer to each other by catalog number. The learning path has another order, so pages show titles."""
+
+import re
+from functools import cache
+
+from core.teaching.labs.loading.curriculum import ORDER
+from core.teaching.labs.loading.registry import lab_named
+from core.teaching.labs.model.lab import Lab
+
+REFERENCE = re.compile(r"\b[Ll]abs?\s\d+(?:(?:,|\s(?:and|or|und|oder))\s\d+)*")
+NUMBER = re.compile(r"\d+")
+
+
+def lesson_text(lab: Lab, text: str) -> str:
+    """Translate the Markdown of a step. In a built-in lab, "lab 1" becomes "lab *Pods*"."""
+    translated = lab.translations.say(text)
+    if lab.name not in ORDER:
+        return translated
+    return REFERENCE.sub(lambda reference: NUMBER.sub(_title, reference[0]), translated)
+
+
+def _title(number: re.Match[str]) -> str:
+    lab = _lab_numbered(int(number[0]))
+    return f"*{lab.translations.say(lab.title)}*"
+
+
+@cache
+def _lab_numbered(number: int) -> Lab:
+    return lab_named(ORDER[number - 1])

@@ -1,0 +1,367 @@
+"""The views of the lab catalog and the lab page.
+
+The lab page is the dashboard with one more column. The browser requests that column again after each action of the
+student, and after each change in the cluster that can affect the step.
+"""
+
+from collections.abc import Callable
+from contextlib import suppress
+from functools import cache
+from hashlib import sha256
+from typing import Any, NamedTuple
+
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.cache import get_conditional_response
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET, require_POST
+
+from core.journal.events import KINDS
+from core.lib.instance import paths
+from core.lib.language import language, retold, tr
+from core.models import Cluster, LabRun
+from core.models.prepared import prepared
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history.clusterfile import SUFFIX
+from core.simulator.engine.lifecycle import suspension
+from core.teaching.labs.answer_types import BadAnswer, Number, Order, Say
+from core.teaching.labs.loading.private_uploads import check_visible, visible
+from core.teaching.labs.loading.registry import UnknownLab, lab_catalog, lab_named
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.model.requirements import check_installed
+from core.teaching.labs.model.step import Step, StepResult, StepStatus
+from core.teaching.labs.pages import step_state
+from core.teaching.labs.pages.forms import DraftForm, StepActionForm, parse_index
+from core.teaching.labs.pages.lab_list import lab_list
+from core.teaching.labs.pages.lab_references import lesson_text
+from core.teaching.labs.pages.next_item import NextItem
+from core.teaching.labs.pages.page import page_of
+from core.teaching.labs.pages.step_state import StepState
+from core.teaching.labs.pages.study import study_links
+from core.teaching.labs.parsing.controls import CONTROLS
+from core.teaching.labs.parsing.pictures import picture_urls
+from core.teaching.labs.parsing.text import html
+from core.teaching.labs.records import Fact, has_passed
+from core.teaching.labs.runner import jobs
+from core.teaching.labs.runs import submissions
+from core.teaching.labs.runs.first_try import first_try_of
+from core.teaching.labs.runs.lab_run import CheckpointGone, LabSession
+from core.teaching.labs.runs.points import awaits_grading, maximum_of, points_of, step_points
+from core.teaching.labs.runs.progress import progress_of
+from core.teaching.labs.runs.result import is_finished, lab_of
+from core.teaching.labs.steps import Diagnose
+from core.web.common.access import staff
+from core.web.common.access.visitor import visitor_of
+from core.web.common.found import cluster_named
+from core.web.common.pages import in_a_lane
+from core.web.common.security import HtmxHttpRequest
+from core.web.dashboard import gallery
+from core.web.dashboard.api.copies import PACKED
+from core.web.dashboard.feed.compact import COMPACT
+from core.web.dashboard.views.stage import context_of
+
+ANY_CHANGE = "*"
+
+
+class StepMarker(NamedTuple):
+    """A step in the progress bar. `seen` says that the student has visited it and can return to it."""
+
+    place: int
+    title: str
+    standing: str
+    seen: bool
+    here: bool
+
+
+@ensure_csrf_cookie
+@require_GET
+def labs(request: HtmxHttpRequest) -> HttpResponse:
+    """Show the lab catalog, and the errors of invalid labs."""
+    catalog = lab_catalog()
+    progress = lab_list(visible(request, catalog.labs), progress_of(request))
+    return render(request, "labs/labs.html", {"progress": progress, "problems": visible(request, catalog.problems)})
+
+
+@require_POST
+def begin(request: HttpRequest, lab: str) -> HttpResponse:
+    """Create a cluster for a new run, and redirect to its lab page."""
+    try:
+        check_visible(request, lab)
+        found = lab_named(lab)
+    except UnknownLab as error:
+        return HttpResponse(str(error), "text/plain", 404)
+    if (response := page_of(found).begin(request, found)) is not None:
+        return response
+    try:
+        return redirect("lab", start_lab(found).cluster.name)
+    except clusters.BadCluster as error:
+        return HttpResponse(
+            tr("cannot start the lab {lab!r}: {why}", lab=lab, why=retold(str(error))), "text/plain", 409
+        )
+
+
+def start_lab(lab: Lab) -> LabRun:
+    """Start a run outside a class. Raises BadCluster."""
+    check_installed(lab.requires)
+    seed = 1 + LabRun.objects.filter(lab=lab.name).count()  # so that each run differs
+    cluster = gallery.begin(lab.beginning, gallery.free_name(lab.name), seed)
+    return LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name), lab).run
+
+
+@ensure_csrf_cookie
+@require_GET
+def lab_page(request: HttpRequest, name: str) -> HttpResponse:
+    """Show the dashboard with the lab beside it."""
+    return render_page(request, _viewed_session(request, name))
+
+
+@in_a_lane
+@require_GET
+def step(request: HttpRequest, name: str) -> HttpResponse:
+    """Return the lab column for htmx, or 304 if it has not changed."""
+    run = _run_of(_cluster(request, name))
+    digest = step_state.cached_digest(run)
+    if digest is None or (response := get_conditional_response(request, tag := _etag(request, digest))) is None:
+        session, state, digest = step_state.check(run, is_read_only=_is_read_only(request, run.cluster))
+        tag = _etag(request, digest)
+        response = get_conditional_response(request, tag) or column(request, session, state=state)
+    response.headers["ETag"], response.headers["Cache-Control"] = tag, "private, no-cache"
+    return response
+
+
+def _cluster(request: HttpRequest, name: str) -> Cluster:
+    """Return the cluster, awake. The permission check has just read that of a student."""
+    student = visitor_of(request).student
+    if student is None or student.cluster is None or student.cluster.name != name:
+        return cluster_named(name)
+    suspension.touch(student.cluster)
+    return student.cluster
+
+
+def _etag(request: HttpRequest, digest: str) -> str:
+    """The tag is the same in every web process."""
+    student = visitor_of(request).student
+    reader = (
+        language(),
+        request.META.get("CSRF_COOKIE"),
+        student and (student.word, student.override, student.is_excused),
+    )
+    return f'"{sha256(repr((digest, reader, _templates_modified())).encode()).hexdigest()}"'
+
+
+@cache
+def _templates_modified() -> int:
+    """An upgrade changes this time, so that browsers drop the columns that they have cached."""
+    return max(path.stat().st_mtime_ns for path in paths.TEMPLATES.rglob("*.html"))
+
+
+@require_POST
+def do(request: HtmxHttpRequest, name: str, deed: str) -> HttpResponse:
+    """Perform one of `ACTIONS`. A form that was submitted before htmx had loaded gets a whole page."""
+    session, problem = session_of(cluster_named(name)), ""
+    actions = page_of(session.lab).actions(ACTIONS)
+    if deed not in actions:
+        return HttpResponse(f"unknown action {deed!r}; choose from: {', '.join(actions)}", "text/plain", 404)
+    form = StepActionForm(request.POST)
+    if form.is_for(session.run.step):
+        try:
+            actions[deed](session, form.cleaned_data["answer"])
+        except (BadAnswer, CheckpointGone) as error:
+            problem = session.lab.translations.say(error.args[0])
+    if request.htmx:
+        return column(request, session, problem)
+    return render_page(request, session, problem) if problem else redirect("lab", name)
+
+
+def render_page(request: HttpRequest, session: LabSession, problem: str = "") -> HttpResponse:
+    """Render the whole lab page."""
+    context = context_of(request, session.run.cluster) | column_context(session) | _links(request, session)
+    context |= {"problem": problem, "column_template": page_of(session.lab).template}
+    return render(request, "labs/desk.html", context, status=400 if problem else 200)
+
+
+@require_POST
+def draft(request: HttpRequest, name: str) -> HttpResponse:
+    """Store the text that the student is typing."""
+    session = session_of(cluster_named(name))
+    try:
+        session.write(DraftForm.read(request.POST)["answer"])
+    except BadAnswer as error:
+        return HttpResponse(session.lab.translations.say(error.args[0]), "text/plain", 400)
+    return HttpResponse(status=204)
+
+
+@require_GET
+def hand_in(request: HttpRequest, name: str) -> HttpResponse:
+    """Download the run as a submission."""
+    session = _viewed_session(request, name)
+    headers = {"Content-Disposition": f'attachment; filename="{name}{SUFFIX}"', "Cache-Control": "no-store"}
+    return HttpResponse(submissions.create_submission(session), PACKED, headers=headers)
+
+
+def column(
+    request: HttpRequest, session: LabSession, problem: str = "", state: StepState | None = None
+) -> HttpResponse:
+    """Render the lab column. Pass `state` if the step has just been judged."""
+    template = page_of(session.lab).template
+    return render(request, template, column_context(session, state) | _links(request, session) | {"problem": problem})
+
+
+def _links(request: HttpRequest, session: LabSession) -> dict[str, Any]:
+    """Where the visitor can go from here."""
+    student = visitor_of(request).student
+    if student is None and (reviewed := staff.student_with(session.run.cluster.name)):
+        return {"reviewed": reviewed}
+    following = NextItem(request, session.lab.name)
+    if student is None and session.lab.drill is None and session.step is session.lab.steps[-1]:
+        following.prepare()
+    return {"student": student, "following": following}
+
+
+def lock_predictions(name: str) -> None:
+    """Lock the predictions whose answers the cluster `name` shows now, before a reset removes that history."""
+    with suppress(Http404):
+        session_of(cluster_named(name)).lock_predictions()
+
+
+def session_of(cluster: Cluster) -> LabSession:
+    """Return the session of the cluster's lab run. Raises Http404 if it has none."""
+    run = _run_of(cluster)
+    return LabSession(run, lab_of(run))
+
+
+def _viewed_session(request: HttpRequest, name: str) -> LabSession:
+    run = _run_of(cluster_named(name))
+    return LabSession(run, lab_of(run), is_read_only=_is_read_only(request, run.cluster))
+
+
+def _is_read_only(request: HttpRequest, cluster: Cluster) -> bool:
+    return cluster.guest and visitor_of(request).is_read_only(cluster.name)
+
+
+def _run_of(cluster: Cluster) -> LabRun:
+    for run in _runs(cluster.pk):
+        run.cluster = cluster
+        return run
+    raise Http404
+
+
+@prepared
+def _runs(cluster_id: int) -> QuerySet[LabRun]:
+    return LabRun.objects.filter(cluster_id=cluster_id)
+
+
+def column_context(session: LabSession, state: StepState | None = None) -> dict[str, Any]:
+    """Return the template context of the lab column."""
+    if (context := page_of(session.lab).context(session)) is not None:
+        return context | {"hidden_controls": _hidden_controls(session)}
+    state = state or step_state.judge(session)
+    record = session.record(session.step)
+    assert record is not None, "a step where somebody is has begun"
+    question = getattr(session.step, "question", None)
+    say, pictures = session.lab.translations.say, picture_urls(session.lab.pictures, session.run.cluster.name)
+    if any(step.setup for step in session.lab.steps):
+        jobs.forks.start()
+    return {
+        "cluster": session.run.cluster,
+        "lab": session.lab,
+        "place": session.run.step,
+        "step": session.step,
+        "text": html(lesson_text(session.lab, session.step.text), pictures),
+        "hidden_controls": _hidden_controls(session),
+        "verdict": state.verdict,
+        "hides_mismatches": session.policy.is_graded or bool(session.run.edition),  # they could show a graded answer
+        "measurements": state.measurements,
+        "record": record,
+        "game_day": state.panel,
+        "question": question,
+        "locked": state.locked,
+        "answer_attempts": _answer_attempts(session),
+        "teacher_faults": state.teacher_faults,
+        "triggers": _triggers(session),
+        "points": _points(session),
+        "first_try": first_try_of(session.run, session.lab),
+        "study": study_links(session.lab.name) if _has_missed_objective(session, state) else None,
+        "is_finished": is_finished(session.run, session.lab),
+        "parts": sorted(session.moment.parts) if isinstance(session.step, Diagnose) else (),
+        "laid_out": question.answer.laid_out(record.given) if question and isinstance(question.answer, Order) else None,
+        "written": record.given if record.draft is None else record.draft,
+        "hints": [html(say(hint), pictures) for hint in session.step.hints[: record.hints]],
+        "facts": [(fact, *_compared(fact, say)) for fact in state.facts if fact.seq < record.began.seq],
+        "new_facts": [(fact, *_compared(fact, say)) for fact in state.facts[::-1] if fact.seq >= record.began.seq],
+        "marks": [mark_of(session, place, step) for place, step in enumerate(session.lab.steps)],
+        "is_last": session.run.step + 1 == len(session.lab.steps),
+        "started": session.run.cluster.started,
+    }
+
+
+def _has_missed_objective(session: LabSession, state: StepState) -> bool:
+    """Whether a game day has finished runs, none of which has passed."""
+    panel = state.panel or {}
+    return bool(panel.get("runs") or panel.get("sides")) and not has_passed(session.run.steps[session.step.id])
+
+
+def _hidden_controls(session: LabSession) -> list[str]:
+    """Return the controls that no step has needed yet. Going back a step hides none again."""
+    begun = (step for step in session.lab.steps if step.id in session.run.steps)
+    needed = {*session.lab.controls, *(name for step in begun for name in step.controls)}
+    return [name for name in CONTROLS if name not in needed]
+
+
+def _answer_attempts(session: LabSession) -> int | None:
+    return session.policy.answer_attempts if session.policy.limits_answers(session.step) else None
+
+
+def _triggers(session: LabSession) -> str:
+    """Return the resources and journal kinds that the step has read, or `ANY_CHANGE` if the feed omits some of them."""
+    inputs = session.inputs
+    is_in_feed = inputs.resources <= COMPACT.keys() and not any(KINDS[k].fine for k in inputs.kinds if k in KINDS)
+    if inputs.is_volatile or session.run.fog or not is_in_feed:
+        return ANY_CHANGE
+    return " ".join(sorted(inputs.resources | inputs.kinds))
+
+
+def _points(session: LabSession) -> dict[str, Any]:
+    run, lab = session.run, session.lab
+    return {
+        "step": step_points(session.step, run.steps[session.step.id]),
+        "total": points_of(run, lab),
+        "maximum": maximum_of(lab),
+        "ungraded": sum(awaits_grading(step, run.steps.get(step.id, {})) for step in lab.steps),
+    }
+
+
+def mark_of(session: LabSession, place: int, step: Step) -> StepMarker:
+    """Return the progress marker of a step."""
+    record = session.record(step)
+    standing = StepStatus.PASSED if has_passed(session.run.steps.get(step.id, {})) else StepStatus.OPEN
+    return StepMarker(
+        place, session.lab.translations.say(step.heading), standing, record is not None, place == session.run.step
+    )
+
+
+def _compared(fact: Fact, say: Say) -> tuple[str, str]:
+    """Return the prediction and the correct answer, in the reader's language."""
+    return fact.question.answer.tell(fact.given, say), fact.question.answer.tell(fact.truth.value, say)
+
+
+def _answer(session: LabSession, answers: list[str]) -> StepResult:
+    text, question = " ".join(answers), getattr(session.step, "question", None)
+    if question and isinstance(question.answer, Number):  # its unit may be typed as it is shown
+        text = question.answer.bare(text, session.lab.translations.say)
+    return session.answer(text)
+
+
+def _to(session: LabSession, answers: list[str]) -> None:
+    session.go_to(next((place for place in map(parse_index, answers) if place is not None), session.run.step))
+
+
+ACTIONS: dict[str, Callable[[LabSession, list[str]], object]] = {
+    "answer": _answer,
+    "on": lambda session, _: session.go_on(),
+    "to": _to,
+    "hint": lambda session, _: session.hint(),
+    "over": lambda session, _: session.start_over(),
+}
+"""The student's actions, by the last segment of their URL."""

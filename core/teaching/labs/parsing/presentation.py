@@ -1,0 +1,88 @@
+"""How the page arranges itself for a lab step: the panes, the diagram's level of detail, and what is highlighted."""
+
+from dataclasses import dataclass
+from typing import Self
+
+from core.lib.kube.resources import REGISTRY
+from core.teaching.labs.expressions import CUSTOM
+from core.teaching.labs.parsing.fields import Fields
+from core.web.dashboard.parts.names import parts_problem
+
+LAYOUTS = ("diagram", "terminal", "editor", "ticket")
+LEVELS = ("overview", "components", "internals", "objects", "traffic", "connections", "permissions")
+SUBJECT_KINDS = (
+    *("etcd", "member", "apiserver", "controllers", "controller", "scheduler", "node", "component"),
+    *("pod", "container", "service", "claim", "volume", "object", "workloads", "services", "volumes"),
+)
+"""The kinds of subject that the diagram draws at some level. `static/js/model/subjects.js` finds them there."""
+OBJECT_RESOURCES = (
+    *("deployments.apps", "replicasets.apps", "statefulsets.apps", "daemonsets.apps", "replicationcontrollers"),
+    *("jobs.batch", "cronjobs.batch", "ingresses.networking.k8s.io", "configmaps", "secrets"),
+)
+"""The resources that the diagram draws as `object/RESOURCE/NAMESPACE/NAME`."""
+
+
+@dataclass(frozen=True, slots=True)
+class Presentation:
+    """An empty `layout` or `level` leaves the choice to the page. `highlight` lists subjects such as `node/worker-1`."""
+
+    layout: str = ""
+    level: str = ""
+    highlight: tuple[str, ...] = ()
+    parts: tuple[str, ...] = ()
+
+    @classmethod
+    def read(cls, fields: Fields) -> Self:
+        """Read the fields of a step. Raises BadLab."""
+        return cls(
+            _choice(fields, "layout", LAYOUTS),
+            _choice(fields, "level", LEVELS),
+            _subjects(fields, "highlight"),
+            _parts(fields),
+        )
+
+    def with_defaults(self, lab: Self) -> Self:
+        """Take each field that the step leaves empty from the fields in `lab.yaml`."""
+        return type(self)(
+            self.layout or lab.layout, self.level or lab.level, self.highlight or lab.highlight, self.parts or lab.parts
+        )
+
+
+def _choice(fields: Fields, name: str, choices: tuple[str, ...]) -> str:
+    value = fields.take(name, str, "")
+    if value and value not in choices:
+        fields.report(f"{name!r} must be one of {', '.join(choices)}, not {value!r}", name)
+    return value
+
+
+def _subjects(fields: Fields, name: str) -> tuple[str, ...]:
+    subjects = fields.texts(name, [])
+    for subject in subjects:
+        if problem := subject_problem(subject):
+            fields.report(f"{name!r}: {problem}", name)
+    return subjects
+
+
+def _parts(fields: Fields) -> tuple[str, ...]:
+    parts = fields.texts("parts", [])
+    if problem := parts_problem(parts):
+        fields.report(f"'parts': {problem}", "parts")
+    return parts
+
+
+def is_custom(resource: str) -> bool:
+    """Return whether a name can be that of a custom resource."""
+    return resource not in REGISTRY and CUSTOM.fullmatch(resource) is not None
+
+
+def subject_problem(subject: str) -> str:
+    """Return why the diagram cannot highlight `subject`, or an empty string if it can."""
+    kind, slash, path = subject.partition("/")
+    if kind not in SUBJECT_KINDS:
+        return f"{subject!r} has the unknown kind {kind!r}; use one of {', '.join(SUBJECT_KINDS)}"
+    if not slash or subject.split() != [subject]:
+        return f"{subject!r} must have a slash and no spaces, as in 'scheduler/' or 'node/worker-1'"
+    resource = path.partition("/")[0]
+    if kind == "object" and "*" not in resource and resource not in OBJECT_RESOURCES and not is_custom(resource):
+        return f"the diagram does not draw the resource {resource!r}; use one of {', '.join(OBJECT_RESOURCES)}"
+    return ""

@@ -1,0 +1,114 @@
+"""What a lab run stores for each step, and what can be read from that without looking at the cluster."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from core.teaching.labs.cel_context import Mark
+from core.teaching.labs.question import Question, Truth
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    """What is kept of a step. Times are virtual seconds.
+
+    given    the answer, as the question's way of answering read it; `first` is what it was at first
+    tries    how often was answered, `hints` how many were asked for
+    passed   when it was passed; None while it is not, or was skipped
+    truth    what the run said to a prediction, the first time that it could be seen: it locks the guess
+    kept     the moment of the cluster at which the step began
+    draft    what was written since the last answer
+    judged   how far the history had come when the step was passed, or when it told the truth; None when that part of it was
+             taken back
+    sent     what packets did then: the one thing that no history tells later (`View.sent`)
+    draw     of a diagnose step: how many wrong diagnoses came before this fault was drawn
+    offered  of a drill's diagnosis: the objects to choose from
+    follows_repair  of a drill's diagnosis: its choices are hidden until the repair has passed or is abandoned
+    is_abandoned    of a drill's repair: the learner has given it up to see those choices
+    verdict  of a drill's repair: the stage of the last check, followed by its problems
+    met      of a drill's repair: whether each goal earned its points in the last check
+    failures of a drill's repair: the index of each failed goal → the stage, followed by its `Mismatch` if it has one
+    reasons  of a drill's repair: the index of each failed goal → the index of its unmet condition, and a sentence
+    baseline of a drill's repair: the settings of the cluster when it opened; empty in runs of earlier releases
+    earned   of a task's goals: the points of the best check, of `maximum`
+    files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam
+    has_earlier_pass  the step was passed before the student started over
+    passing_answer    the answer that passed, if the student has changed it since
+    answered of a written answer: the wall-clock time at which it was given
+    awarded  of a written answer: the points from an instructor
+    setup    the journal position at which the step's set-up ended; None if the cluster does not have the set-up
+    setup_error  why the last set-up failed
+    """
+
+    began: Mark
+    given: Any = None
+    tries: int = 0
+    hints: int = 0
+    passed: float | None = None
+    truth: Truth | None = None
+    kept: int = 0
+    first: Any = None
+    draft: str | None = None
+    judged: Mark | None = None
+    sent: dict[str, list[str]] = field(default_factory=dict)
+    draw: int = 0
+    offered: list[str] = field(default_factory=list)
+    verdict: list[str] = field(default_factory=list)
+    has_earlier_pass: bool = False
+    passing_answer: Any = None
+    answered: float = 0.0
+    awarded: float | None = None
+    setup: int | None = None
+    setup_error: str = ""
+    met: list[bool] = field(default_factory=list)
+    failures: dict[str, list[str]] = field(default_factory=dict)
+    earned: int = 0
+    maximum: int = 0
+    files: dict[str, str] = field(default_factory=dict)
+    baseline: list[list[str]] = field(default_factory=list)
+    home: int | None = None
+    follows_repair: bool = False
+    is_abandoned: bool = False
+    reasons: dict[str, list[Any]] = field(default_factory=dict)
+
+
+def record_of(kept: dict[str, Any]) -> Record:
+    """From the row of a run."""
+    truth, judged = kept["truth"], kept.get("judged")
+    marks = {"began": Mark(**kept["began"]), "judged": judged and Mark(**judged)}
+    return Record(**{**kept, **marks, "truth": truth and Truth(**truth)})
+
+
+def has_passed(record: Mapping[str, Any]) -> bool:
+    """Return whether a stored step has ever been passed."""
+    return record.get("passed") is not None or bool(record.get("has_earlier_pass"))
+
+
+@dataclass(frozen=True, slots=True)
+class Fact:
+    """A guess beside what really was."""
+
+    question: Question
+    given: Any
+    truth: Truth
+    seq: int = 0  # the journal position at which the result became known
+
+    @property
+    def is_met(self) -> bool:
+        """Whether the guess was right."""
+        return self.question.answer.is_met(self.given, self.truth.value)
+
+    @property
+    def said(self) -> str:
+        """The guess in words."""
+        return self.question.answer.tell(self.given)
+
+    @property
+    def was(self) -> str:
+        """The truth in words."""
+        return self.question.answer.tell(self.truth.value)
+
+    @property
+    def why(self) -> str:
+        """What led there, if the lab knows."""
+        return (self.question.misled or {}).get(str(self.given), "")

@@ -1,0 +1,22 @@
+"""The cluster with which an exercise starts."""
+
+from dataclasses import dataclass
+
+from core.lib.kube.objects import Obj
+
+
+@dataclass(frozen=True, slots=True)
+class Beginning:
+    """The initial cluster of a lab or demo.
+
+    leniencies    the names of those that the cluster keeps (`core.lib.kube.leniencies`)
+    alternatives  the sets to try next, if a drill does not show its symptom with those
+    """
+
+    members: int
+    workers: int
+    profile: str
+    objects: tuple[Obj, ...]
+    layout: str = "managed"
+    leniencies: frozenset[str] = frozenset()
+    alternatives: tuple[frozenset[str], ...] = ()

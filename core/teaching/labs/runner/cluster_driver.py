@@ -1,0 +1,80 @@
+"""Applies the commands of a demo script to its cluster: kubectl, faults and the clock."""
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.errors import ApiError
+from core.lib.language import noted
+from core.models import Cluster
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.injection import dispatch
+from core.simulator.engine.loop import control
+from core.simulator.faults import NothingToDo, UnknownTarget
+from core.terminal.kubectl.cli.grammar import parse_command
+from core.terminal.kubectl.cli.invocation import Failed, told
+from core.terminal.kubectl.cli.line import Refused, read
+from core.terminal.kubectl.client import Client
+
+DECLINES = ("Error", "error")
+"""The prefixes of output that reports an error."""
+
+
+class Declined(Exception):
+    """The cluster rejected a command. The message is the terminal output, which the script may expect."""
+
+
+class ClusterDriver:
+    """Acts on a live cluster as the user `login`. Tests subclass it to use virtual time."""
+
+    def __init__(self, cluster: Cluster, login: str = "") -> None:
+        self.cluster = cluster
+        self.login = login
+
+    def now(self) -> float:
+        """Return the cluster's virtual time."""
+        self.cluster.refresh_from_db()
+        return WallClock().now(self.cluster)
+
+    def look(self) -> ClusterView:
+        """Return a view of the current cluster."""
+        return ClusterView.of(self.cluster)
+
+    def client(self) -> Client:
+        """Return the API client that the script uses. Raises ApiError."""
+        return Client.of(self.cluster, self.login)
+
+    def kubectl(self, typed: str, text: str) -> str:
+        """Run the built-in kubectl and return its output up to the first wait. Raises Declined."""
+        from core.terminal.kubectl.cli.verbs.table import perform  # importing all verbs would delay the start
+
+        printed = ""
+        try:
+            command = parse_command(read(typed).words[1:], text)
+            for piece in perform(self.client(), command):
+                if piece is None:
+                    break
+                if not isinstance(piece, str):
+                    raise Refused(noted("a demo script cannot run kubectl exec"))
+                printed += piece
+        except (Refused, Failed, ApiError) as error:
+            raise Declined(told(error)) from None
+        if printed.startswith(DECLINES):
+            raise Declined(printed)
+        return printed
+
+    def turn(self, verb: str, *ends: str) -> str:
+        """Inject or recover from a fault, and return the result message. Raises Declined."""
+        try:
+            return self.act(verb, *ends)
+        except (NothingToDo, UnknownTarget) as error:
+            raise Declined(str(error)) from None
+
+    def act(self, verb: str, *ends: str) -> str:
+        """Apply a fault verb as the dashboard does. Raises NothingToDo or UnknownTarget."""
+        return dispatch.do(self.cluster, verb, *ends, by=self.login)
+
+    def pace(self, speed: float) -> None:
+        """Set the speed of the clock, in virtual seconds per second. 0 pauses it."""
+        if not speed:
+            control.pause(self.cluster)
+            return
+        control.set_speed(self.cluster, speed)
+        control.resume(self.cluster)

@@ -1,0 +1,83 @@
+"""Reads a visitor's attempts at labs, demos, drills, game days and exam tasks.
+
+A student's attempts are those in the class. Visitors without a login share the attempts that have no owner.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from django.db.models import Q
+
+from core.models import ArchivedRun, Exam, ExamTask, ExperimentRun, LabRun, Showing
+from core.simulator.engine.clock import WallClock
+from core.teaching.labs.runs.policy import policy_of
+from core.teaching.labs.runs.result import Status
+from core.web.common.access.visitor import Visitor
+
+Outcome = ExamTask.Outcome
+EXAM_STATUSES: dict[str, Status] = {
+    Outcome.PASSED: Status.PASSED,
+    Outcome.PARTIAL: Status.FAILED,
+    Outcome.FAILED: Status.FAILED,
+    Outcome.OVERLOAD: Status.FAILED,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Attempt:
+    """A run outside an exam. `cluster` is the name of its cluster, or empty after the cluster is deleted.
+
+    `worked` is the wall-clock time of the last work. A demo has none, so watching one does not move you in the course.
+    """
+
+    run: LabRun
+    cluster: str = ""
+    worked: float = 0
+    archived_experiments: Sequence[ExperimentRun] = ()
+
+    def experiments(self) -> list[ExperimentRun]:
+        """Return the runs of a game day's experiment."""
+        return list(self.run.experiments.all() if self.run.pk else self.archived_experiments)
+
+
+def attempts_of(visitor: Visitor) -> Iterator[Attempt]:
+    """Yield the archived attempts and then those that have a cluster, each oldest first."""
+    for archived in ArchivedRun.objects.filter(_owned_by(visitor)).order_by("pk"):
+        yield Attempt(archived.as_run(), "", _last_step_time(archived), archived.experiment_runs())
+    clusters = _in_own_cluster(visitor)
+    for run in LabRun.objects.filter(clusters, exam_task=None).select_related("cluster").order_by("pk"):
+        yield Attempt(run, run.cluster.name, run.moved or run.cluster.started)
+    for showing in Showing.objects.filter(clusters).select_related("cluster").order_by("pk"):
+        yield Attempt(showing.as_run(), showing.cluster.name)
+
+
+def exam_results_of(visitor: Visitor) -> Iterator[tuple[str, Status]]:
+    """Yield the name and the status of each exam task that the visitor has opened.
+
+    The status is NEW while the result is undecided, or while the instructor holds it back.
+    """
+    now = WallClock().wall()
+    exams = Exam.objects.filter(_owned_by(visitor)).select_related("student__classroom__course")
+    is_held = {exam.pk: policy_of(exam.student).holds_debrief(now) for exam in exams}
+    tasks = ExamTask.objects.filter(exam__in=list(is_held))
+    opened = tasks.exclude(run=None, outcome__in=(Outcome.OPEN, Outcome.SKIPPED, Outcome.BROKEN))
+    for exam_id, name, outcome in opened.values_list("exam", "drill", "outcome"):
+        yield name, Status.NEW if is_held[exam_id] else EXAM_STATUSES.get(outcome, Status.NEW)
+
+
+def _owned_by(visitor: Visitor) -> Q:
+    if visitor.enrollment:
+        return Q(student__enrollment=visitor.enrollment)
+    return Q(owner=visitor.user, student=None)
+
+
+def _in_own_cluster(visitor: Visitor) -> Q:
+    if visitor.enrollment:
+        return Q(cluster__student__enrollment=visitor.enrollment)
+    return Q(cluster__owner=visitor.user, cluster__student=None, cluster__other_students=None)
+
+
+def _last_step_time(archived: ArchivedRun) -> float:
+    """The records have only virtual times. Those start near the wall clock, but can run ahead of it."""
+    times = [record["began"]["time"] for record in archived.steps.values() if "began" in record]
+    return float(min(max(times, default=0), archived.ended))

@@ -1,0 +1,25 @@
+"""Gives a student's cluster the image descriptions and the kit of the class, and the leniencies of the assignment."""
+
+from dataclasses import replace
+
+from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_configmaps
+from core.lib.kube.objects import Obj
+from core.models import Course, Student
+from core.teaching.labs.loading.releases import as_assigned
+from core.teaching.labs.model.lab import Lab
+from core.terminal.kits.attachment import kit_configmaps
+
+
+def class_configmaps(course: Course, *, is_exercise: bool = False) -> list[Obj]:
+    """Return the ConfigMaps that each cluster of a class starts with."""
+    images = shared_configmaps(CLASS, course.images, known_images_only=course.has_known_images_only)
+    return [*images, *kit_configmaps(course.kit_id, is_exercise=is_exercise)]
+
+
+def with_class_images(lab: Lab, student: Student | None) -> Lab:
+    """Return the exercise with the class's ConfigMaps as its first objects, and the assignment's leniencies."""
+    if student is None:
+        return lab
+    images = class_configmaps(student.classroom.course, is_exercise=True)
+    lab = as_assigned(lab, student.classroom.release)
+    return replace(lab, beginning=replace(lab.beginning, objects=(*images, *lab.beginning.objects)))

@@ -1,0 +1,24 @@
+"""When a student can download a cluster. The file has the seed and every hidden fault, and `lab grade` needs both."""
+
+from core.models import Cluster, LabRun, Student
+from core.simulator.engine.clock import WallClock
+from core.teaching.labs.loading.registry import UnknownLab
+from core.teaching.labs.runs.policy import policy_of
+from core.teaching.labs.runs.result import is_finished, lab_of
+from core.teaching.labs.steps import Diagnose
+
+
+def holds_download(cluster: Cluster) -> bool:
+    """Return whether the file could still help the student to earn points. A drill closes its own routes."""
+    student, run = Student.owning(cluster.pk), LabRun.objects.filter(cluster=cluster).first()
+    if student is None or run is None:
+        return False
+    try:
+        lab = lab_of(run)
+    except UnknownLab:
+        return False
+    policy = policy_of(student)
+    if lab.drill or is_finished(run, lab) or policy.is_closed(WallClock().wall()):
+        return False
+    has_secrets = any(step.fog or isinstance(step, Diagnose) for step in lab.steps)
+    return policy.is_graded or (has_secrets and student.classroom.closed is None)

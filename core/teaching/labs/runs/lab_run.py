@@ -1,0 +1,378 @@
+"""A student's run of a lab: the current step, the answers and the results.
+
+Every action is stored at once in the `LabRun` row, so a reload, another browser or a server restart loses nothing. A step
+is judged on request, from everything that happened since it started, so no background process has to watch the cluster.
+Judging sees the whole cluster, including the components that the dashboard hides.
+"""
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import asdict, replace
+from functools import cached_property
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.language import marked, phrase, tr
+from core.models import Classroom, Cluster, LabRun, SavedCheckpoint
+from core.models.prepared import prepared
+from core.models.turns import turn
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history import checkpoints, forks
+from core.simulator.faults import NothingToDo, act
+from core.teaching.labs import attribution
+from core.teaching.labs.answer_types import BadAnswer
+from core.teaching.labs.cel_context import CelContext, Mark, mark
+from core.teaching.labs.expressions import BadExpression
+from core.teaching.labs.inputs import Inputs
+from core.teaching.labs.model.lab import Lab
+from core.teaching.labs.model.step import Finding, StepResult, StepStatus
+from core.teaching.labs.records import Fact, Record, has_passed, record_of
+from core.teaching.labs.runs import setup_runner
+from core.teaching.labs.runs.policy import CLOSED, Policy, policy_of_cluster
+from core.teaching.labs.runs.result import hidden_parts
+from core.teaching.labs.steps import EXPRESSION_STEPS, ActStep, Diagnose, Predict, Step, Write
+from core.teaching.labs.steps.broken import broken_result
+
+__all__ = ["CheckpointGone", "Fact", "LabSession", "Record", "is_revealed", "record_of"]
+
+GONE = marked("the checkpoint for this step no longer exists; start the lab again")
+LOCKED = phrase("The answer is known, so this prediction is locked.")
+DIAGNOSED = phrase("You have already given your diagnosis for this fault.")
+GRADED = phrase("Your instructor has graded this answer, so it is locked.")
+NOT_SET_UP = phrase(
+    "This step could not prepare your cluster. Undo your faults or complete the earlier steps, and select Start over."
+)
+SETUP_ERROR = phrase("Details for the author: {problem}")
+CHANGED_LATER = phrase("A later step has changed your cluster. Select Start over to work on this step.")
+NO_PART = phrase("choose a component from the list")
+
+
+class CheckpointGone(LookupError):
+    """The checkpoint of a step has been deleted. The message says what to do."""
+
+
+class LabSession:
+    """Works on one lab run during a request. `look` reads the cluster; tests pass one that uses virtual time.
+
+    `inputs` collects what the session reads from the cluster. A read-only session judges, but stores nothing.
+    """
+
+    def __init__(
+        self,
+        run: LabRun,
+        lab: Lab,
+        look: Callable[[Cluster], ClusterView] = ClusterView.for_judging,
+        *,
+        is_read_only: bool = False,
+    ) -> None:
+        self.run = run
+        self.lab = lab
+        self.is_read_only = is_read_only
+        self._look = look
+        self.inputs = Inputs()
+        run.step = min(
+            run.step, len(lab.steps) - 1
+        )  # its author may have taken steps away meanwhile, or written others
+        if run.pk:  # one that is only graded has no row
+            self._begin()
+
+    @property
+    def step(self) -> Step:
+        """The current step."""
+        return self.lab.steps[self.run.step]
+
+    @cached_property
+    def moment(self) -> ClusterView:
+        """A view of the cluster, cached until `refresh`."""
+        return self._look(self.run.cluster)
+
+    @cached_property
+    def policy(self) -> Policy:
+        """The rules of the run's assignment."""
+        return policy_of_cluster(self.run.cluster)
+
+    def refresh(self) -> None:
+        """Discard the cached view of the cluster."""
+        self.run.cluster.reread()
+        self.__dict__.pop("moment", None)
+
+    def record(self, step: Step) -> Record | None:
+        """Return the stored record of a step, or None if the step has not started."""
+        kept = self.run.steps.get(step.id)
+        return record_of(kept) if kept else None
+
+    def judge(self) -> StepResult:
+        """Return the current result of the step, and store a pass."""
+        record = self._own()
+        self.inputs.is_volatile |= type(self.step) not in EXPRESSION_STEPS
+        if (result := self._without_judging(record)) is not None:
+            return result
+        if isinstance(self.step, ActStep) and record.passed is None and self._is_pending(self.step.after):
+            self._veil()
+            return self.step.blocked(self.lab.title_of(self.step.after))
+        view = self.view(self.run.step, self.moment)
+        try:
+            verdict = self.step.judge(view, record.given)
+        except BadExpression as error:
+            return broken_result(str(error))
+        if verdict.standing == StepStatus.PASSED and record.passed is None:
+            if self.policy.is_closed(WallClock().wall()):
+                self.inputs.is_volatile = True  # an extension can reopen it
+                return StepResult(StepStatus.OPEN, (Finding(CLOSED, StepStatus.OPEN),))
+            self._keep(self.step, replace(record, passed=self.moment.now, judged=self._here(), sent=view.sent))
+            self.lock_predictions()
+        self._veil()
+        return verdict
+
+    def _without_judging(self, record: Record) -> StepResult | None:
+        """Return the result of a step whose own set-up has failed, or whose goals a later set-up could meet or break."""
+        if self.step.setup and record.setup_error:
+            details = [] if self.step.setup.is_hidden else [SETUP_ERROR.format(problem=record.setup_error)]
+            return StepResult(StepStatus.OPEN, tuple(Finding(say, StepStatus.WRONG) for say in (NOT_SET_UP, *details)))
+        later = self.lab.steps[self.run.step + 1 :]
+        if isinstance(self.step, ActStep | Diagnose) and any(setup_runner.is_applied(self.run, each) for each in later):
+            is_passed = record.passed is not None
+            return StepResult.over(() if is_passed else (Finding(CHANGED_LATER, StepStatus.OPEN),))
+        return None
+
+    def answer(self, text: str) -> StepResult:
+        """Store an answer and judge the step. Raises BadAnswer."""
+        if why := self._step_refusal() or self._policy_refusal():
+            raise BadAnswer(why)
+        record, given = self._own(), self._taken(text)
+        if isinstance(self.step, Diagnose) and given not in self.moment.parts and given not in self.step.targets:
+            raise BadAnswer(NO_PART)
+        first = record.first if record.tries else given
+        if isinstance(self.step, Write) and given != record.given:
+            record = replace(record, answered=WallClock().wall())
+        if record.passed is not None and record.passing_answer is None and not isinstance(self.step, Predict):
+            record = replace(record, passing_answer=record.given)
+        self._keep(self.step, replace(record, given=given, first=first, tries=record.tries + 1, draft=None))
+        return self.judge()
+
+    def store_result(self, given: Any, *, tries: int) -> None:
+        """Store what the server has measured for a step that takes no answer from the student."""
+        if (record := self._own()) != (changed := replace(record, given=given, tries=tries)):
+            self._keep(self.step, changed)
+
+    def locked(self) -> str:
+        """Return why this step takes no more answers, or an empty string."""
+        is_question = isinstance(self.step, Diagnose | Write) or hasattr(self.step, "question")
+        return self._step_refusal() or (self._policy_refusal() if is_question else "")
+
+    def _policy_refusal(self) -> str:
+        return self.policy.answer_refusal(self.step, self._own().tries, WallClock().wall())
+
+    def _step_refusal(self) -> str:
+        if isinstance(self.step, Diagnose):
+            return "" if self._own().given is None else DIAGNOSED
+        if not isinstance(self.step, Predict):
+            return "" if self._own().awarded is None else GRADED
+        self._find_truth(self.run.step, self.step)
+        return LOCKED if self._own().truth or is_revealed(self.run.cluster, self.step) else ""
+
+    def write(self, text: str) -> None:
+        """Store a draft, which does not count as an answer. Raises BadAnswer."""
+        self._keep(self.step, replace(self._own(), draft=self._taken(text)))
+
+    def _taken(self, text: str) -> Any:
+        return self.step.take(text.replace("\0", ""))  # the one letter that not every database keeps
+
+    def hint(self) -> str:
+        """Reveal and return the next hint. The last one repeats, and a step without hints returns ""."""
+        record = self._own()
+        if not self.step.hints:
+            return ""
+        self._keep(self.step, replace(record, hints=min(record.hints + 1, len(self.step.hints))))
+        return self.step.hints[min(record.hints, len(self.step.hints) - 1)]
+
+    def go_on(self) -> bool:
+        """Move to the next step, whether or not this one is passed. Return False if this is the last step."""
+        self.lock_predictions()
+        if self.run.step + 1 >= len(self.lab.steps):
+            return False
+        self._move(self.run.step + 1)
+        return True
+
+    def go_to(self, place: int) -> None:
+        """Move to a step that the student has already visited."""
+        if 0 <= place < len(self.lab.steps) and self.record(self.lab.steps[place]):
+            self.lock_predictions()
+            self._move(place)
+
+    def start_over(self) -> None:
+        """Restore the cluster to the start of the step and clear the answer. Raises CheckpointGone.
+
+        Points, attempts, hints, written answers and locked predictions stay. A wrong diagnosis gets a new fault.
+        """
+        if self.step.setup and self._own().setup_error:
+            self._move(self.run.step)
+            return
+        kept = SavedCheckpoint.objects.filter(pk=self._own().kept).first()
+        if kept is None:
+            raise CheckpointGone(tr(GONE))
+        self.lock_predictions()
+        is_locked, record = isinstance(self.step, Predict) and self.locked(), self._own()
+        forks.reset(self.run.cluster, checkpoints.opened(kept))
+        for step in self.lab.steps[self.run.step + 1 :]:
+            if later := self.record(step):
+                self._keep(step, replace(later, judged=None, setup=None))
+        self.refresh()
+        if is_locked and record.truth:
+            return
+        fresh = Record(mark(self.moment), tries=record.tries, hints=record.hints, kept=kept.pk, first=record.first)
+        fresh = replace(fresh, has_earlier_pass=has_passed(asdict(record)), setup=record.setup)
+        if isinstance(self.step, Write):
+            fresh = replace(fresh, given=record.given, answered=record.answered, awarded=record.awarded)
+        if is_locked:  # by the class's poll: this run has yet to show the answer
+            fresh = replace(fresh, given=record.given, passed=record.passed, judged=record.judged)
+        if isinstance(self.step, Diagnose):
+            is_wrong = record.given not in (None, self.step.target(self.run.cluster.seed, record.draw))
+            fresh = replace(fresh, draw=record.draw + is_wrong)
+        self._open(fresh)
+
+    def facts(self) -> list[Fact]:
+        """Return the predictions whose correct answers are known."""
+        found = []
+        for place, step in enumerate(self.lab.steps):
+            if not isinstance(step, Predict) or self.run.steps.get(step.id, {}).get("given") is None:
+                continue
+            self._find_truth(place, step)
+            if (record := self.record(step)) and record.truth and place <= self.run.step:
+                found.append(Fact(step.question, record.given, record.truth, record.judged.seq if record.judged else 0))
+        return found
+
+    def lock_predictions(self) -> None:
+        """Store every answer that the run has shown, also for skipped predictions. Call it before history is lost."""
+        for place, step in enumerate(self.lab.steps):
+            if isinstance(step, Predict):
+                self._find_truth(place, step)
+
+    def _find_truth(self, place: int, step: Predict) -> None:
+        record = self.record(step)
+        if record is None or record.truth or (record.given is None and not self._has_gone_on(place, record)):
+            return
+        with suppress(BadExpression):  # nobody will ever know then: the guess has taught what it could
+            if step.question.known(self.view(place, self.moment)):
+                # Objects and journal are read one after the other while the cluster goes on, so one of them may
+                # have been from before it happened. What is kept for good is read once more: all of it afterwards.
+                self.refresh()
+                view = self.view(place, self.moment)
+                self._keep(step, replace(record, truth=step.question.known(view), judged=self._here(), sent=view.sent))
+
+    def _has_gone_on(self, place: int, record: Record) -> bool:
+        """Whether the student left a prediction or changed the cluster. Until then, it does not lock unanswered."""
+        if any(step.id in self.run.steps for step in self.lab.steps[place + 1 :]):
+            return True
+        self.inputs.has_actions = True
+        return attribution.has_acted(self.run.cluster, record.began.revision, record.began.seq)
+
+    def teacher_faults(self, moment: ClusterView) -> attribution.Attribution:
+        """Return the instructor's actions in this cluster up to `moment`."""
+        if not self.run.has_teacher_faults:
+            return attribution.Attribution()
+        self.inputs.has_actions = self.inputs.has_instructor = True
+        self.inputs.kinds.update(attribution.FAULT_KINDS)
+        return attribution.teacher_faults(moment)
+
+    def _is_pending(self, step_id: str) -> bool:
+        """Whether the student has opened this step and has not passed it."""
+        return step_id in self.run.steps and self.run.steps[step_id]["passed"] is None
+
+    def _own(self) -> Record:
+        record = self.record(self.step)
+        assert record is not None, "a step where somebody is has begun"
+        return record
+
+    def _here(self) -> Mark:
+        """Return the current position in the history, which includes everything that was just read."""
+        row = Cluster.read(self.run.cluster.pk)
+        return Mark(self.moment.now, row.revision, row.journal_seq)
+
+    def view(self, place: int, moment: ClusterView) -> CelContext:
+        """Return the CEL context in which the step with the index `place` is judged at `moment`."""
+        answers = {}
+        for step in self.lab.steps:
+            kept, question = self.record(step), getattr(step, "question", None)
+            if kept and question:
+                answers[question.name] = kept.given
+        first = self.record(self.lab.steps[max(0, place - self.lab.steps[place].looks_back)]) or self._own()
+        teacher = self.teacher_faults(moment)
+        return CelContext(moment, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
+
+    def _begin(self) -> None:
+        """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""
+        if self.is_read_only:
+            if self.record(self.step) is None:
+                self.run.steps[self.step.id] = asdict(Record(mark(self.moment)))
+        elif setup_runner.is_due(self.run, self.step):
+            is_applied = setup_runner.run_setup(self.run, self.lab, self.step)
+            self.refresh()
+            if is_applied:
+                self._open(self._own())
+        elif self.record(self.step) is None:
+            self.refresh()
+            kept = checkpoints.keep(self.run.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
+            self._open(Record(mark(self.moment), kept=kept.pk))
+
+    def _open(self, record: Record) -> None:
+        self._keep(self.step, record)
+        self._veil()  # before anything breaks: nobody shall see it happen
+        if isinstance(self.step, Diagnose):
+            target = self.step.target(self.run.cluster.seed, record.draw)
+            with suppress(NothingToDo):  # it is broken already
+                act(self.run.cluster, self.step.verb, target, self.step.peer, now=lambda _: self.moment.now)
+            self.refresh()
+            self._keep(self.step, replace(record, began=mark(self.moment)))
+
+    def _veil(self) -> None:
+        can_hide = any(step.fog or isinstance(step, Diagnose) for step in self.lab.steps)
+        veiled = hidden_parts(self.run, self.lab, list(self.moment.parts) if can_hide else [])
+        if veiled != self.run.fog and not self.is_read_only:
+            self.run.fog = veiled
+            self.run.save(update_fields=["fog"])
+
+    def _move(self, place: int) -> None:
+        self.run.step, self.run.moved = place, WallClock().wall()
+        self.run.save(update_fields=["step", "moved"])
+        if (record := self.record(self.step)) and record.setup_error:
+            self._keep(self.step, replace(record, setup_error=""))
+        self.refresh()
+        self._begin()
+
+    def _keep(self, step: Step, record: Record) -> None:
+        """Store only the changed fields, because a parallel request may have stored an answer in the meantime."""
+        if self.is_read_only:
+            return
+        known = self.run.steps.get(step.id, {})
+        new = {name: value for name, value in asdict(record).items() if name not in known or known[name] != value}
+        with turn(), transaction.atomic():
+            row = LabRun.objects.select_for_update().get(pk=self.run.pk)
+            stored = row.steps.setdefault(step.id, {})
+            is_attempt_taken = 0 < new.get("tries", 0) <= stored.get("tries", 0) and self.policy.limits_answers(step)
+            if not is_attempt_taken and not _is_too_late(step, stored, new):
+                stored.update(new)
+            row.save(update_fields=["steps"])
+        self.run.steps = row.steps
+
+
+def is_revealed(cluster: Cluster, step: Step) -> bool:
+    """Whether the instructor has shown the step's answer to the class of the cluster's student."""
+    return any(assignment.has_revealed(step.id) for assignment in _assignments(cluster.pk))
+
+
+@prepared
+def _assignments(cluster_id: int) -> QuerySet[Classroom]:
+    return Classroom.objects.filter(students__cluster=cluster_id).only("told", "revealed")
+
+
+def _is_too_late(step: Step, stored: dict[str, Any], new: dict[str, Any]) -> bool:
+    """Whether a parallel request has locked the answer that `new` would change."""
+    if isinstance(step, Predict):
+        return bool(stored.get("truth") and new.keys() & {"given", "truth"})
+    if isinstance(step, Write):
+        return stored.get("awarded") is not None and "given" in new
+    return isinstance(step, Diagnose) and None not in (stored.get("given"), new.get("given"))

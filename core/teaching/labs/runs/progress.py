@@ -1,0 +1,255 @@
+"""A visitor's progress. Every page that shows a status, a count or the next item reads it here.
+
+It is computed from the stored attempts, so it needs no table of its own, and it includes the work of earlier releases.
+An exercise's files are read only when a page needs them.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from django.http import Http404, HttpRequest
+from django.urls import reverse
+
+from core.lib.language import marked, tr
+from core.models.labs import DEMO_PREFIX
+from core.teaching.labs.course.topics import DEMO, DRILL, GAME_DAY, LAB, TASK, Topic, topics
+from core.teaching.labs.kinds import part_of
+from core.teaching.labs.runs.attempts import Attempt, attempts_of, exam_results_of
+from core.teaching.labs.runs.first_try import FirstTry, first_try_of
+from core.teaching.labs.runs.result import Result, Status
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import Visitor, visitor_of
+
+KIND_TITLES = {
+    DEMO: marked("Demo"),
+    LAB: marked("Lab"),
+    TASK: marked("Hands-on task"),
+    DRILL: marked("Repair drill"),
+    GAME_DAY: marked("Game day"),
+}
+STATUS_TITLES = {
+    Status.NEW: marked("Not started"),
+    Status.STARTED: marked("In progress"),
+    Status.FAILED: marked("Tried, not solved"),
+    Status.PASSED: marked("Completed"),
+}
+
+
+def key_of(kind: str, name: str) -> str:
+    """Return what identifies an item. Only a demo can have the name of another exercise."""
+    return DEMO_PREFIX + name if kind == DEMO else name
+
+
+@dataclass(frozen=True, eq=False)
+class Item:
+    """A demo, lab, task, drill or game day, with the visitor's attempts at it."""
+
+    kind: str
+    name: str
+    attempts: Sequence[Attempt] = ()
+    exam_results: Sequence[Status] = ()
+
+    @property
+    def key(self) -> str:
+        """What identifies it in a form."""
+        return key_of(self.kind, self.name)
+
+    @property
+    def registered_kind(self) -> str:
+        """Its kind in `core.teaching.labs.kinds`, where a task is a drill."""
+        return DRILL if self.kind == TASK else self.kind
+
+    @cached_property
+    def exercise(self) -> Any:
+        """Its `Lab` or its demo's `Script`, or None if that cannot be read."""
+        try:
+            return self._rules.exercise_named(self.name)
+        except Http404:
+            return None
+
+    @property
+    def title(self) -> str:
+        """Its title, in the reader's language."""
+        return str(self.exercise.translations.say(self.exercise.title)) if self.exercise else self.name
+
+    @property
+    def kind_title(self) -> str:
+        """Its kind, in the reader's language."""
+        return tr(KIND_TITLES[self.kind])
+
+    @property
+    def is_available(self) -> bool:
+        """Whether it is valid, and the server has the programs that it requires."""
+        return self.exercise is not None and (self.kind == DEMO or self.exercise.is_available)
+
+    @cached_property
+    def status(self) -> Status:
+        """A pass is never lost, whether it comes from practice, an assignment or an exam."""
+        results = {*self._statuses, *self.exam_results}
+        if Status.PASSED in results:
+            return Status.PASSED
+        if self.can_resume:
+            return Status.STARTED
+        return Status.FAILED if Status.FAILED in results else Status.NEW
+
+    @property
+    def status_title(self) -> str:
+        """Its status, in the reader's language."""
+        return tr(STATUS_TITLES[self.status])
+
+    @property
+    def is_passed(self) -> bool:
+        """Whether any attempt has passed."""
+        return self.status == Status.PASSED
+
+    @property
+    def newest(self) -> Attempt | None:
+        """The newest attempt that still has its cluster."""
+        return self.attempts[-1] if self.attempts and self.attempts[-1].cluster else None
+
+    @property
+    def can_resume(self) -> bool:
+        """Whether the newest attempt has neither passed nor failed."""
+        return self.newest is not None and self._statuses[-1] == Status.STARTED
+
+    @property
+    def url(self) -> str:
+        """The page of the newest attempt, or an empty string."""
+        return reverse("showing" if self.kind == DEMO else "lab", args=[self.newest.cluster]) if self.newest else ""
+
+    @property
+    def worked(self) -> float:
+        """The wall-clock time of the last work on it outside exams, or 0."""
+        return max((attempt.worked for attempt in self.attempts), default=0)
+
+    @cached_property
+    def first_try(self) -> FirstTry | None:
+        """The answers in a lab's earliest finished run. In later runs, the learner knows them."""
+        passed = [each for each, status in zip(self.attempts, self._statuses, strict=True) if status == Status.PASSED]
+        if self.kind != LAB or not passed or self.exercise is None:
+            return None
+        return first_try_of(min(passed, key=lambda attempt: attempt.worked).run, self.exercise)
+
+    @property
+    def _rules(self) -> Result:
+        return part_of(self.registered_kind, "result", Result)()
+
+    @cached_property
+    def _statuses(self) -> list[Status]:
+        return [self._rules.status_of(attempt.run) for attempt in self.attempts]
+
+
+@dataclass(frozen=True, slots=True)
+class Tally:
+    """Some items in order, such as those of a topic."""
+
+    items: Sequence[Item]
+
+    @property
+    def passed(self) -> int:
+        """The number of items that are passed."""
+        return sum(item.is_passed for item in self.items)
+
+    @property
+    def total(self) -> int:
+        """The number of items."""
+        return len(self.items)
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether every item is passed."""
+        return self.passed == self.total
+
+    def find(self, key: str) -> Item | None:
+        """Return the item with this key, or None."""
+        return next((item for item in self.items if item.key == key), None)
+
+    def next_item(self, after: str = "") -> Item | None:
+        """Return the first available item that is not passed, or None.
+
+        The search starts after the item with the key `after`, or else where the visitor last worked. It wraps around,
+        so what the visitor has skipped or given up comes last.
+        """
+        left = self.find(after)
+        if left is None:
+            return self.first_open(self._position())
+        found = self.first_open(self.items.index(left) + 1)
+        return None if found is left else found
+
+    def first_open(self, start: int = 0) -> Item | None:
+        """Return the first available item from the index `start` that is not passed, wrapping around."""
+        ordered = (*self.items[start:], *self.items[:start])
+        return next((item for item in ordered if not item.is_passed and item.is_available), None)
+
+    def _position(self) -> int:
+        latest = max(self.items, key=lambda item: item.worked, default=None)
+        if latest is None or not latest.worked:
+            return 0
+        return self.items.index(latest) + (latest.status == Status.FAILED)
+
+
+class Progress:
+    """What one visitor has done."""
+
+    def __init__(self, attempts: Iterable[Attempt] = (), exam_results: Iterable[tuple[str, Status]] = ()) -> None:
+        self._attempts: dict[str, list[Attempt]] = defaultdict(list)
+        self._exam_results: dict[str, list[Status]] = defaultdict(list)
+        self._items: dict[tuple[str, str], Item] = {}
+        for attempt in attempts:
+            self._attempts[attempt.run.lab].append(attempt)
+        for name, status in exam_results:
+            self._exam_results[name].append(status)
+
+    def item(self, kind: str, name: str) -> Item:
+        """Return the progress in one exercise, which need not be part of the course."""
+        key = key_of(kind, name)
+        item = Item(kind, name, self._attempts.get(key, ()), self._exam_results.get(key, ()))
+        return self._items.setdefault((kind, name), item)
+
+    def tally(self, items: Iterable[tuple[str, str]]) -> Tally:
+        """Return the progress in some exercises, each given by its kind and name."""
+        return Tally([self.item(kind, name) for kind, name in items])
+
+    def of_topic(self, topic: Topic) -> Tally:
+        """Return the core items of a topic."""
+        return self.tally(topic.core_items)
+
+    @cached_property
+    def course(self) -> Tally:
+        """The core items of all topics."""
+        return self.tally(item for topic in topics() for item in topic.core_items)
+
+    @property
+    def everything(self) -> Tally:
+        """The items of all topics, including demos and further practice."""
+        return self.tally(item for topic in topics() for item in topic.items)
+
+    @property
+    def seen(self) -> frozenset[str]:
+        """The keys of everything that the visitor has opened. Do not display them: they include running exams."""
+        return frozenset({*self._attempts, *self._exam_results})
+
+    @property
+    def has_started(self) -> bool:
+        """Whether the visitor has opened anything."""
+        return bool(self.seen)
+
+    def next_item(self, after: str = "") -> Item | None:
+        """Like `Tally.next_item`, for the course. A demo or further practice leads to the core of its topic."""
+        start = 0
+        for topic in topics():
+            if any(key_of(*item) == after for item in topic.further_items):
+                return self.course.first_open(start)
+            start += len(topic.core)
+        return self.course.next_item(after)
+
+
+def progress_of(source: HttpRequest | Visitor) -> Progress:
+    """Return the progress of a visitor, or of a request's sender. A visitor who cannot start anything has none."""
+    visitor = source if isinstance(source, Visitor) else visitor_of(source)
+    if visitor.enrollment is None and Permission.MAKE not in visitor.rights():
+        return Progress()
+    return Progress(attempts_of(visitor), exam_results_of(visitor))

@@ -1,0 +1,30 @@
+"""Tells an author why a step is not passed. A student's page does not show the errors of expressions."""
+
+from collections.abc import Iterator
+
+from core.teaching.labs.clauses import Must
+from core.teaching.labs.expressions import BadExpression, Expression, NotYet
+from core.teaching.labs.runs.lab_run import LabSession
+from core.teaching.labs.steps import ActStep
+
+
+def reasons(session: LabSession, place: int) -> Iterator[str]:
+    """Yield a line for each goal of the step at `place` that is false or has an error, and for the correct answer."""
+    step, view = session.lab.steps[place], session.view(place, session.moment)
+    question = getattr(step, "question", None)
+    expressions: list[Expression] = []
+    if isinstance(step, ActStep):
+        expressions = [goal.that for goal in step.wants if isinstance(goal, Must)]
+    elif question:
+        expressions = [each for each in (question.when, question.truth) if each]
+    for expression in expressions:
+        subject = f"{expression.place}: `{' '.join(expression.text.split())}`"
+        try:
+            value = view.ask(expression)
+        except (NotYet, BadExpression) as error:
+            yield f"{subject} cannot be evaluated: {error}"
+            continue
+        if question and expression is question.truth:
+            yield f"{subject} gives the answer {value!r}"
+        elif value is not True:
+            yield f"{subject} is {'false' if value is False else repr(value)}"

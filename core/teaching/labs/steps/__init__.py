@@ -1,0 +1,23 @@
+"""The kinds of step, one in each file. To add a kind, write a `Step` subclass and add it to `KINDS`.
+
+Start with: `predict.py`.
+"""
+
+from core.teaching.labs.model.step import Step
+from core.teaching.labs.steps.act import ActStep, Make
+from core.teaching.labs.steps.broken import Broken
+from core.teaching.labs.steps.build import Build
+from core.teaching.labs.steps.diagnose import Diagnose
+from core.teaching.labs.steps.explain import Explain
+from core.teaching.labs.steps.observe import Observe
+from core.teaching.labs.steps.order import Arrange
+from core.teaching.labs.steps.predict import Predict
+from core.teaching.labs.steps.write import Write
+
+__all__ = ["EXPRESSION_STEPS", "KINDS", "ActStep", "Broken", "Diagnose", "Predict", "Step", "Write"]
+
+LAB_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Diagnose, Build, Write)
+EXPRESSION_STEPS: tuple[type[Step], ...] = (Explain, Predict, ActStep, Make, Observe, Arrange, Build, Write)
+"""The kinds that read the cluster only through `CelContext.ask`. Any other kind is judged on every request."""
+KINDS: dict[str, type[Step]] = {kind.kind: kind for kind in LAB_STEPS}
+"""By name. `loading.format.formats` adds the steps of the other kinds of exercise."""

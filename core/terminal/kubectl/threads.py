@@ -1,0 +1,41 @@
+"""The threads in which client programs compute, or wait for the database and the API server."""
+
+import asyncio
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import ContextVar
+from typing import TypeVar
+
+from django.db import close_old_connections
+
+from core.lib.language import language, speaking
+
+T = TypeVar("T")
+
+THREADS_MAX = 40  # enough for the commands of a whole class at once
+POOL = ThreadPoolExecutor(THREADS_MAX, thread_name_prefix="kubectl")
+IS_INLINE = ContextVar("is_inline", default=False)
+"""Set while the engine runs kubectl for a container, without threads or an event loop."""
+
+
+async def compute(function: Callable[[], T]) -> T:
+    """Call a slow function outside the event loop, in the caller's language."""
+    if IS_INLINE.get():
+        return function()
+    code = language()
+
+    def run() -> T:
+        with speaking(code):
+            return function()
+
+    return await asyncio.get_running_loop().run_in_executor(POOL, run)
+
+
+async def in_thread(function: Callable[[], T]) -> T:
+    """As `compute`, for a function that uses the database."""
+
+    def run() -> T:
+        close_old_connections()
+        return function()
+
+    return await compute(run)

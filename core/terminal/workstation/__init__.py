@@ -1,0 +1,15 @@
+"""The learner's workstation: the simulated machine outside the cluster on which the page's terminal runs bash.
+
+It uses the kernel and the programs of the containers, but runs in the web process and on the wall clock.
+
+- `workstation.py` holds one kernel for each learner and cluster, and `runner.py` runs it in slices.
+- `terminal.py` is one shell. `screen.py` filters its output, and `completion.py` and `history.py` help to type.
+- `process.py` lets Python coroutines such as kubectl act as processes. `programs.py` lists them.
+- `network.py` relays connections to the cluster. `home.py` stores the home directory.
+- `kit_files.py` mounts the course kit, `git` clones it, and `web_hosts.py` serves its URLs to curl and wget.
+- `uploads.py` and `download.py` move files between the home directory and the learner's computer.
+- `task_files.py` adds the files of a task to the home directory, and reads it for a check.
+- `virtual_shell.py` runs the commands of scripts without a terminal, in the virtual time of `virtual_loop.py`.
+
+Start with: `terminal.py`.
+"""

@@ -1,0 +1,210 @@
+"""Keeps a workstation's copy of a home directory in step with the database.
+
+Changes are stored before the terminal shows what follows them. A learner can have several copies, one for each open
+cluster, so each copy reloads before a command if another has changed the directory.
+
+A clone of a course kit is one row. Only a path that differs from the kit has another: a whiteout, if it was deleted.
+"""
+
+from base64 import b64encode
+from collections.abc import Sequence
+
+from django.contrib.auth.models import User
+from django.db import transaction
+from django.db.models import F, Q
+
+from core.kubernetes.runtime.layers import BUILT_AT
+from core.lib.language import marked, tr
+from core.linux.kernel.encoding import from_bytes, from_text, to_bytes, to_text
+from core.linux.kernel.indexed_tree import IndexedTree
+from core.linux.kernel.inodes import DIRECTORY, FILE, SYMLINK, WHITEOUT, Inode, Tree, child_of, parent_of
+from core.linux.kernel.spec import Mount
+from core.models import Cluster, Enrollment, Exam, Home, HomeFile, StudentHome
+from core.terminal.kits.kit import Kit
+from core.terminal.kits.storage import load
+from core.terminal.kubectl.cli.kubeconfig import Kubeconfig
+from core.terminal.workstation.image import HOME, UID
+from core.terminal.workstation.kit_files import KitData, children_of, tree_of
+from core.terminal.workstation.limits import HOME_BYTES, HOME_FILES
+
+FULL = marked("your home directory can hold {size} MiB in {count} files; to free space, delete files with rm")
+PATHS_PER_QUERY = 900
+OWN_DIRECTORY = Inode(DIRECTORY, mode=0o755, uid=UID, gid=UID, mtime=BUILT_AT)
+
+
+def home_of_user(user: User | None) -> int:
+    """Return the id of a user's home directory, or of the local user's."""
+    return Home.objects.get_or_create(owner=f"user/{user.pk}" if user else "local", defaults={"user": user})[0].pk
+
+
+def home_of_student(student: Enrollment, others: Sequence[Enrollment] = ()) -> int:
+    """Return the id of a student's home directory.
+
+    `others` are the students of other classes that the same browser is signed in as. One with the same name and student
+    ID is the same person, and shares the directory. These matter because several people can use one browser.
+    """
+    with transaction.atomic():
+        if (own := StudentHome.objects.filter(student=student).first()) is not None:
+            return own.home_id
+        same_person = [
+            other
+            for other in others
+            if (other.name.casefold(), other.student_id) == (student.name.casefold(), student.student_id)
+        ]
+        shared = StudentHome.objects.filter(student__in=same_person).order_by("-student").first()
+        home = shared.home if shared else Home.objects.get_or_create(owner=f"student/{student.pk}")[0]
+        return StudentHome.objects.get_or_create(student=student, defaults={"home": home})[0].home_id
+
+
+def create_exam_home(exam: Exam) -> None:
+    """Give an exam an empty home directory, which replaces the learner's own in the clusters of its tasks."""
+    Home.objects.create(owner=f"exam/{exam.pk}", exam=exam)
+
+
+def home_of_exam(exam: Exam) -> int | None:
+    """Return the id of an exam's home directory. An exam with the rules of 0.2.0 has none."""
+    return Home.objects.filter(exam=exam).values_list("pk", flat=True).first()
+
+
+def files_of_student(student: Enrollment) -> dict[str, str]:
+    """Return the content of a student's files in Base64, by path, for the export of personal data."""
+    homes = Home.objects.filter(Q(students__student=student) | Q(exam__student__enrollment=student))
+    rows = HomeFile.objects.filter(home__in=homes, kind=FILE, kit=None).select_related("home").order_by("home", "path")
+    return {_exported_path(row): b64encode(bytes(row.content) + bytes(row.zeros)).decode() for row in rows}
+
+
+def _exported_path(row: HomeFile) -> str:
+    directory = row.home.owner if row.home.exam_id else "~"
+    return directory + to_text(row.path)
+
+
+def kubeconfig_files(cluster: Cluster, login: str) -> Tree:
+    """Return the cluster's own kubeconfig, and `~/.kube/config` as a link to it."""
+    path, content = f"/.kube/config-{cluster.name}", Kubeconfig.initial(cluster, login).encode()
+    return {
+        "/.kube": OWN_DIRECTORY,
+        "/.kube/config": Inode(SYMLINK, HOME + path, 0o777, UID, UID, BUILT_AT),
+        path: Inode(FILE, from_bytes(content), 0o600, UID, UID, BUILT_AT),
+    }
+
+
+class HomeDirectory:
+    """The files of one `Home` in memory. The methods raise DatabaseError, and Home.DoesNotExist if it was deleted."""
+
+    def __init__(self, home_id: int, defaults: Tree | None = None) -> None:
+        """`defaults` appear where no file is stored, and are stored once they change."""
+        self.id, self._defaults = home_id, defaults or {}
+        self._tree = IndexedTree({"/": OWN_DIRECTORY})
+        self._revision: int | None = None
+        self._kits: dict[str, Kit] = {}  # keeps them loaded, so that other copies share their inodes
+        self.has_changes = False
+
+    def files(self) -> Tree:
+        """Return a copy of the files in memory."""
+        return dict(self._tree)
+
+    def add(self, files: Tree) -> None:
+        """Write files in memory, replacing what is at their paths. `files` must include their directories."""
+        for path, inode in sorted(files.items()):
+            if path in self._tree and self._tree[path].kind == DIRECTORY:
+                if inode.kind == DIRECTORY:
+                    continue
+                for below in [each for each in self._tree if each.startswith(f"{path}/")]:
+                    self._tree.pop(below)
+            self._tree[path] = inode
+            self.has_changes = True
+
+    def replace(self, files: Tree) -> None:
+        """Like `add`, but also remove every other file that is not an unchanged part of a kit."""
+        for path, inode in self.files().items():
+            if path != "/" and path not in files and not isinstance(inode.data, KitData):
+                self._tree.pop(path)
+                self.has_changes = True
+        self.add(files)
+
+    def mount(self) -> Mount:
+        """Return the file system for the kernel."""
+        return Mount(
+            HOME,
+            "home directory",
+            lambda: self._tree,
+            "/dev/vdb",
+            capacity=HOME_BYTES,
+            on_change=lambda: setattr(self, "has_changes", True),
+            inodes_max=HOME_FILES + 1 + len(self._defaults),
+            when_full=from_text(tr(FULL, size=HOME_BYTES >> 20, count=HOME_FILES)),
+        )
+
+    def reload(self) -> None:
+        """Read the files, if another copy has changed them."""
+        self.save()
+        revision = Home.objects.values_list("revision", flat=True).get(pk=self.id)
+        if revision == self._revision:
+            return
+        rows = list(HomeFile.objects.filter(home=self.id))
+        self._kits = {row.kit_id: load(row.kit_id) for row in rows if row.kit_id}
+        tree = _with_kit_files({"/": OWN_DIRECTORY} | {row.path: self._inode_of(row) for row in rows})
+        for path in list(tree):  # one copy can delete a directory while another adds a file to it
+            while path != "/" and (path := parent_of(path)) not in tree:
+                tree[path] = OWN_DIRECTORY
+        for path, inode in self._defaults.items():
+            if tree[parent_of(path)].kind == DIRECTORY:
+                tree.setdefault(path, inode)
+        self._tree, self._revision = IndexedTree(tree), revision
+
+    def discard_changes(self) -> None:
+        """Return to the stored files."""
+        self.has_changes, self._revision = False, None
+        self.reload()
+
+    def save(self) -> None:
+        """Store the files that have changed."""
+        if not self.has_changes:
+            return
+        paths = self._changed_paths()
+        with transaction.atomic():
+            home = Home.objects.filter(pk=self.id)
+            home.update(revision=F("revision") + 1)
+            revision = home.values_list("revision", flat=True).get()
+            for start in range(0, len(paths), PATHS_PER_QUERY):
+                HomeFile.objects.filter(home=self.id, path__in=paths[start : start + PATHS_PER_QUERY]).delete()
+            HomeFile.objects.bulk_create(self._row_of(path) for path in paths if self._needs_row(path))
+        self._revision = revision if self._revision == revision - 1 else None
+        self._tree.previous.clear()
+        self.has_changes = False
+
+    def _changed_paths(self) -> list[str]:
+        """A change to a cloned directory also changes which of its children need rows."""
+        paths = set(self._tree.previous)
+        for path, previous in self._tree.previous.items():
+            for inode in (previous, self._tree.get(path)):
+                paths.update(child_of(path, name) for name in children_of(inode))
+        return sorted(paths)
+
+    def _needs_row(self, path: str) -> bool:
+        from_kit = children_of(self._tree.get(parent_of(path))).get(path.rpartition("/")[2])
+        return self._tree.get(path) is not from_kit
+
+    def _row_of(self, path: str) -> HomeFile:
+        inode = self._tree.get(path) or Inode(WHITEOUT)
+        kit, content = (inode.data.digest, inode.data.path) if isinstance(inode.data, KitData) else (None, inode.data)
+        fields = {"kind": inode.kind, "zeros": inode.zeros, "mode": inode.mode, "modified": inode.mtime}
+        return HomeFile(home_id=self.id, path=path, kit_id=kit, content=to_bytes(content), **fields)
+
+    def _inode_of(self, row: HomeFile) -> Inode:
+        data = from_bytes(bytes(row.content))
+        if row.kit_id:
+            data = tree_of(self._kits[row.kit_id])[data].data
+        return Inode(row.kind, data, row.mode, UID, UID, row.modified, row.zeros)
+
+
+def _with_kit_files(stored: Tree) -> Tree:
+    """Add the files that cloned directories stand for, and apply the whiteouts."""
+    tree, pending = dict(stored), list(stored)
+    while pending:
+        directory = pending.pop()
+        for name, inode in children_of(tree[directory]).items():
+            if (path := child_of(directory, name)) not in tree:
+                tree[path] = inode
+                pending.append(path)
+    return {path: inode for path, inode in tree.items() if inode.kind != WHITEOUT}

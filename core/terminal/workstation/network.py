@@ -1,0 +1,109 @@
+"""Relays a program's connection to a forwarded port, or through the cluster's simulated network. No socket is opened."""
+
+import asyncio
+from contextlib import closing
+from functools import partial
+
+import orjson
+
+from core.lib.kube.errors import ApiError
+from core.lib.kube.streams import Connection, DialResult, End, ExternalDial, Open
+from core.linux.kernel import outside, sockets
+from core.linux.kernel.calls.replay import Blocked
+from core.linux.kernel.encoding import from_bytes, from_text, to_bytes
+from core.linux.kernel.errors import Errno
+from core.linux.network.addresses import MINIKUBE_ADDRESS, is_in_cluster, is_within
+from core.simulator.engine.streams.opening import LOCALHOST
+from core.terminal.workstation.kernel import NewConnection, WorkstationKernel
+from core.terminal.workstation.runner import Runner
+
+INTERNAL_RANGE = "10.0.0.0/8"  # of Pods and cluster IPs
+INTERNAL = (
+    "Pod addresses and cluster IPs are reachable only inside the cluster; "
+    "use kubectl port-forward, a node port, or kubectl exec in a Pod"
+)
+NO_INTERNET = "the workstation has no internet access"
+
+
+async def relay(open_stream: Open, kernel: WorkstationKernel, runner: Runner, new: NewConnection) -> None:
+    """Open the far end of a connection, and pass data in both directions until either end closes."""
+
+    def establish(result: DialResult) -> None:
+        new.connection.result = list(result)
+        kernel.notify(kernel.task, new.key)
+
+    far, result = await _open(open_stream, kernel, new)
+    if far is None:
+        await runner.call(partial(establish, result) if result else partial(_await_close, new.stream))
+    else:
+        with closing(far):
+            await runner.call(partial(establish, result or DialResult()))
+            directions = [asyncio.create_task(each(runner, new.stream, far)) for each in (_upload, _download)]
+            try:
+                await asyncio.wait(directions, return_when=asyncio.FIRST_COMPLETED)
+            finally:
+                for each in directions:
+                    each.cancel()
+                await asyncio.gather(*directions, return_exceptions=True)
+    await runner.call(new.stream.close)
+
+
+async def _open(
+    open_stream: Open, kernel: WorkstationKernel, new: NewConnection
+) -> tuple[Connection | None, DialResult | None]:
+    """Return the far end, and what the program is told. It is told nothing if its packets are dropped."""
+    address, _, number = new.connection.remote.rpartition(":")
+    port = int(number)
+    is_local = sockets.local_route(kernel.task.pod, address, port) is not None
+    if is_local and port in kernel.forwarded:
+        try:
+            return await kernel.forwarded[port](), DialResult()
+        except ApiError:  # kubectl accepts the connection, reports the error itself, and closes it
+            return None, DialResult()
+    try:
+        far = await open_stream(ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls))
+    except ApiError as error:
+        return None, DialResult(Errno.ECONNREFUSED, from_text(error.message.removeprefix("cluster-viz: ")))
+    try:
+        first = await far.read()
+    except BaseException:
+        far.close()
+        raise
+    result = DialResult(Errno.ECONNRESET) if isinstance(first, End) else DialResult(*orjson.loads(first.data))
+    if not result.errno:
+        return far, result
+    far.close()
+    return None, _explain_timeout(address) if result.errno == Errno.ETIMEDOUT and not is_local else result
+
+
+def _explain_timeout(address: str) -> DialResult | None:
+    if is_within(address, INTERNAL_RANGE):
+        return DialResult(Errno.ENETUNREACH, INTERNAL)
+    return None if is_in_cluster(address) or address == MINIKUBE_ADDRESS else DialResult(Errno.ENETUNREACH, NO_INTERNET)
+
+
+async def _upload(runner: Runner, near: outside.Stream, far: Connection) -> None:
+    def read() -> str:
+        if not (near.file.buffer or near.file.eof):
+            raise Blocked
+        return near.read()
+
+    while data := await runner.call(read):
+        await far.write(to_bytes(data))
+    far.close_input()
+    await runner.call(partial(_await_close, near))
+
+
+async def _download(runner: Runner, near: outside.Stream, far: Connection) -> None:
+    def write(data: bytes) -> None:
+        if near.is_full:
+            raise Blocked
+        near.write(from_bytes(data))
+
+    while not isinstance(piece := await far.read(), End):
+        await runner.call(partial(write, piece.data))
+
+
+def _await_close(near: outside.Stream) -> None:
+    if near.file.peer is not None:
+        raise Blocked

@@ -1,0 +1,133 @@
+"""Copies the files of a drill's set-up into the learner's home directory, and reads that directory for a check.
+
+The record of the run's ticket has the set-up's `files`, and the id of the `home` that received them.
+"""
+
+from base64 import b64decode, b64encode
+from collections.abc import Collection, Mapping
+
+from django.db import transaction
+from django.db.models import Q
+
+from core.linux.kernel.encoding import from_bytes, to_bytes
+from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
+from core.models import Cluster, Exam, ExamTask, Home, LabRun, Student, StudentHome
+from core.models.turns import turn
+from core.terminal.workstation.home import HomeDirectory, home_of_user
+from core.terminal.workstation.image import UID
+
+TICKET = "ticket"
+
+
+def encode_files(files: Tree) -> dict[str, str]:
+    """Return files in a form that JSON can hold."""
+    return {
+        path: f"{inode.kind} {inode.mode} {inode.mtime} {inode.zeros} {b64encode(to_bytes(inode.data)).decode()}"
+        for path, inode in files.items()
+    }
+
+
+def decode_files(encoded: Mapping[str, str]) -> Tree:
+    """Reverse `encode_files`."""
+    files = {}
+    for path, text in encoded.items():
+        kind, mode, mtime, zeros, data = text.split(" ")
+        files[path] = Inode(kind, from_bytes(b64decode(data)), int(mode), UID, UID, float(mtime), int(zeros))
+    return files
+
+
+def learner_files(run: LabRun) -> Tree:
+    """Return the learner's home directory as it is now."""
+    home_id = _home_of(run)
+    return {} if home_id is None else _load(home_id).files()
+
+
+def student_files(student: Student) -> Tree:
+    """Return a student's own home directory as it is now."""
+    home_id = existing_home(student)
+    return {} if home_id is None else _load(home_id).files()
+
+
+def existing_home(student: Student) -> int | None:
+    """Return the id of a student's home directory. Only a terminal creates one, because it can be shared."""
+    return StudentHome.objects.filter(student=student.enrollment_id).values_list("home", flat=True).first()
+
+
+def are_used_by_exam(paths: Collection[str], home_id: int) -> bool:
+    """Return whether a task of a running exam has put one of these paths into the home directory."""
+    if not paths:
+        return False
+    students = StudentHome.objects.filter(home=home_id).values("student")
+    tasks = ExamTask.objects.filter(Q(exam__student=None) | Q(exam__student__enrollment__in=students))
+    runs = LabRun.objects.filter(exam_task__in=tasks.filter(outcome=ExamTask.Outcome.OPEN))
+    tickets = (run.steps[TICKET] for run in runs)
+    return any(each.get("home") == home_id and each.get("files", {}).keys() & paths for each in tickets)
+
+
+def are_used_by_other_exam(files: Tree, exam: Exam, home_id: int | None) -> bool:
+    """Return whether another running exam of the learner has one of these files, or gets it with the first terminal."""
+    paths = {path for path, inode in files.items() if inode.kind != DIRECTORY}
+    if not paths:
+        return False
+    people = [each.student_id for each in StudentHome.objects.filter(home=home_id or 0)]
+    people += [exam.student.enrollment_id] if exam.student else []
+    tasks = ExamTask.objects.filter(Q(exam__student=None) | Q(exam__student__enrollment__in=people))
+    runs = LabRun.objects.filter(exam_task__in=tasks.filter(outcome=ExamTask.Outcome.OPEN).exclude(exam=exam))
+    return any(paths & run.steps[TICKET].get("files", {}).keys() and _home_of(run) == home_id for run in runs)
+
+
+def provide_files(run: LabRun, home_id: int | None = None, *, is_for_exam: bool = False) -> None:
+    """Write the set-up's files. A student who has no home directory yet gets them with the first terminal.
+
+    Only a task of a running exam replaces the files of one. `is_for_exam` marks a run that is about to become such a task.
+    """
+    if (home_id := home_id or _home_of(run)) is None:
+        return
+    is_for_exam = is_for_exam or ExamTask.objects.filter(run=run, outcome=ExamTask.Outcome.OPEN).exists()
+    if not is_for_exam and are_used_by_exam(run.steps[TICKET].get("files", ()), home_id):
+        return
+    with turn(), transaction.atomic():
+        run.steps = LabRun.objects.select_for_update().get(pk=run.pk).steps
+        if files := run.steps[TICKET].get("files"):
+            home = _load(home_id)
+            home.add(decode_files(files))
+            home.save()
+        run.steps[TICKET]["home"] = home_id
+        run.save(update_fields=["steps"])
+
+
+def home_in(cluster: Cluster, own_home_id: int) -> int:
+    """Return the home directory for a visitor's terminal: that of the exam in one of their tasks, or else their own."""
+    exam = Exam.objects.filter(tasks__run__cluster=cluster).exclude(home=None).first()
+    if exam is None:
+        return own_home_id
+    if exam.student is not None:
+        is_learner = existing_home(exam.student) == own_home_id
+    else:
+        is_learner = exam.owner is None or home_of_user(exam.owner) == own_home_id
+    return exam.home.pk if is_learner else own_home_id
+
+
+def attach_home(cluster: Cluster, home_id: int) -> None:
+    """Note that a terminal opens with this home directory. Only in a cluster without an owner can it be anyone's."""
+    run = LabRun.objects.filter(cluster=cluster).first()
+    if run is None or run.steps.get(TICKET, {}).get("home", home_id) == home_id:
+        return
+    has_owner = cluster.owner_id is not None or Student.owning(cluster.pk) is not None
+    if not has_owner or _home_of(run) == home_id:
+        provide_files(run, home_id)
+
+
+def _home_of(run: LabRun) -> int | None:
+    if (exam_home := Home.objects.filter(exam__tasks__run=run).first()) is not None:
+        return exam_home.pk
+    if (student := Student.owning(run.cluster_id)) is not None:
+        return existing_home(student)
+    attached = Home.objects.filter(pk=run.steps[TICKET].get("home"), exam=None).first()
+    return attached.pk if attached else home_of_user(run.cluster.owner)
+
+
+def _load(home_id: int) -> HomeDirectory:
+    home = HomeDirectory(home_id)
+    home.reload()
+    return home

@@ -1,0 +1,235 @@
+"""One kernel for each learner and cluster. It exists while a terminal is open on it."""
+
+import asyncio
+import logging
+from collections.abc import Callable, Coroutine
+from contextlib import suppress
+from contextvars import copy_context
+from functools import partial
+from typing import Any
+
+from django.db import DatabaseError, close_old_connections
+
+from core.lib.language import language, marked, speaking, tr
+from core.linux.network.addresses import WEB_HOST
+from core.models import Cluster, Component, Home
+from core.models.exam_pause import TASK_INFIX, is_home_locked, is_in_locked_exam
+from core.simulator.engine.clock import WallClock
+from core.simulator.processes.streams.attributed import open_stream_as
+from core.terminal.kits.attachment import current_kit, missing_kit_notice
+from core.terminal.kubectl.downloads import Downloads
+from core.terminal.kubectl.threads import in_thread
+from core.terminal.workstation import network, web_hosts
+from core.terminal.workstation.buckets import TokenBucket
+from core.terminal.workstation.command_log import record_command
+from core.terminal.workstation.home import HomeDirectory, kubeconfig_files
+from core.terminal.workstation.hosts_file import HostsFile
+from core.terminal.workstation.image import spec_of
+from core.terminal.workstation.kernel import NewConnection, WorkstationKernel
+from core.terminal.workstation.kit_files import kit_mount
+from core.terminal.workstation.limits import CLEANUP_SECONDS, CLIENTS_BURST, CLIENTS_MAX, TERMINALS_MAX
+from core.terminal.workstation.process import Attachment, ClientProcess, Host
+from core.terminal.workstation.programs import PROGRAMS, run_client
+from core.terminal.workstation.runner import Runner, Stopped
+from core.terminal.workstation.ssh.session import open_session
+from core.terminal.workstation.tty import Tty
+
+logger = logging.getLogger(__name__)
+
+NOT_STORED = marked("the database does not respond, so the changes to your files are not stored yet")
+PAUSE_POLL_SECONDS = 1.0
+WAITING = marked("this command waits until the exam resumes or has been collected")
+READ_ONLY = marked(
+    "your home directory is read-only while your exam is paused or being collected, so your changes were discarded"
+)
+
+_workstations: dict[tuple[int, int], "Workstation"] = {}
+
+
+class TooManyTerminals(Exception):
+    """The workstation cannot start another shell."""
+
+
+class Workstation:
+    """Starts a coroutine for each client program and each connection that the kernel reports."""
+
+    def __init__(self, cluster: Cluster, login: str, home_id: int, nodes: list[str]) -> None:
+        self.cluster, self.login, self.home_id = cluster, login, home_id
+        self.attachments: dict[Tty, Attachment] = {}
+        self.client_starts = TokenBucket(CLIENTS_BURST)
+        self._home = HomeDirectory(home_id, kubeconfig_files(cluster, login))
+        self._hosts: HostsFile | None = None
+        self.downloads = Downloads(cluster)
+        kit = kit_mount(lambda: self.downloads.kit)
+        self._kernel = WorkstationKernel(spec_of(self._home.mount(), PROGRAMS, nodes, [kit]))
+        self._kernel.has_web_host = self.downloads.has_host
+        self.runner = Runner(self._kernel, self._end_slice, self._dispatch)
+        slots, open_stream = asyncio.Semaphore(CLIENTS_MAX), partial(open_stream_as, cluster, login)
+        self._host = Host(
+            cluster,
+            login,
+            self._kernel,
+            self.runner,
+            slots,
+            self.client_starts,
+            open_stream,
+            run_client,
+            self.downloads,
+        )
+        self._clients: dict[ClientProcess, asyncio.Task[None]] = {}
+        self._tasks: set[asyncio.Task[None]] = set()
+        self._terminals = 0  # including those that are starting
+        self._not_stored, self._has_warned = tr(NOT_STORED), False
+        self._read_only = tr(READ_ONLY)
+
+    @classmethod
+    async def attach(cls, cluster: Cluster, login: str, home_id: int) -> tuple["Workstation", Tty]:
+        """Start a shell, and the workstation if it does not run yet. Raises TooManyTerminals or Stopped."""
+        nodes, kit = await in_thread(lambda: (_node_names(cluster), current_kit(cluster)))
+        notice = "" if kit else await in_thread(partial(missing_kit_notice, cluster))
+        found = _workstations.get((home_id, cluster.pk))
+        if found is None or found.runner.is_stopped:
+            found = _workstations[home_id, cluster.pk] = cls(cluster, login, home_id, nodes)
+        found.downloads.kit = kit
+        return found, await found._start_shell(notice)
+
+    async def detach(self, tty: Tty) -> None:
+        """End a shell. The workstation stops with its last one."""
+        if self.attachments.pop(tty, None) is not None:
+            with suppress(Stopped):
+                await self.runner.call(tty.close)
+            await self._release()
+
+    @property
+    def has_tasks(self) -> bool:
+        """Whether anything runs besides the shells."""
+        return bool(self._tasks) or len(self._kernel.task.processes) > len(self.attachments)
+
+    async def wait_for_cleanup(self) -> None:
+        """Wait until the client programs that a signal has ended have released what they hold on the server."""
+        if ending := [task for task in self._tasks if task.cancelling()]:
+            await asyncio.wait(ending)
+
+    def reload_home(self) -> None:
+        """Take in the changes that the learner has made in other clusters. Call this in a slice."""
+        error = self._use_database(self._home.reload)
+        if self._hosts is None and not error:
+            self._hosts = HostsFile(self._kernel.task.overlay, self.cluster.name)
+
+    def save_home(self) -> str:
+        """Store the changed files, and return why that failed, or nothing. Call this in a slice."""
+        if self._hosts is not None:
+            self._hosts.save()
+        return self._use_database(self._home.save) if self._home.has_changes else ""
+
+    async def _start_shell(self, notice: str) -> Tty:
+        def start() -> Tty:
+            if self._terminals > TERMINALS_MAX:
+                raise TooManyTerminals
+            self.reload_home()
+            with speaking(code):
+                tty = Tty(self._kernel, self._record_line)
+            if notice:
+                tty.notify(notice)
+            return tty
+
+        code = language()
+        self._terminals += 1
+        try:
+            tty = await self.runner.call(start)
+        except BaseException:
+            await self._release()
+            raise
+        self.attachments[tty] = Attachment(tty, copy_context(), open_session)
+        return tty
+
+    async def _release(self) -> None:
+        self._terminals -= 1
+        if self._terminals:
+            return
+        if _workstations.get(key := (self.home_id, self.cluster.pk)) is self:
+            del _workstations[key]
+        await self.runner.stop()
+        for task in self._tasks:
+            if not task.cancelling():
+                _cancel(task)
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+
+    def _record_line(self, line: str, is_continuation: bool) -> None:
+        record = partial(record_command, self.cluster.pk, line, is_continuation=is_continuation, home_id=self.home_id)
+        with suppress(Cluster.DoesNotExist):
+            self._use_database(record)
+
+    def _use_database(self, action: Callable[[], None]) -> str:
+        close_old_connections()
+        try:
+            if self._home.has_changes and is_home_locked(self._home.id, WallClock().wall()):
+                self._home.discard_changes()
+                return self._read_only
+            action()
+        except Home.DoesNotExist:
+            self.runner.is_stopped = True
+            raise Stopped from None
+        except DatabaseError as error:
+            logger.info("cannot reach the home directory %s (%s)", self._home.id, error)
+            return self._not_stored
+        return ""
+
+    def _end_slice(self) -> None:
+        error = self.save_home()
+        for tty in list(self.attachments) if error and not self._has_warned else ():
+            tty.notify(error)
+        self._has_warned = bool(error)
+
+    def _dispatch(self) -> None:
+        kernel, sessions = self._kernel, {tty.session: each for tty, each in self.attachments.items()}
+        if kernel.task.id not in kernel.tasks:  # it ran out of memory
+            raise Stopped
+        for client in [each for each in self._clients if each.has_ended]:
+            _cancel(self._clients.pop(client))
+        started, kernel.new_clients = kernel.new_clients, []
+        for process in started:
+            if process.status is None and (attachment := sessions.get(process.session)) is not None:
+                client = ClientProcess(self._host, process, attachment)
+                self._clients[client] = attachment.context.run(self._start, self._run_client(client))
+            elif process.status is None:  # ~/.bashrc has started it, and the terminal is about to be attached
+                kernel.new_clients.append(process)
+        while kernel.new_connections:
+            self._start(self._connect(kernel.new_connections.pop(0)))
+
+    async def _run_client(self, client: ClientProcess) -> None:
+        """A script needs no input, so it could otherwise change the cluster while the exam's timer is stopped."""
+        is_locked = partial(is_in_locked_exam, self.cluster.name)
+        if TASK_INFIX in self.cluster.name and await in_thread(is_locked):
+            with suppress(OSError):
+                await client.write_error(f"cluster-viz: {tr(WAITING)}\n".encode())
+            while await in_thread(is_locked):
+                await asyncio.sleep(PAUSE_POLL_SECONDS)
+        await run_client(client)
+
+    def _connect(self, new: NewConnection) -> Coroutine[Any, Any, None]:
+        if new.connection.remote.startswith(f"{WEB_HOST}:"):
+            return web_hosts.serve(self.downloads, self._kernel, self.runner, new)
+        return network.relay(self._host.open_stream, self._kernel, self.runner, new)
+
+    def _start(self, coroutine: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        self._tasks.add(task := asyncio.create_task(coroutine))
+        task.add_done_callback(self._forget)
+        return task
+
+    def _forget(self, task: asyncio.Task[None]) -> None:
+        self._tasks.discard(task)
+        if not task.cancelled() and (error := task.exception()) is not None and not isinstance(error, Stopped):
+            logger.error("A task of a workstation failed", exc_info=error)
+
+
+def _cancel(task: asyncio.Task[None]) -> None:
+    """Repeat the cancellation until the task ends, because `asyncio.wait_for` can lose one in Python 3.11."""
+    if task.cancel():
+        timer = task.get_loop().call_later(CLEANUP_SECONDS, _cancel, task)
+        task.add_done_callback(lambda _: timer.cancel())
+
+
+def _node_names(cluster: Cluster) -> list[str]:
+    targets = Component.objects.filter(cluster=cluster, kind="node").values_list("target", flat=True)
+    return sorted(target.removeprefix("node/") for target in targets)

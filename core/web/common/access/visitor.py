@@ -1,0 +1,121 @@
+"""The sender of a request: a user, a student, the holder of a share link, or an anonymous visitor.
+
+On a server that other machines cannot reach, an anonymous visitor has every permission. Cluster ownership still applies
+there to users who log in.
+"""
+
+from dataclasses import dataclass, field
+
+from django.conf import settings
+from django.contrib.auth.models import User
+from django.db.models import Q, QuerySet
+from django.http import HttpRequest
+
+from core.journal.actors import STUDENT, TEACHER
+from core.lib.language import trc
+from core.models import Cluster, Enrollment, Student, ViewLink
+from core.web.common.access import staff
+from core.web.common.access.rights import MAY, Permission, Role
+
+__all__ = ["STUDENT", "TEACHER", "Visitor", "visitor_of"]
+
+EDITING = "editing_student"  # the session key of `Visitor.editing`
+IN_STUDENT_CLUSTER = {staff.StaffRole.NONE: Role.MEMBER, staff.StaffRole.ASSISTANT: Role.ASSISTANT}
+
+
+@dataclass(frozen=True, slots=True)
+class Visitor:
+    """At most one of `user`, `enrollment` and `link` is set.
+
+    `student` is the enrolled person's row in the assignment that the request is about, or else in the one used last.
+    `editing` is the ID of the student in whose clusters an instructor has selected *Allow changes*.
+    """
+
+    user: User | None = None
+    student: Student | None = None
+    link: ViewLink | None = None
+    enrollment: Enrollment | None = None
+    editing: int | None = field(default=None, compare=False)
+
+    @property
+    def name(self) -> str:
+        """The visitor's name for the journal and the API server. Empty for anonymous visitors and viewers."""
+        if self.enrollment is not None:
+            return STUDENT
+        name = self.user.get_username() if self.user is not None else ""
+        return f"user:{name}" if name == STUDENT else name
+
+    @property
+    def is_host(self) -> bool:
+        """Whether the visitor may teach, and open every cluster outside classes (see `Role.HOST`)."""
+        if self.enrollment or self.student or self.link:
+            return False
+        return self.user.is_staff if self.user is not None else not settings.IS_SHARED
+
+    def role(self, name: str = "") -> Role:
+        """Return the role in the cluster `name`, or the site-wide role if `name` is empty."""
+        role = self._role_outside_classes(name)
+        if role != Role.HOST or not self.user or not name:
+            return role
+        if course := staff.course_of(name):
+            return IN_STUDENT_CLUSTER.get(staff.role_in(course, self.user), role)
+        return Role.MEMBER if staff.is_closed_fork(name, self.user) else role
+
+    def _role_outside_classes(self, name: str) -> Role:
+        if self.is_host:
+            return Role.HOST
+        if self.link is not None:
+            return Role.VIEWER if self.link.cluster.name == name else Role.STRANGER
+        if self.student is not None and name:
+            own = self.student.cluster
+            is_own = (own is not None and own.name == name) or self.student.other_clusters.filter(name=name).exists()
+            return Role.STUDENT if is_own else Role.STRANGER
+        return Role.STRANGER if self.user is None else self._as_member(self.user, name)
+
+    def _as_member(self, user: User, name: str) -> Role:
+        """A cluster without an owner belongs to the instructors or, on a private server, to every user."""
+        owner = Cluster.objects.filter(name=name).values_list("owner", flat=True).first() if name else None
+        if owner is None:
+            return Role.MEMBER if settings.IS_SHARED else Role.HOST
+        return Role.OWNER if owner == user.pk else Role.MEMBER
+
+    def rights(self, name: str = "") -> frozenset[Permission]:
+        """Return the permissions in the cluster `name`, or the site-wide ones if `name` is empty."""
+        return MAY[self.role(name)]
+
+    def reviewed(self, name: str) -> Student | None:
+        """Return the student who works in the cluster `name`, unless that is the visitor."""
+        return None if self.enrollment or self.student or self.link else staff.student_with(name)
+
+    def is_read_only(self, name: str) -> bool:
+        """Return whether the cluster is a student's, and the visitor has not chosen to change it."""
+        student = self.reviewed(name)
+        return student is not None and student.pk != self.editing
+
+    def offered(self, name: str) -> str:
+        """Return the permissions for a page's `data-may`, which hides unavailable controls (static/css/side.css)."""
+        withheld = {Permission.WORK} if self.is_read_only(name) else set()
+        return " ".join(sorted(self.rights(name) - withheld))
+
+    def clusters(self) -> QuerySet[Cluster]:
+        """Return the clusters that the visitor may open, ordered by name."""
+        every = Cluster.objects.select_related("owner", "forked_from", "student").order_by("name")
+        if closed := staff.closed_courses(self.user):
+            every = every.exclude(pk__in=staff.clusters_in(closed))
+        if self.is_host and self.user:
+            every = every.exclude(pk__in=staff.closed_forks(self.user))
+        if self.is_host or self.user is None:
+            return every if self.is_host else every.none()
+        return every.filter(Q(owner=self.user) if settings.IS_SHARED else Q(owner=self.user) | Q(owner=None))
+
+    def whose(self, cluster: Cluster) -> str:
+        """Return the name of the cluster's owner. Empty if it has none, or if the visitor owns it."""
+        if getattr(cluster, "student", None) is not None:
+            return "" if self.student is not None else trc("whose a cluster is", "a student")
+        return cluster.owner.get_username() if cluster.owner is not None and cluster.owner != self.user else ""
+
+
+def visitor_of(request: HttpRequest) -> Visitor:
+    """Return the visitor that `core.web.common.guards.middleware` identified."""
+    found: Visitor = getattr(request, "visitor", Visitor())
+    return found

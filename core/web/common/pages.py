@@ -1,0 +1,100 @@
+"""Django's ASGI handler, changed to run requests on a pool of long-lived threads.
+
+By default, Django starts a thread for each request, and so opens a new database connection. SQLite then reads the whole
+schema, and PostgreSQL forks a process. Django also returns to the event loop around each middleware hook. All our views
+are synchronous, so here a request is one task for the pool. A GET has no body to wait for, so it also skips the two
+asyncio tasks and the two further thread switches that Django spends on each request.
+"""
+
+import asyncio
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
+from io import BytesIO
+from time import monotonic
+from typing import Any
+
+from asgiref.sync import sync_to_async
+from django.core.handlers.asgi import ASGIHandler
+from django.db import close_old_connections
+from django.http import HttpRequest, HttpResponseBase
+from django.urls import ResolverMatch, set_script_prefix
+
+from core.lib.instance.frame_stack import call_with_reserve
+from core.simulator.processes.load_monitor import page_waits
+from core.web.common import read_shares
+from core.web.common.routes import route_of
+
+THREADS = (
+    48  # at most, and made as they are needed: without a quorum, each student of a class may wait in one for seconds
+)
+
+LANE = 2  # threads
+BODY_HEADERS = (b"content-length", b"transfer-encoding")
+
+ViewFunction = Callable[..., HttpResponseBase]
+_lanes: dict[ViewFunction, ThreadPoolExecutor] = {}
+
+
+def in_a_lane(view: ViewFunction) -> ViewFunction:
+    """A view that a whole class asks for again and again has a few threads of its own, and no others. Python runs each
+    in turn: forty of them would leave pictures and kubectl a fortieth, and two hundred no thread for the teacher."""
+    _lanes[view] = ThreadPoolExecutor(LANE, view.__name__)
+    return view
+
+
+class Pages(ASGIHandler):
+    """Answers pages, commands and the control API."""
+
+    def __init__(self) -> None:
+        self.load_middleware(is_async=False)
+        self._threads = ThreadPoolExecutor(THREADS, "page")
+        self.shares = read_shares.ReadShares()
+
+    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+        """As Django's, but for the thread of the request's own. Raises ValueError, which tells a server: no lifespan."""
+        if scope["type"] != "http":
+            raise ValueError(f"pages are HTTP, not {scope['type']}")
+        if scope["method"] == "GET" and not any(name in BODY_HEADERS for name, _ in scope["headers"]):
+            await self._get(scope, send)
+        else:
+            await self.handle(scope, receive, send)
+
+    async def _get(self, scope: dict[str, Any], send: Any) -> None:
+        request, response = self.create_request(scope, BytesIO())
+        if request is not None:
+            response = await self.get_response_async(request)
+        assert response is not None
+        await self.send_response(response, send)
+        if response.streaming:
+            await sync_to_async(response.close)()
+
+    async def get_response_async(self, request: HttpRequest) -> HttpResponseBase:
+        """Middleware and view."""
+        response = await self._run(request)
+        if isinstance(response, read_shares.Postponed):
+            return await self.shares.retry(response, lambda: self._run(request))
+        return response
+
+    async def _run(self, request: HttpRequest) -> HttpResponseBase:
+        loop, context = asyncio.get_running_loop(), copy_context()
+        context.run(read_shares.current.set, self.shares)
+        return await loop.run_in_executor(self._pool(request), context.run, self._answer, request, monotonic())
+
+    def resolve_request(self, request: HttpRequest) -> ResolverMatch:
+        """Use the cached route. Raises Resolver404."""
+        request.resolver_match = route_of(request) or super().resolve_request(request)
+        return request.resolver_match
+
+    def _pool(self, request: HttpRequest) -> ThreadPoolExecutor:
+        route = route_of(request)
+        return _lanes.get(route.func, self._threads) if route else self._threads
+
+    def _answer(self, request: HttpRequest, queued: float) -> HttpResponseBase:
+        page_waits.note(monotonic() - queued)
+        set_script_prefix(request.META["SCRIPT_NAME"])
+        close_old_connections()
+        response = call_with_reserve(self.get_response, request)
+        if request.method == "GET" and not response.streaming:
+            response.close()  # its content stays readable; the signal `request_finished` reaches this thread's connection
+        return response

@@ -1,0 +1,45 @@
+"""The control API for faults."""
+
+from django.http import HttpRequest, JsonResponse
+
+from core.analysis.readmodel.hidden_components import hidden_in, is_told
+from core.analysis.readmodel.secrecy import INTERNALS
+from core.journal.events import Intervened
+from core.journal.reading import newest
+from core.lib.language import retold
+from core.models import Fault
+from core.simulator.engine.injection.dispatch import VERBS
+from core.simulator.engine.lifecycle.status import faults_status
+from core.simulator.faults import targets
+from core.web.common.found import cluster_named
+from core.web.dashboard.actions import break_or_heal, person
+from core.web.dashboard.api.answers import body_of
+
+DONE_MAX = 30  # deeds that are named, the newest first
+
+
+def every(request: HttpRequest, name: str) -> JsonResponse:
+    """What is broken now, what was done lately, each with the number by which its cost is asked for, and what can be."""
+    cluster = cluster_named(name)
+    broken = faults_status(cluster, Fault.open(cluster.pk))
+    hidden = hidden_in(cluster.pk)
+    done = [
+        {"id": one.seq, "at": one.time, **one.event.to_wire()}
+        for one in newest(cluster.pk, [Intervened], DONE_MAX)
+        if is_told(one.event, hidden)
+    ]
+    return JsonResponse(
+        {
+            "broken": [] if INTERNALS in hidden else broken,
+            "done": done,
+            "verbs": list(VERBS),
+            "targets": targets(cluster),
+        }
+        | ({"hidden": retold(hidden[INTERNALS])} if INTERNALS in hidden else {})
+    )
+
+
+def do(request: HttpRequest, name: str) -> JsonResponse:
+    """One verb to one target."""
+    message = break_or_heal(cluster_named(name), body_of(request), by=person(request))
+    return JsonResponse({"message": message, "changed": True})

@@ -1,0 +1,44 @@
+"""The control API for impact reports, estimates and chaos experiments."""
+
+from django.http import HttpRequest, JsonResponse
+
+from core.analysis.incidents.fault_records import visible_report
+from core.analysis.incidents.predictions import prediction_client
+from core.analysis.incidents.predictions.forecast import PlannedFault
+from core.lib.language import retold
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.injection import chaos
+from core.simulator.faults.experiments import shipped
+from core.web.common.found import cluster_named
+from core.web.dashboard.actions import fault_in, person, turn_programme
+from core.web.dashboard.api.answers import body_of
+
+
+def cost(request: HttpRequest, name: str, seq: int) -> JsonResponse:
+    """What the fault of this number in the journal cost up to now."""
+    cluster = cluster_named(name)
+    return JsonResponse(visible_report(cluster, seq, WallClock().now(cluster)))
+
+
+def predict(request: HttpRequest, name: str) -> JsonResponse:
+    """What a fault would cost."""
+    cluster = cluster_named(name)
+    return JsonResponse(prediction_client.ask(cluster, PlannedFault(*fault_in(cluster, body_of(request)))))
+
+
+def every(request: HttpRequest, name: str) -> JsonResponse:
+    """The programme that runs, and those that ship."""
+    offers = {slug: {"title": retold(plan.title), "about": retold(plan.about)} for slug, plan in shipped().items()}
+    return JsonResponse({"running": chaos.experiment_status(cluster_named(name).pk), "shipped": offers})
+
+
+def start(request: HttpRequest, name: str) -> JsonResponse:
+    """One that ships, by its name, or one's own, by its text."""
+    message = turn_programme(cluster_named(name), body_of(request) | {"verb": "start"}, by=person(request))
+    return JsonResponse({"message": message, "changed": True}, status=201)
+
+
+def stop(request: HttpRequest, name: str) -> JsonResponse:
+    """The one that runs."""
+    message = turn_programme(cluster_named(name), {"verb": "stop"}, by=person(request))
+    return JsonResponse({"message": message, "changed": True})

@@ -1,0 +1,43 @@
+"""Why something waits or fails, for tools: the chain that the panels show, with the addresses of its proofs."""
+
+from typing import Any
+
+from django.http import HttpRequest, JsonResponse
+from django.urls import reverse
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.subjects import named
+from core.web.common.found import cluster_named
+
+
+def one(request: HttpRequest, name: str, subject: str) -> JsonResponse:
+    """`subject` as to kubectl, or by the address of a panel. Of what neither waits nor fails the question is null."""
+    moment, address = ClusterView.of(cluster_named(name)), named(subject)
+    return JsonResponse({"subject": address, **told(moment, address, reverse("stage", args=[name]))})
+
+
+def told(moment: ClusterView, address: str, stage: str) -> dict[str, Any]:
+    """Raises UnknownSubject and NothingThere. `stage`: where links begin."""
+    from core.analysis.incidents.explanations import explain
+    from core.web.dashboard.inspect.explaining import linked  # on first use, like the panels
+
+    chain = explain(moment, address)
+    if chain is None:
+        return {"question": None, "clauses": [], "next": []}
+    reasons, steps = linked(moment, chain, address)
+    return {
+        "question": chain.question,
+        "clauses": [
+            {
+                "text": clause.text,
+                "verdict": clause.verdict,
+                "proof": clause.proof._asdict(),
+                "link": stage + reason.link,
+            }
+            for clause, reason in zip(chain.clauses, reasons, strict=True)
+        ],
+        "next": [
+            {"text": step.text, "after": step.after, "subject": step.subject, "link": stage + reason.link}
+            for step, reason in zip(chain.next, steps, strict=True)
+        ],
+    }

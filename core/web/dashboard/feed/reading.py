@@ -1,0 +1,106 @@
+"""Reads what is new in one cluster from the watch cache and the journal, and reads its status."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from django.db.models import QuerySet
+
+from core.analysis.readmodel.hidden_components import hidden_in, is_told, status_shown
+from core.analysis.readmodel.history import name_of
+from core.analysis.readmodel.secrecy import redacted
+from core.journal import reading
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.client.transport import WatchEvent
+from core.lib.kube.resources import CHATTER
+from core.lib.language import retold
+from core.models import Cluster, Revision
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.injection.chaos import experiment_status
+from core.simulator.engine.lifecycle.status import Status
+from core.web.dashboard.feed.batches import FULL, Batch, Detail, Position, batch
+from core.web.dashboard.feed.clock import clock_of
+from core.web.dashboard.feed.lineage import Lineage, Link
+from core.web.dashboard.feed.store import drawn
+
+BEHIND_MAX = 5000  # changes or entries a browser may be behind and still catch up; beyond, a snapshot is cheaper
+
+
+class TooOld(Exception):
+    """The position asked for has fallen out of the window: take a new snapshot."""
+
+
+def read_batch(server: ApiServer, since: Position, row: Cluster | None = None, detail: Detail = FULL) -> Batch:
+    """Everything after `since`; `row` is the cluster's, from who has just read it. Raises TooOld, Cluster.DoesNotExist;
+    kube.errors.Expired means TooOld too."""
+    cluster = row or Cluster.read(server.cluster_id)
+    if cluster.revision < since.revision or cluster.journal_seq < since.seq:
+        raise TooOld  # this is another cluster of the same name
+    if max(cluster.revision - since.revision, cluster.journal_seq - since.seq) > BEHIND_MAX:
+        raise TooOld
+    entries = reading.raw_between(cluster.pk, since.seq, cluster.journal_seq) if cluster.journal_seq > since.seq else []
+    server.cache.catch_up(cluster.revision)
+    changes = server.cache.since(since.revision)
+    at = Position(changes[-1].revision if changes else since.revision, cluster.journal_seq)
+    if entries and (hidden := hidden_in(cluster.pk)):
+        typed = (entry.typed() for entry in entries)
+        entries = [reading.RawEntry.of(redacted(entry, hidden)) for entry in typed if is_told(entry.event, hidden)]
+    made = batch(changes, entries, at, lineage_of(server, changes), server.cache.registry, detail)
+    return made | {"now": WallClock().now(cluster)}
+
+
+_lineages: WeakKeyDictionary[ApiServer, Lineage] = WeakKeyDictionary()
+
+
+def lineage_of(server: ApiServer, changes: Sequence[WatchEvent] = ()) -> Lineage:
+    """Who began what, up to the newest change: of `changes` where they join on to what is known, else read anew."""
+    lineage = _lineages.setdefault(server, Lineage())
+    if (changes[0].revision - 1 if changes else server.revision) > lineage.revision:
+        lineage.follow(_links(Revision.objects.filter(cluster_id=server.cluster_id, revision__gt=lineage.revision)))
+    lineage.follow(map(link_of, changes))
+    return lineage
+
+
+def link_of(change: WatchEvent) -> Link:
+    """What of a change says who began it."""
+    return Link(change.revision, f"{change.resource}/{change.key}", change.actor, change.cause)
+
+
+def lineage_then(cluster: Cluster) -> Lineage:
+    """The same up to the revision that the row of then has; nothing follows from a heartbeat."""
+    lineage, oldest = Lineage(), cluster.revision - BEHIND_MAX
+    told = Revision.objects.filter(cluster=cluster, revision__gt=oldest, revision__lte=cluster.revision)
+    lineage.follow(_links(told.exclude(resource__in=CHATTER)))
+    return lineage
+
+
+def _links(found: QuerySet[Revision]) -> Iterator[Link]:
+    """The newest of these changes, oldest first."""
+    rows = found.order_by("-revision").values_list("revision", "key", "resource", "actor", "cause")[:BEHIND_MAX]
+    for revision, path, resource, actor, cause in reversed(rows):
+        yield Link(revision or 0, f"{resource}/{name_of(path, resource)}", actor, cause)
+
+
+PARTS = ("profile", "without", "etcd", "components", "faults", "failures")
+
+
+def status_of(cluster: Cluster) -> dict[str, Any]:
+    """The cluster's status without what moves by itself, so that equal means unchanged, and without the nodes: the picture
+    has their objects, and to read those of a thousand nodes for every batch would take longer than a batch."""
+    return parts_of(status_shown(cluster, nodes=False) | {"programme": experiment_status(cluster.pk)}) | {
+        "clock": clock_of(cluster)
+    }
+
+
+def parts_of(status: Status) -> Status:
+    """What of a status the picture shows. Of the past no chaos programme is known."""
+    pace = {name: status["clock"][name] for name in ("speed", "paused", "asleep")}
+    more = {"etcd": drawn(status["etcd"]), "programme": status.get("programme"), "clock": pace}
+    more["components"] = [row | {"fog": retold(row["fog"])} if "fog" in row else row for row in status["components"]]
+    more["is_drill"] = status.get("is_drill", False)
+    return {name: status[name] for name in PARTS} | more
+
+
+def status_at(cluster: Cluster) -> Position:
+    """The position that a status read just now holds at least: it was read after the cluster's row."""
+    return Position(cluster.revision, cluster.journal_seq)

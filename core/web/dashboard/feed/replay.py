@@ -1,0 +1,111 @@
+"""What happened after a moment of the past, as the batches that an open picture was told then.
+
+So a replay is played by the same director, and drawn by the same reducer, as what happens now.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import Any
+
+from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
+from core.analysis.readmodel.secrecy import INTERNALS, redacted
+from core.journal.events import RequestsCounted
+from core.journal.reading import Entry, RawEntry, after
+from core.kubernetes.apiserver.server import ApiServer
+from core.kubernetes.apiserver.store.retained import RetainedObjects
+from core.kubernetes.apiserver.store.watchcache import Event
+from core.lib.kube.registry import Registry
+from core.models import Cluster
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.history.past import (
+    Then,
+    changes_after,
+    cluster_then,
+    entry_at,
+    etcd_then,
+    moment_at,
+    status_then,
+)
+from core.web.dashboard.feed.batches import Batch, Position, batch
+from core.web.dashboard.feed.reading import lineage_then, link_of, parts_of
+from core.web.dashboard.feed.store import drawn
+
+BATCHES = 25  # in one answer
+AHEAD = 4000  # changes, and entries of the journal, that are looked at for them
+STEPS = (0.02, 10.0)  # virtual seconds in one batch, the least and the most
+
+Happened = Event | Entry[Any]
+
+
+def replay(server: ApiServer, time: float, step: float) -> dict[str, Any]:
+    """What happened after `time`, in batches of `step` virtual seconds, and `until` when that is all. Raises
+    core.simulator.engine.history.past.Forgotten."""
+    present = Cluster.objects.get(pk=server.cluster_id)
+    now, then = WallClock().now(present), moment_at(present, time)
+    hidden = hidden_in(present.pk)
+    slices, known = _next_slices(server, present, then, now, step)
+    told = slices[:BATCHES]
+    until = told[-1][-1].time if len(slices) > BATCHES else known.time
+    return {"until": until, "batches": list(_batches(present, then, told, hidden, server.cache.registry))}
+
+
+def batches_between(server: ApiServer, start: float, end: float, step: float) -> Iterator[Batch]:
+    """Yield all batches between two virtual times. Raises core.simulator.engine.history.past.Forgotten."""
+    present = Cluster.objects.get(pk=server.cluster_id)
+    then = moment_at(present, start)
+    while True:
+        slices, reached = _next_slices(server, present, then, end, step)
+        yield from _batches(present, then, slices, hidden_in(present.pk), server.cache.registry)
+        if (reached.revision, reached.seq) == (then.revision, then.seq):
+            return
+        then = reached
+
+
+def _next_slices(
+    server: ApiServer, present: Cluster, then: Then, now: float, step: float
+) -> tuple[list[list[Happened]], Then]:
+    """Return what happened between `then` and `now`, as far as one read reaches, and the position after it."""
+    server.cache.catch_up()
+    objects = RetainedObjects(server.cache, then.revision)
+    objects.follow(changes_after(present, then, AHEAD))
+    changes, entries = objects.since(then.revision), after(present.pk, then.seq, AHEAD)
+    hidden = hidden_in(present.pk)
+    known = min([now, *(found[-1].time for found in (changes, entries) if len(found) == AHEAD)])
+    happened: list[Happened] = [
+        *changes,
+        *(redacted(entry, hidden) for entry in entries if is_told(entry.event, hidden)),
+    ]
+    happened = sorted((one for one in happened if one.time <= known), key=lambda one: one.time)
+    slices = [list(some) for _, some in groupby(happened, key=lambda one: int((one.time - then.time) / step))]
+    revision = max((change.revision for change in changes if change.time <= known), default=then.revision)
+    seq = max((entry.seq for entry in entries if entry.time <= known), default=then.seq)
+    return slices, Then(known, revision, seq)
+
+
+def _batches(
+    present: Cluster, then: Then, slices: Sequence[Sequence[Happened]], hidden: Mapping[str, str], registry: Registry
+) -> Iterator[Batch]:
+    """One of each slice, with what of the status is another then."""
+    lineage = lineage_then(cluster_then(present, then))
+    status = parts_of(as_shown(status_then(present, then), hidden))
+    for happened in slices:
+        entries = [one for one in happened if isinstance(one, Entry)]
+        changes = [one for one in happened if not isinstance(one, Entry)]
+        lineage.follow(map(link_of, changes))
+        then = Then(
+            happened[-1].time,
+            changes[-1].revision if changes else then.revision,
+            entries[-1].seq if entries else then.seq,
+        )
+        at = Position(then.revision, then.seq)
+        made = batch(changes, list(map(RawEntry.of, entries)), at, lineage, registry) | {"now": then.time}
+        before = status
+        if any(not (entry.event.fine or isinstance(entry.event, RequestsCounted)) for entry in entries):
+            # The undo records of a transaction can follow its last event, and would take the change back.
+            then = then._replace(seq=max(then.seq, entry_at(present, then.time)))
+            status = parts_of(as_shown(status_then(present, then), hidden))
+        elif changes and INTERNALS not in hidden:  # nothing happened to anybody: the members' logs grew
+            status = status | {"etcd": drawn(etcd_then(present, then))}
+        if changed := {part: value for part, value in status.items() if value != before[part]}:
+            made |= {"status": changed, "status_at": [then.revision, then.seq]}
+        yield made

@@ -1,0 +1,187 @@
+"""The example clusters on the home page.
+
+Each example is a YAML file in `starts/`, and `STARTS` orders them. The first document is the card: title, description,
+cluster size, suggestions and the script of its recording. The other documents are the cluster's initial objects. The
+card's texts are translated when they are shown.
+
+The animation on a card is a recording of that example. `make scenarios REWRITE=1` records it, and the scenario tests
+compare it with a fresh run.
+
+Start with: `starts/guestbook.yaml`.
+"""
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import cache
+from importlib.resources import files
+from typing import Any, Protocol
+
+import yaml
+
+from core.lib.apimachinery.plainyaml import LOADER
+from core.lib.instance.paths import COMMAND
+from core.lib.kube.declarations import declared_kinds
+from core.lib.kube.errors import ApiError
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.resources import REGISTRY, Resource, find_by_kind
+from core.lib.language import tr
+from core.models import Cluster, SavedCheckpoint
+from core.simulator.engine.creation import clusters, prepared
+from core.simulator.engine.history import checkpoints
+from core.simulator.engine.lifecycle.servers import server_of
+
+STARTS = ("guestbook", "shop", "election", "quorum", "node", "rollout", "storage")
+APPLICATIONS = ("shop", "guestbook")  # the examples that `cluster create --app` installs
+BLANK = "blank"
+MANAGE = re.compile(r"^(python |\./)manage\.py")  # replaced by the command that the user has
+
+
+@dataclass(frozen=True, slots=True)
+class Try:
+    """Something to do in a cluster, what to watch for, and the same as a command (`NAME` stands for the cluster's)."""
+
+    do: str
+    see: str
+    command: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Start:
+    """A starting point: its card, what can be tried, the script of its recording, and what is in it."""
+
+    slug: str
+    title: str
+    about: str
+    members: int
+    workers: int
+    profile: str
+    tries: tuple[Try, ...]
+    recording: dict[str, Any]
+    objects: tuple[Obj, ...]
+    layout: str = "managed"
+    leniencies: frozenset[str] = frozenset()
+
+
+class UnknownStart(ValueError):
+    """There is no such starting point; the message says which there are."""
+
+
+@cache
+def start_named(slug: str) -> Start:
+    """Raises UnknownStart."""
+    if slug not in (*STARTS, BLANK):
+        raise UnknownStart(
+            tr("unknown starting point {name!r}; choose from: {names}", name=slug, names=", ".join(STARTS))
+        )
+    text = (files("core.web.dashboard.gallery") / "starts" / f"{slug}.yaml").read_text()
+    card, *objects = yaml.load_all(text, LOADER)
+    for entry in card["tries"]:
+        entry["command"] = MANAGE.sub(COMMAND, entry.get("command", ""))
+    tries = tuple(Try(**entry) for entry in card.pop("tries"))
+    return Start(slug, **card, tries=tries, objects=tuple(objects))
+
+
+def all_starts() -> list[Start]:
+    """In the order of the gallery."""
+    return [start_named(slug) for slug in STARTS]
+
+
+def free_name(wanted: str) -> str:
+    """`wanted`, or with the first number that makes it nobody's: lab, lab-2, lab-3."""
+    taken = set(Cluster.objects.filter(name__startswith=wanted).values_list("name", flat=True))
+    number = 2
+    name = wanted
+    while name in taken:
+        name, number = f"{wanted}-{number}", number + 1
+    return name
+
+
+class Beginning(Protocol):
+    """What a cluster begins as: of a start, a lab, or a stage script."""
+
+    @property
+    def members(self) -> int:
+        """Of etcd."""
+
+    @property
+    def workers(self) -> int:
+        """Nodes."""
+
+    @property
+    def profile(self) -> str:
+        """How long things take."""
+
+    @property
+    def layout(self) -> str:
+        """Where the control plane runs."""
+
+    @property
+    def objects(self) -> tuple[Obj, ...]:
+        """What is in it."""
+
+    @property
+    def leniencies(self) -> frozenset[str]:
+        """The behavior of earlier releases that it keeps."""
+
+
+def begin(start: Beginning, name: str, seed: int = 1, *, is_prepared: bool = False) -> Cluster:
+    """A new cluster `name` with what the start has in it; none when that cannot be. Raises clusters.BadCluster."""
+    cluster = clusters.create(
+        name,
+        members=start.members,
+        workers=start.workers,
+        profile=start.profile,
+        seed=seed,
+        layout=start.layout,
+        leniencies=start.leniencies,
+        is_prepared=is_prepared and not any(map(prepared.may_contain, start.objects)),
+    )
+    install(cluster, start.objects)
+    return cluster
+
+
+def install(cluster: Cluster, objects: tuple[Obj, ...]) -> None:
+    """Give a new cluster its initial objects. If one is rejected, delete the cluster and raise clusters.BadCluster."""
+    try:
+        if objects:
+            furnish(cluster, objects)
+    except ApiError as error:
+        clusters.delete(cluster)
+        raise clusters.BadCluster(
+            tr("the API server rejected one of the initial objects: {error}", error=error.message)
+        ) from None
+    if cluster.is_kubeadm and objects:  # its first checkpoint was saved before it had them
+        SavedCheckpoint.objects.filter(cluster=cluster).delete()
+        checkpoints.keep(cluster, checkpoints.Why.BEGUN)
+
+
+def furnish(cluster: Cluster, objects: Iterable[Obj]) -> None:
+    """Have the objects made. Raises ApiError."""
+    for answer in server_of(cluster.pk).execute(requests_for(objects)):
+        if isinstance(answer, ApiError):
+            raise answer
+
+
+def requests_for(objects: Iterable[Obj]) -> list[Request]:
+    """What an administrator asks for to have them made."""
+    objects = list(objects)
+    requests = []
+    for obj in objects:
+        row = row_of(obj, objects)
+        namespace = obj["metadata"].get("namespace", "default") if row.namespaced else ""
+        requests.append(
+            Request(
+                "create", row.name, namespace, body=obj, user=ADMIN, version=row.version * (row.name not in REGISTRY)
+            )
+        )
+    return requests
+
+
+def row_of(obj: Obj, manifest: Iterable[Obj] = ()) -> Resource:
+    """Return the resource of an object: a built-in one, or one that a definition in `manifest` declares."""
+    kind = obj["apiVersion"], obj["kind"]
+    row = find_by_kind(*kind) or declared_kinds(manifest).get(kind)
+    assert row is not None, f"a start has an object of unknown kind {obj['kind']}"
+    return row

@@ -1,0 +1,247 @@
+"""Describes incidents for the top bar, the incident pane, the text view and `manage.py why`."""
+
+from collections.abc import Iterable, Iterator
+from itertools import islice
+from typing import Any
+
+from django.template.defaultfilters import floatformat
+from django.template.loader import render_to_string
+
+from core.analysis.incidents.active_faults import active_faults
+from core.analysis.incidents.changes import Action, Change
+from core.analysis.incidents.commands import commands_for
+from core.analysis.incidents.ended import Ended, ended_incidents
+from core.analysis.incidents.explanations import explanation_of, steps_of
+from core.analysis.incidents.file_diffs import changed_lines, is_public
+from core.analysis.incidents.grouping import CauseState, Incident, incidents
+from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.repairs import protected_objects, removes_protected
+from core.analysis.incidents.step_times import step_times
+from core.analysis.incidents.tones import pods_with_failures, tones_of
+from core.analysis.incidents.undo import Outcome, Result, can_undo, is_overwritten
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.spoken import some
+from core.analysis.why.subjects import address_of
+from core.journal.sentences import actor_name
+from core.kubernetes.runtime.records import FileEdit
+from core.lib.kube.objects import Key
+from core.lib.language import marked, tr, trn
+from core.lib.language.durations import span
+from core.models import Cluster
+from core.simulator.faults import NothingToDo
+from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diffs_of
+from core.web.dashboard.inspect.explaining import linked
+from core.web.dashboard.inspect.panel import Reason
+from core.web.dashboard.moments import seconds_on_clock
+
+PROBLEMS_MAX, INCIDENTS_SHOWN = 500, 8
+WITHOUT_CAUSE = {
+    CauseState.UNKNOWN: marked("The cause is unknown: no recorded change fits the explanation."),
+    CauseState.EXPIRED: marked("The cause is unknown: it may be older than the history that this cluster keeps."),
+    CauseState.UNEXAMINED: marked("The cluster has too many incidents to look for the cause of this one."),
+    CauseState.HIDDEN: marked("This exercise hides the cause."),
+}
+RESULTS = {
+    Outcome.ENDS: marked("Confirmed: on a copy of the cluster, undoing this change ends the incident within {span}."),
+    Outcome.ENDS_ANYWAY: marked(
+        "Not confirmed: on a copy of the cluster, the incident ends within {span} even if you undo nothing."
+    ),
+    Outcome.CONTINUES: marked(
+        "Undoing this change is not enough: on a copy of the cluster, the incident still continues after {span}."
+    ),
+    Outcome.REFUSED: marked("This change could not be undone on a copy of the cluster: {message}"),
+    Outcome.STOPS_WORKLOAD: marked(
+        "Not a repair: on a copy of the cluster, undoing this change removes or stops {message}."
+    ),
+    Outcome.ADDS_PROBLEM: marked(
+        "Not a repair: on a copy of the cluster, undoing this change ends the incident, but {message} then fails."
+    ),
+}
+NO_REPAIR = {
+    Action.CREATE: marked(
+        "Undoing this change would only delete {kind} {name}. Fix the problem described below instead."
+    ),
+    Action.UPDATE: marked(
+        "Undoing this change would only stop {kind} {name}. Fix the problem described below instead."
+    ),
+}
+
+
+def health_fields(view: ClusterView, problems: list[Problem], found: list[Incident]) -> dict[str, Any]:
+    """Return what the top bar and the diagram show. Empty for a healthy cluster."""
+    listed = problems[:PROBLEMS_MAX]
+    fields = {
+        "incidents": len(found),
+        "problems": [_problem(each) for each in listed if each.warn_at <= view.now],
+        "progressing": [_problem(each) for each in listed if each.warn_at > view.now],
+    }
+    failing = [each for each in problems if each.warn_at <= view.now]
+    optional = {
+        "tones": tones_of(view, failing),
+        "failing_pods": pods_with_failures(view, failing),
+        "faults": [each._asdict() for each in active_faults(view)],
+    }
+    return (fields if problems else {}) | {name: value for name, value in optional.items() if value}
+
+
+def incident_fields(view: ClusterView, incident: Incident, *, may_read_values: bool) -> dict[str, Any]:
+    """Return an incident as `why --json` prints it. A diff never has the values of a Secret."""
+    first, cause = incident.problems[0], incident.cause
+    return {
+        "subject": first.subject,
+        "title": first.text,
+        "since": incident.since,
+        "failed_requests": incident.failed_requests,
+        "problems": list(map(_problem, incident.problems)),
+        "cause": cause and _cause(view, cause, may_read_values),
+        "cause_state": incident.cause_state,
+        "commands": commands_for(incident, steps_of(view, first.subject)),
+    }
+
+
+def pane_context(
+    view: ClusterView, found: list[Incident], *, may_work: bool, seen: Iterable[float] = ()
+) -> dict[str, Any]:
+    """Return the context of the template `incidents.html`, as JSON. Its steps would show what an exercise hides.
+
+    An incident that existed at one of the times `seen`, and has ended since, gets an impact report.
+    """
+    found = [] if view.hidden else found
+    shown = [_for_pane(view, incident, may_work) for incident in found[:INCIDENTS_SHOWN]]
+    ended = [_impact(view, each, may_work) for each in ended_incidents(view, seen, found)]
+    return {"incidents": shown, "more_incidents": len(found) - len(shown), "ended_incidents": ended}
+
+
+def pane_html(cluster: Cluster, context: dict[str, Any]) -> str:
+    """Render the incident pane. Empty if it has nothing to show."""
+    return render_to_string("dashboard/incidents.html", context | {"cluster": cluster}) if any(context.values()) else ""
+
+
+def undoable_incident(view: ClusterView, cause_id: str) -> tuple[Incident, Change]:
+    """Return the current incident that a button of the pane refers to, and its cause. Raises NothingToDo."""
+    for incident in incidents(view):
+        if incident.cause and incident.cause.id == cause_id and can_undo(incident.cause):
+            if refusal := _undo_refusal(view, incident):
+                raise NothingToDo(refusal)
+            return incident, incident.cause
+    raise NothingToDo(tr("this change is not the cause of a current incident"))
+
+
+def cause_text(incident: Incident) -> str:
+    """Say who changed what, or why the incident has no cause."""
+    if (cause := incident.cause) is None:
+        return tr(WITHOUT_CAUSE[incident.cause_state])
+    if not cause.related:
+        return _summary(cause)
+    return tr("{cause} (also: {others})", cause=_summary(cause), others=some(list(map(_summary, cause.related))))
+
+
+def result_text(result: Result) -> str:
+    """Say what the test of a cause has shown."""
+    return tr(RESULTS[result.outcome], span=span(result.seconds), message=result.message)
+
+
+def _undo_refusal(view: ClusterView, incident: Incident) -> str:
+    """Return why undoing the cause cannot be a repair, or an empty string if it can."""
+    cause = incident.cause
+    if cause is None or cause.action not in NO_REPAIR:
+        return ""
+    protected = protected_objects(view, [problem.subject for problem in incident.problems])
+    return tr(NO_REPAIR[cause.action], kind=cause.kind, name=cause.name) if removes_protected(cause, protected) else ""
+
+
+def _problem(problem: Problem) -> dict[str, str]:
+    return {"subject": problem.subject, "name": problem.name, "symptom": problem.symptom, "target": problem.target}
+
+
+def _cause(view: ClusterView, change: Change, may_read_values: bool) -> dict[str, Any]:
+    revisions = [change.number] if change.action == Action.UPDATE else []
+    diffs = diffs_of(view.cluster, revisions, is_shared=not may_read_values, offset=view.clock_offset)
+    rows = (row for diff in diffs.values() for row in diff if row[0] != "metadata.generation")
+    lines = islice(_file_diff(change.edit, may_read_values), FIELDS_MAX) if change.edit else ()
+    diff = [{"field": path, "old": old, "new": new} for path, old, new in (*rows, *lines)]
+    return _change(change) | {"diff": diff, "related": list(map(_change, change.related))}
+
+
+def _change(change: Change) -> dict[str, Any]:
+    fields = {name: getattr(change, name) for name in ("id", "action", "kind", "namespace", "name", "actor", "time")}
+    return fields | {"summary": _summary(change)}
+
+
+def _file_diff(edit: FileEdit, may_read_values: bool) -> Iterator[tuple[str, str | None, str | None]]:
+    if edit.before and edit.after and edit.before.mode != edit.after.mode:
+        yield "mode", f"{edit.before.mode:04o}", f"{edit.after.mode:04o}"
+    for row in changed_lines(edit) if edit.after else ():
+        is_shown = may_read_values and is_public(edit, row)
+        old, new = (line and (line[:VALUE_MAX] if is_shown else HIDDEN) for line in row[1:])
+        yield tr("line {number}", number=row[0]), old, new
+
+
+def _summary(change: Change) -> str:
+    """The event log's sentence about some faults does not name their actor."""
+    actor = actor_name(change.actor)
+    return f"{change.summary} ({actor})" if change.event and actor not in change.summary else change.summary
+
+
+def _on_clock(view: ClusterView, time: float | None) -> float | None:
+    return None if time is None else seconds_on_clock(time, view.cluster.started)
+
+
+def _beginning(view: ClusterView, incident: Incident) -> dict[str, Any]:
+    cause = incident.cause
+    return {
+        "cause_text": cause_text(incident),
+        "cause_at": cause and _on_clock(view, cause.time),
+        "report": cause.number if cause and cause.event and not view.is_past else None,
+    }
+
+
+def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str, Any]:
+    first, cause, failures = incident.problems[0], incident.cause, incident.failures
+    chain = explanation_of(view, first)
+    clauses, upcoming = linked(view, chain, first.subject)
+    times = step_times(view, incident, chain.clauses)
+    steps = [_step(clause, _on_clock(view, time)) for clause, time in zip(clauses, times, strict=True)]
+    if first.source == Source.REQUESTS and chain.clauses[0].proof.subject == first.subject:
+        steps = steps[1:] or steps  # the first repeats the title
+    may_undo = may_work and not view.is_past and cause is not None and can_undo(cause)
+    refusal = _undo_refusal(view, incident) if may_undo else ""
+    return {
+        **incident_fields(view, incident, may_read_values=may_work),
+        **_beginning(view, incident),
+        "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
+        "failing_since": failures and _on_clock(view, failures.start),
+        "is_test_only": bool(cause and (cause.edit or is_overwritten(view, cause))),
+        "can_test": may_undo and not refusal,
+        "undo_refusal": refusal,
+        "cause_subject": address_of(cause.resource, Key(cause.namespace, cause.name)) if cause and refusal else "",
+        "steps": steps,
+        "upcoming": list(map(_step, upcoming)),
+    }
+
+
+def _step(reason: Reason, at: float | None = None) -> dict[str, Any]:
+    return {"text": reason.text, "verdict": reason.verdict, "link": reason.link, "at": at}
+
+
+def _impact(view: ClusterView, ended: Ended, may_work: bool) -> dict[str, Any]:
+    incident = ended.incident
+    return _beginning(view, incident) | {
+        "start": _on_clock(view, ended.start),
+        "end": _on_clock(view, ended.end),
+        "duration": span(ended.end - ended.start),
+        "cause": incident.cause and _cause(view, incident.cause, may_work),
+        "problems": [_problem(each) | {"symptom": _harm(ended, each)} for each in incident.problems],
+    }
+
+
+def _harm(ended: Ended, problem: Problem) -> str:
+    if problem.fault or (failures := ended.failures.get(problem.subject)) is None:
+        return problem.symptom
+    return trn(
+        "{number} request failed in {span}",
+        "{number} requests failed in {span}",
+        failures.requests,
+        number=floatformat(failures.requests, "0g"),
+        span=span(failures.end - failures.start),
+    )

@@ -1,0 +1,37 @@
+"""How the API server is, what it was asked, its plugins, and who watches."""
+
+from dataclasses import dataclass
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.web.dashboard.inspect.apiserver import plugins
+from core.web.dashboard.inspect.apiserver.plugins import Plugin
+from core.web.dashboard.inspect.request.facts import Request, newest
+from core.web.dashboard.inspect.silence import APISERVER, Silence, acting, outage
+from core.web.dashboard.inspect.watching import Watchers, watchers
+
+REQUESTS_SHOWN = 14
+
+
+@dataclass(frozen=True, slots=True)
+class ApiServer:
+    """`outage`: why it can store nothing, if so; `has_leader`: whether etcd would take a write right now."""
+
+    state: str
+    outage: Silence | None = None
+    has_leader: bool = True
+    requests: tuple[Request, ...] = ()
+    plugins: tuple[Plugin, ...] = ()
+    watchers: Watchers | None = None
+
+
+def read(moment: ClusterView) -> ApiServer:
+    """Of all API servers together."""
+    has_leader = moment.status["etcd"]["leader"] is not None
+    return ApiServer(
+        acting(moment, moment.part(APISERVER)).state,
+        outage(moment),
+        has_leader,
+        tuple(newest(moment, REQUESTS_SHOWN)),
+        plugins.read(moment),
+        watchers(moment),
+    )

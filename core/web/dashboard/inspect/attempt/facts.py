@@ -1,0 +1,62 @@
+"""A decision as it was noted, and what would have come of it if something had been otherwise."""
+
+from dataclasses import dataclass
+
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere, Past
+from core.journal.events import Decided
+from core.lib.language import retold, tr
+from core.simulator.engine.analysis.whatif import decide_again
+from core.simulator.engine.history.past import Forgotten
+from core.web.dashboard.inspect.attempt.changes import NotSo, Thought, think
+
+TRIES_KEPT = 20  # of one pod, among which is looked
+TOGETHER = 500  # decisions that were made with the same knowledge
+
+
+@dataclass(frozen=True, slots=True)
+class Attempt:
+    """
+    past      the decision
+    tries     all that are known on that pod, the newest first
+    thought   what was changed in thought, if something was
+    other     what the scheduler decides then
+    problem   why it was not asked
+    """
+
+    past: Past[Decided]
+    tries: tuple[Past[Decided], ...] = ()
+    thought: Thought | None = None
+    other: Decided | None = None
+    problem: str = ""
+
+
+def read(moment: ClusterView, subject: str) -> Attempt:
+    """`subject`: NAMESPACE/POD of its newest, NAMESPACE/POD@SEQ of a certain one; then, after commas, node, change and text
+    of a thought. Raises NothingThere."""
+    address, *thought = subject.split(",", 3)
+    pod, _, seq = address.partition("@")
+    tries = tuple(moment.journal(Decided, most=TRIES_KEPT, pod=pod))
+    past = next((past for past in tries if seq in ("", str(past.seq))), None)
+    if past is None:
+        name = pod or tr("an unnamed Pod")
+        raise NothingThere(tr("no scheduling decision is recorded for {pod}", pod=name))
+    if len(thought) < 3:
+        return Attempt(past, tries)
+    wish = Thought(*thought)
+    try:
+        other = decided(moment, past, wish)
+    except (NotSo, Forgotten) as error:
+        return Attempt(past, tries, wish, problem=retold(str(error)))
+    return Attempt(
+        past, tries, wish, other, "" if other else tr("at that time the Pod did not exist or was already scheduled")
+    )
+
+
+def decided(moment: ClusterView, past: Past[Decided], thought: Thought) -> Decided | None:
+    """What the scheduler decides on the objects as it had heard of them then, but for the `thought`. Raises NotSo,
+    Forgotten."""
+    heard = past.event.heard
+    together = moment.journal(Decided, most=TOGETHER, heard=heard)
+    before = [one.event for one in reversed(together) if one.seq < past.seq]
+    objects = think(moment.history.objects(heard), past.event.pod, thought)
+    return decide_again(objects, past.event, moment.now - past.age, before)

@@ -1,0 +1,55 @@
+"""The panel of chaos programmes: what runs and what it does next, what can be started, and the guess of a blind drill."""
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.language import marked, retold, tr
+from core.models import Programme
+from core.simulator.faults.experiments import parse, shipped, text_of
+from core.simulator.faults.experiments.steps import steps_of
+from core.web.dashboard.inspect.panel import Panel, Why, well, wrong
+from core.web.dashboard.templatetags.formatting import span
+
+EXAMPLE = "rolling-members"
+BLIND = marked(
+    "What is broken? One component has failed or is about to, but the diagram still shows it as "
+    "running. Look for symptoms: check conditions and Events, and find out which work is no longer "
+    "being done. Wrong guesses so far: {guesses}."
+)
+
+
+def chaos(moment: ClusterView, subject: str) -> Panel:
+    """There is one; its address needs no subject."""
+    programme = moment.trials().programme
+    is_blind = programme is not None and parse(programme.text).is_blind
+    return Panel(
+        kick=tr("fault injection"),
+        title=retold(programme.title) if programme else tr("Chaos experiments"),
+        tone="api",
+        why=why(programme),
+        facts=programme,
+        rows={
+            "steps": [] if programme is None or is_blind else steps(programme, moment.now),
+            "parts": sorted(moment.parts) if is_blind else [],
+            "offers": [] if programme else [(slug, plan, text_of(slug)) for slug, plan in shipped().items()],
+            "example": text_of(EXAMPLE),
+        },
+    )
+
+
+def why(programme: Programme | None) -> Why:
+    """The sentence on top."""
+    if programme is None:
+        return well(
+            tr(
+                "What is a chaos experiment? A script that defines which faults to inject, when, for how long and "
+                "with what probability. It runs on the cluster clock, so it stops while the cluster is paused."
+            )
+        )
+    plan = parse(programme.text)
+    if plan.is_blind:
+        return wrong(tr(BLIND, guesses=programme.guesses))
+    return well(tr("What does this experiment do? {about}", about=retold(plan.about)))
+
+
+def steps(programme: Programme, now: float) -> list[tuple[str, str]]:
+    """What it does next, and in how many seconds."""
+    return [(retold(str(step)), span(step.at - now)) for step in steps_of(programme.agenda)]

@@ -1,0 +1,154 @@
+"""What control loops did, as far as somebody looked then and it is not long ago."""
+
+from dataclasses import dataclass
+from itertools import groupby
+from sys import modules
+
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere, Past
+from core.journal.events import Reconciled
+from core.kubernetes.cloud import REGISTRY as CLOUD
+from core.kubernetes.cloud import is_installed
+from core.kubernetes.controllers import REGISTRY as CONTROLLERS
+from core.lib.language import tr
+from core.web.dashboard.inspect.controller.queue import Queue, noted, queue_of
+from core.web.dashboard.inspect.failing import Failure, failures_of
+from core.web.dashboard.inspect.replicas import ALONE, Replicas, replicas
+from core.web.dashboard.inspect.silence import Silence, acting, silence_of
+from core.web.dashboard.inspect.watching import Watcher, Woken, watcher, woken
+
+MANAGERS = {
+    # the process, as a fault names it → its control loops
+    "controller-manager": {loop.name: loop for loop in CONTROLLERS.values()},
+    "cloud-controller-manager": {loop.name: loop for loop in CLOUD.values()},
+}
+LOOPS = {name: loop for loops in MANAGERS.values() for name, loop in loops.items()}
+LOOKED_AT, SHOWN = 40, 16  # entries of one loop, and rows they become
+LOOKED_AT_OF_ALL = 60
+DEPTH = len(("core", "kubernetes", "controllers", "workloads", "replicaset"))
+
+
+Deed = Past[Reconciled]
+"""A key that a control loop handled."""
+
+
+@dataclass(frozen=True, slots=True)
+class Run:
+    """The same deed, `times` times one after the other; `deed` is the newest. `is_open`: there may have been more before."""
+
+    deed: Deed
+    times: int = 1
+    is_open: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Controller:
+    """One control loop of the process `manager`.
+
+    silence   why that is not at work or not heard, if so
+    queue     None when nothing of it was noted
+    woken     the change that made it do what it did last
+    """
+
+    name: str
+    manager: str = "controller-manager"
+    silence: Silence | None = None
+    failures: tuple[Failure, ...] = ()
+    runs: tuple[Run, ...] = ()
+    queue: Queue | None = None
+    woken: Woken | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Loop:
+    """A control loop in the list of all: what it did last, the error it fails with, if it does, and its queue."""
+
+    name: str
+    last: Deed | None = None
+    error: str = ""
+    queue: Queue | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Manager:
+    """A process that runs control loops; `name` as a fault names it."""
+
+    name: str
+    state: str
+    silence: Silence | None = None
+    failures: tuple[Failure, ...] = ()
+    loops: tuple[Loop, ...] = ()
+    replicas: Replicas = ALONE
+    watcher: Watcher | None = None
+
+
+def read(moment: ClusterView, name: str) -> Controller:
+    """Raises NothingThere."""
+    if name not in LOOPS:
+        raise NothingThere(tr("unknown controller {name!r}; choose from: {known}", name=name, known=", ".join(LOOPS)))
+    home = next(manager for manager, loops in MANAGERS.items() if name in loops)
+    deeds = deeds_of(moment, home, LOOKED_AT, loop=name)
+    failures, queue = failures_of(moment, home, loop=name), queue_of(noted(moment, home), name)
+    cause = woken(moment, deeds[0].event.cause) if deeds else None
+    return Controller(name, home, silence_of(moment, home), failures, runs(deeds, LOOKED_AT)[:SHOWN], queue, cause)
+
+
+def manager(moment: ClusterView, name: str) -> Manager:
+    """One of `MANAGERS`. Raises NothingThere."""
+    if name not in MANAGERS:
+        raise NothingThere(
+            tr("unknown controller manager {name!r}; choose from: {known}", name=name, known=", ".join(MANAGERS))
+        )
+    silence, failures = silence_of(moment, name), failures_of(moment, name)
+    state, all_ = acting(moment, moment.part(name)).state, replicas(moment, name)
+    return Manager(name, state, silence, failures, loops(moment, name), all_, watcher(moment, all_.leader or name))
+
+
+def loops(moment: ClusterView, manager: str) -> tuple[Loop, ...]:
+    """Each control loop of a process, with what it did last."""
+    latest: dict[str, Deed] = {}
+    for deed in deeds_of(moment, manager, LOOKED_AT_OF_ALL):
+        latest.setdefault(deed.event.loop, deed)
+    errors = {name: next(iter(failures_of(moment, manager, loop=name)), None) for name in _installed(moment, manager)}
+    queues = noted(moment, manager)
+    return tuple(
+        Loop(name, latest.get(name), error.error if error else "", queue_of(queues, name))
+        for name, error in errors.items()
+    )
+
+
+def _installed(moment: ClusterView, manager: str) -> list[str]:
+    without = moment.cluster.missing_addons
+    return [
+        name for name, loop in MANAGERS[manager].items() if loop not in CLOUD.values() or is_installed(loop, without)
+    ]
+
+
+def deeds_of(moment: ClusterView, manager: str, most: int, **fields: str) -> list[Deed]:
+    """What its loops did, whichever of its processes led then; newest first."""
+    found = [
+        deed
+        for process in replicas(moment, manager).processes
+        for deed in moment.journal(Reconciled, most=most, target=process.target, **fields)
+    ]
+    return sorted(found, key=lambda deed: deed.age)[:most]
+
+
+def runs(deeds: list[Deed], most: int) -> tuple[Run, ...]:
+    """Deeds that say the same one after the other become one; `most` is how many were looked for, so that the run at the end
+    may be longer than what was found of it."""
+    alike = [list(run) for _, run in groupby(deeds, key=_said)]
+    last = len(alike) - 1
+    return tuple(
+        Run(run[0], len(run), is_open=number == last and len(deeds) == most) for number, run in enumerate(alike)
+    )
+
+
+def _said(deed: Deed) -> tuple[object, ...]:
+    event = deed.event
+    return event.key, event.note, event.writes, event.found
+
+
+def purpose(name: str) -> str:
+    """What a controller is for: the first paragraph of its manual, the docstring of its file or of its folder."""
+    manual = modules[".".join(LOOPS[name].__module__.split(".")[:DEPTH])].__doc__ or ""
+    return " ".join(manual.replace("`", "").strip().split("\n\n")[0].split())

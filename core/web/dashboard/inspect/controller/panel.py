@@ -1,0 +1,60 @@
+"""The panels of one control loop, and of the process that runs all."""
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.terms import term
+from core.lib.kube.addons import CLOUD
+from core.lib.language import tr
+from core.web.dashboard.inspect.controller import facts, queue, words
+from core.web.dashboard.inspect.panel import Panel
+from core.web.dashboard.inspect.watching import acts
+
+
+def controller(moment: ClusterView, name: str) -> Panel:
+    """`name`: replicaset, deployment …"""
+    found = facts.read(moment, name)
+    last = found.runs[0].deed if found.runs else None
+    return Panel(
+        kick=tr("controller"),
+        title=tr("{name} controller", name=name),
+        tone="ctl",
+        why=words.why(found),
+        figures=((tr("process"), found.manager),),
+        commands=("kubectl get events -A --sort-by=.metadata.creationTimestamp",),
+        facts=found,
+        rows={
+            "queue": found.queue and queue.rows(found.queue, moment.now),
+            "last": last,
+            "did": last and words.did(last),
+            "then": last and words.then(last, found.queue, moment.now),
+            "counted": [words.counted_of(one) for one in last.event.found] if last else [],
+            "runs": [(run.deed, words.did(run.deed), words.times(run)) for run in found.runs],
+        },
+    )
+
+
+def controllers(moment: ClusterView, subject: str) -> Panel:
+    """`subject`: cloud-controller-manager, or nothing for Kubernetes' own."""
+    found = facts.manager(moment, subject or "controller-manager")
+    lacks_cloud = found.name == "cloud-controller-manager" and CLOUD in moment.cluster.missing_addons
+    about = words.ADDONS_ONLY if lacks_cloud else words.ABOUT[found.name]
+    return Panel(
+        kick=tr("controller manager"),
+        title=about.title,
+        tone="ctl",
+        why=words.why_manager(found, about),
+        figures=(
+            (tr("state"), term(found.state)),
+            (tr("controllers"), len(found.loops)),
+            (tr("failed"), len(found.failures)),
+            *found.replicas.figures,
+        ),
+        notes=found.replicas.notes,
+        acts=found.replicas.acts + acts(found.watcher),
+        commands=about.commands,
+        facts=found,
+        rows={
+            "loops": [
+                (loop, words.did(loop.last) if loop.last else "", words.depth(loop.queue)) for loop in found.loops
+            ]
+        },
+    )

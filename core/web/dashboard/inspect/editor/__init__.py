@@ -1,0 +1,4 @@
+"""The editor panel, for applying a manifest or editing an object.
+
+`core.terminal.kubectl.manifest` does the work. Start with: `panel.py`.
+"""

@@ -1,0 +1,80 @@
+"""The chain of reasons below a panel's first sentence: `core/analysis/why` answers, and here each clause gets its link.
+
+A panel that says itself what is wrong keeps its sentence, and the chain follows; otherwise the chain's first clause is the
+sentence.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import NamedTuple
+
+from core.analysis.incidents.explanations import explain, problems
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.answer import Chain, Proof
+from core.analysis.why.subjects import UnknownSubject
+from core.lib.language import tr
+from core.web.dashboard.inspect.panel import Panel, Reason, Reasons, Why
+from core.web.dashboard.moments import moment_address
+
+
+def explained(moment: ClusterView, address: str, panel: Panel) -> Panel:
+    """The panel with its reasons, if there is something to explain."""
+    try:
+        chain = explain(moment, address)
+    except UnknownSubject:
+        return panel  # a list, or something that neither waits nor fails
+    if chain is None:
+        return panel
+    reasons, steps = linked(moment, chain, address)
+    if panel.why.is_wrong:
+        return replace(panel, reasons=Reasons(None, reasons, steps))
+    first, *others = reasons
+    why = Why(f"{chain.question} {first.text}", chain.is_wrong)
+    return replace(panel, why=why, reasons=Reasons(first, tuple(others), steps))
+
+
+def linked(moment: ClusterView, chain: Chain, here: str) -> tuple[tuple[Reason, ...], tuple[Reason, ...]]:
+    """Its clauses and what comes next, each with its link. A link names its thing only where that is another than before:
+    the first is `here`."""
+    started = moment.cluster.started
+    before = [here, *(one.proof.subject for one in chain.clauses)]
+    clauses = (
+        Reason(one.text, one.verdict, label(one.proof, last), link(one.proof, started), one.proof.what)
+        for one, last in zip(chain.clauses, before, strict=False)
+    )
+    steps = ((step.said, Proof(step.subject)) for step in chain.next)
+    return tuple(clauses), tuple(Reason(text, "next", label(proof), link(proof, started)) for text, proof in steps)
+
+
+def link(proof: Proof, started: float) -> str:
+    """Within the stage: a panel of the moment that is shown, or of the one at which it was so."""
+    return f"#{proof.subject}" if proof.at is None else moment_address(proof.at, started, proof.subject)
+
+
+def label(proof: Proof, before: str = "") -> str:
+    """`worker-1 · status.allocatable`; `before`: the thing that was named last."""
+    if proof.what and proof.subject == before:
+        return proof.what
+    kind, _, rest = proof.subject.partition("/")
+    name = rest if kind == "component" else rest.rpartition("/")[2]
+    if kind == "waterfall":
+        name = rest.split("/")[1]
+    if kind == "controller":
+        name = tr("{loop} controller", loop=rest)
+    return " · ".join(filter(None, (name or kind, proof.what)))
+
+
+class Trouble(NamedTuple):
+    """A thing by the address of its panel, the question that it raises, and the answer."""
+
+    subject: str
+    name: str
+    question: str
+    reasons: Reasons
+
+
+def troubles(moment: ClusterView) -> Iterator[Trouble]:
+    """For the page, with links."""
+    for subject, chain in problems(moment):
+        name = subject.rstrip("/").rpartition("/")[2]
+        yield Trouble(subject, name, chain.question, Reasons(None, *linked(moment, chain, subject)))

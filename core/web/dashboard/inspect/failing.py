@@ -1,0 +1,93 @@
+"""What a panel says of a control loop of our own that fails: which error, since when, when it is tried again."""
+
+from dataclasses import dataclass
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.language import tr, trn
+from core.web.dashboard.inspect.panel import Why, wrong
+from core.web.dashboard.templatetags.formatting import span
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """A loop that fails, or a whole role when `loop` is empty. Times are seconds of the cluster: ago, and from now.
+
+    key    the object it fails on, when it works on others; `keys` says on how many it fails
+    """
+
+    component: str
+    node: str
+    loop: str
+    key: str
+    keys: int
+    error: str
+    tries: int
+    age: float
+    next_try: float
+
+
+def failures_of(moment: ClusterView, component: str, node: str = "", loop: str = "") -> tuple[Failure, ...]:
+    """What fails of a process, or of one loop of it; what fails of the whole role it belongs to counts for it too."""
+    found = (
+        Failure(
+            **{name: row[name] for name in ("component", "node", "loop", "key", "keys", "error", "tries")},
+            age=moment.now - row["since"],
+            next_try=row["next_try"] - moment.now,
+        )
+        for row in moment.status["failures"]
+    )
+    return tuple(failure for failure in found if concerns(failure, component, node, loop))
+
+
+def concerns(failure: Failure, component: str, node: str, loop: str) -> bool:
+    """Whether it is a failure of that process, of that loop if one is named, or of the role that drives it."""
+    if not failure.loop:
+        return failure.component == ("nodes" if node else "control-plane")
+    return (failure.component, failure.node) == (component, node) and loop in ("", failure.loop)
+
+
+def why_failed(failures: tuple[Failure, ...]) -> Why | None:
+    """The sentence on top of a panel about the first of them; None when nothing fails."""
+    if not failures:
+        return None
+    failure, more = failures[0], len(failures) - 1
+    said = [
+        tr(
+            "Why is it failing? {what}: {error}. This is an error in the simulator, not a simulated fault.",
+            what=subject(failure),
+            error=failure.error,
+        ),
+        tried(failure),
+    ]
+    if more:
+        said.append(trn("{count} other loop is also failing.", "{count} other loops are also failing.", more))
+    return wrong(" ".join(said))
+
+
+def tried(failure: Failure) -> str:
+    """How often, and when again."""
+    if failure.next_try <= 0:
+        return tr("Attempts so far: {tries}. The next retry is due now.", tries=failure.tries)
+    return tr(
+        "Attempts so far: {tries}. The next retry is in {span}.", tries=failure.tries, span=span(failure.next_try)
+    )
+
+
+def subject(failure: Failure) -> str:
+    """What does not work, and for how long."""
+    since = span(failure.age)
+    if not failure.loop:
+        return tr("The Celery worker has not run any control loop for {span}", span=since)
+    if failure.key:
+        keys = failure.key
+        if failure.keys > 1:
+            keys = trn("{key} and {count} more", "{key} and {count} more", failure.keys - 1, key=failure.key)
+        return tr(
+            "The {loop} loop has been failing on {keys} for {span} but still reconciles other objects",
+            loop=failure.loop,
+            keys=keys,
+            span=since,
+        )
+    return tr(
+        "The {loop} loop has not run for {span}, although the other loops are running", loop=failure.loop, span=since
+    )

@@ -1,0 +1,103 @@
+"""A fault that somebody thinks of, or that happened: what was guessed, foretold, and what it came to."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from core.analysis.incidents.impact.serialization import ImpactReport
+from core.analysis.incidents.predictions.forecast import PlannedFault
+from core.analysis.incidents.predictions.prediction_requests import PROBLEM
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.journal.events import Intervened
+from core.journal.fault_verbs import FAULT_VERBS, HEALS
+from core.lib.impairments import ETCD, NODES
+from core.lib.language import tr
+
+LOOKED_THROUGH = 20  # newest deeds on one target
+
+
+@dataclass(frozen=True, slots=True)
+class Case:
+    """
+    happened     its bill so far; None: it was not done yet
+    foretold     that of a copy that ran ahead, if somebody asked
+    problem      why there is none, if somebody did
+    is_looking   one runs ahead now
+    guess        aspect → answer
+    age          seconds since it was done
+    started      when the cluster's life began
+    """
+
+    wish: PlannedFault
+    happened: ImpactReport | None = None
+    foretold: ImpactReport | None = None
+    problem: str = ""
+    is_looking: bool = False
+    guess: Mapping[str, str] = field(default_factory=dict)
+    age: float = 0.0
+    started: float = 0.0
+
+    @property
+    def subject(self) -> str:
+        """Its address before it was done."""
+        return f"{self.wish.verb}/{self.wish.target}" + (f",{self.wish.peer}" if self.wish.peer else "")
+
+
+def done(moment: ClusterView, subject: str) -> Case:
+    """`subject`: its number in the journal, or a target, of which the last fault is meant. Raises NothingThere."""
+    number = int(subject) if subject.isdecimal() and len(subject) < 19 else last_on(moment, subject)
+    bill = moment.trials().bill(number)
+    if bill is None:
+        raise NothingThere(tr("this fault was not found: it does not exist, or it is older than the recorded history"))
+    fault = bill["fault"]
+    return case(moment, PlannedFault(fault["verb"], fault["target"], fault["peer"]), bill)
+
+
+def last_on(moment: ClusterView, target: str) -> int:
+    """The number of the newest fault on `target`. Raises NothingThere."""
+    for past in moment.journal(Intervened, most=LOOKED_THROUGH, target=target):
+        if FAULT_VERBS[past.event.verb].effect != HEALS:
+            return past.seq
+    group = ETCD if target.startswith(f"{ETCD}-") else NODES if target.startswith("node/") else ""
+    if group and (splits := moment.journal(Intervened, most=1, target=group, verb="split")):
+        return splits[0].seq
+    raise NothingThere(
+        tr("no fault is recorded for {target}: none was injected, or the record has expired", target=target)
+    )
+
+
+def thought_of(moment: ClusterView, subject: str) -> Case:
+    """`subject`: `VERB/TARGET`, and for wires `,PEER`. While it is so already, what that cost. Raises NothingThere."""
+    verb, _, ends = subject.partition("/")
+    target, _, peer = ends.partition(",")
+    if not target or verb not in FAULT_VERBS or FAULT_VERBS[verb].effect == HEALS:
+        raise NothingThere(
+            tr(
+                "cannot predict {subject!r}: specify a fault and its target, such as kill/node/worker-1",
+                subject=subject,
+            )
+        )
+    deeds = moment.journal(Intervened, most=1, target=target)
+    if deeds and (deeds[0].event.verb, deeds[0].event.peer) == (verb, peer):
+        return done(moment, str(deeds[0].seq))
+    moment.trials().prepare()
+    return case(moment, PlannedFault(verb, target, peer))
+
+
+def case(moment: ClusterView, wish: PlannedFault, happened: ImpactReport | None = None) -> Case:
+    """With what was expected of it."""
+    trials = moment.trials()
+    age = moment.now - happened["fault"]["at"] if happened else 0.0
+    prediction = trials.expected(wish, happened["fault"]["at"] if happened else None)
+    if prediction is None:
+        return Case(wish, happened, age=age, started=moment.cluster.started)
+    bill = prediction.bill or {}
+    return Case(
+        wish=wish,
+        happened=happened,
+        foretold=bill if bill and PROBLEM not in bill else None,
+        problem=bill.get(PROBLEM, ""),
+        is_looking=happened is None and trials.is_looking(prediction.pk),
+        guess=prediction.guess,
+        age=age,
+        started=moment.cluster.started,
+    )

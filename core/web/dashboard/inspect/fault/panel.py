@@ -1,0 +1,153 @@
+"""The panels of a fault: what will happen, and what it cost. Fact stands beside prediction and guess."""
+
+from typing import NamedTuple
+
+from core.analysis.incidents.impact.serialization import ImpactReport, is_recovered
+from core.analysis.incidents.impact.summary import ASPECTS, Aspect, percent
+from core.analysis.incidents.predictions.forecast import AHEAD, AHEAD_MAX
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.impairments import BY_VERB
+from core.lib.language import tr, trc, trn
+from core.lib.language.durations import duration
+from core.models import State
+from core.web.dashboard.inspect.fault import facts, words
+from core.web.dashboard.inspect.fault.availability import history_rows
+from core.web.dashboard.inspect.fault.facts import Case
+from core.web.dashboard.inspect.impairments import degradable
+from core.web.dashboard.inspect.panel import Act, Panel, lifecycle
+from core.web.dashboard.inspect.traffic import period_text
+from core.web.dashboard.inspect.widgets.strips import Piece, Strip, strip
+from core.web.dashboard.moments import moment_address
+from core.web.dashboard.templatetags.formatting import clock
+
+
+def fault(moment: ClusterView, subject: str) -> Panel:
+    """`subject`: its number in the journal, or its target."""
+    return panel(moment, facts.done(moment, subject))
+
+
+def predict(moment: ClusterView, subject: str) -> Panel:
+    """`subject`: kill/node/worker-1 …"""
+    return panel(moment, facts.thought_of(moment, subject))
+
+
+def panel(moment: ClusterView, found: Case) -> Panel:
+    """Of both."""
+    wish = found.wish
+    shown = found.happened or found.foretold
+    return Panel(
+        kick=tr("impact report") if found.happened else tr("prediction"),
+        title=words.title(found),
+        tone="api",
+        why=words.why(found),
+        acts=() if found.happened is None else heals(moment, found),
+        facts=found,
+        rows={
+            **history_rows(shown, found.started if found.happened else None, share),
+            "remarks": words.remarks(found),
+            "aspects": [row(found, aspect) for aspect in ASPECTS],
+            "strips": [(answers(one, shown["until"]), source(one)) for one in shown["services"]] if shown else [],
+            "span": duration(shown["until"]) if shown else "",
+            "moves": shown["moved"] if shown else [],
+            "deed": Act(wish.verb, wish.target, wish.peer, words.deed(wish)),
+        },
+    )
+
+
+def heals(moment: ClusterView, found: Case) -> tuple[Act, ...]:
+    """What mends it, while it is broken."""
+    target, peer = found.wish.target, found.wish.peer
+    members = {member["name"]: member["state"] for member in moment.status["etcd"]["members"]}
+    state = moment.parts[target].state if target in moment.parts else members.get(target, State.RUNNING)
+    if frozenset((target, peer)) in moment.cuts:
+        return (Act("heal", target, peer, tr("Reconnect to {peer}", peer=peer)),)
+    if impairment := BY_VERB.get(found.wish.verb):
+        cures = (fault.cure for fault in degradable(moment, target).active)
+        return tuple(cure for cure in cures if (cure.target, cure.peer) == (target, impairment.clear_argument(peer)))
+    if found.wish.verb == "split" and moment.cuts:
+        return (Act("heal", target),)
+    return () if state == State.RUNNING else lifecycle(target, state)
+
+
+class Choice(NamedTuple):
+    """One answer to a question; `is_right` when a bill gives it."""
+
+    value: str
+    text: str
+    is_chosen: bool
+
+
+class Row(NamedTuple):
+    """One aspect: question and guess, what was foretold, and what happened, with the moment of it."""
+
+    key: str
+    label: str
+    ask: str
+    choices: tuple[Choice, ...]
+    guessed: str
+    was_right: bool | None
+    foretold: str
+    happened: str
+    address: str
+    at: str
+
+
+def row(found: Case, aspect: Aspect) -> Row:
+    """What there is to say of it by now."""
+    guess = found.guess.get(aspect.key, "")
+    is_asked = bool(aspect.ask) and aspect.is_asked(found.wish.target) and found.foretold is None
+    bill = found.happened
+    at = aspect.at(bill) if bill else None
+    time = 0.0 if bill is None or at is None else bill["fault"]["at"] + at
+    return Row(
+        key=aspect.key,
+        label=tr(aspect.label),
+        ask=tr(aspect.ask) if is_asked else "",
+        choices=tuple(Choice(value, tr(text), value == guess) for value, text in aspect.choices.items())
+        if is_asked
+        else (),
+        guessed=tr(aspect.choices.get(guess, "")),
+        was_right=aspect.answer(bill) == guess if bill and guess and is_over(bill, aspect) else None,
+        foretold=aspect.say(found.foretold) if found.foretold else "",
+        happened=aspect.say(bill) if bill else "",
+        address=moment_address(time, found.started) if time else "",
+        at=clock(time - found.started) if time else "",
+    )
+
+
+def is_over(bill: ImpactReport, aspect: Aspect) -> bool:
+    """Whether the answer is what it will be: before that no guess is judged."""
+    is_pending = aspect.key == "moved" and not is_recovered(bill)  # pods can still move while some are missing
+    return bool(bill["until"] >= (AHEAD_MAX if is_pending else AHEAD)) or aspect.is_known(bill)
+
+
+def source(service: ImpactReport) -> str:
+    """Return where the figures of a Service come from."""
+    counted = {"requests" in piece for piece in service["pieces"]}
+    if len(counted) > 1:
+        return tr("partly counted")
+    return trc("of requests", "counted") if True in counted else trc("of requests", "estimated")
+
+
+def answers(service: ImpactReport, until: float) -> Strip:
+    """How a Service answered."""
+    pieces = (Piece(piece["start"], piece["end"], *share(piece)) for piece in service["pieces"])
+    return strip(service["service"], pieces, 0.0, until)
+
+
+def share(piece: ImpactReport) -> tuple[str, str]:
+    """Its tone, and what it says."""
+    if "requests" in piece:
+        return period_text(piece["start"], piece["end"], piece["requests"], piece["failed"])
+    answering, listed, time = piece["answering"], piece["listed"], duration(piece["end"] - piece["start"])
+    if not listed:
+        return "bad", tr("no endpoints for {span}", span=time)
+    if answering == listed:
+        return "ok", trn(
+            "{count} of {count} endpoint responds for {span}",
+            "{count} of {count} endpoints respond for {span}",
+            listed,
+            span=time,
+        )
+    tone = "wait" if answering else "bad"
+    return tone, tr("{share} of connections fail for {span}", share=percent(1 - answering / listed), span=time)

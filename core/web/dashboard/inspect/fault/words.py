@@ -1,0 +1,80 @@
+"""What is said of a fault before and after it was done."""
+
+from core.analysis.incidents.impact.serialization import ImpactReport
+from core.analysis.incidents.impact.summary import caveat
+from core.analysis.incidents.predictions.forecast import AHEAD_MAX, PlannedFault
+from core.journal.fault_verbs import FAULT_VERBS
+from core.lib.language import marked, retold, tr
+from core.lib.language.durations import duration
+from core.web.dashboard.inspect.fault.facts import Case
+from core.web.dashboard.inspect.panel import Act, Why, well, wrong
+from core.web.dashboard.templatetags.formatting import ago
+
+GUESS = marked(
+    "What will happen? Make your own prediction, or get an estimate from a copy of this cluster. The "
+    "copy runs ahead until it has recovered, for {ahead} at most. This cluster is not affected."
+)
+MEANWHILE = marked("This report also includes the impact of other faults in the same period: {others}.")
+SIMULATED = marked(
+    "All times are in cluster time. While a Service got requests, the report counts them. Otherwise, it estimates "
+    "the availability from the Service’s endpoints and from which nodes were running."
+)
+
+
+def deed(wish: PlannedFault) -> str:
+    """`Kill node/worker-1`, `Cut node/worker-1 from apiserver`."""
+    return Act(wish.verb, wish.target, wish.peer).order
+
+
+def title(case: Case) -> str:
+    """A question before, a statement after."""
+    if case.happened is None:
+        return f"{deed(case.wish)}?"
+    return f"{case.wish.target} · {tr(FAULT_VERBS[case.wish.verb].now)}"
+
+
+def why(case: Case) -> Why:
+    """The sentence on top."""
+    if case.happened is not None:
+        return costing(case.happened, case.age)
+    if case.foretold is None:
+        return well(tr(GUESS, ahead=duration(AHEAD_MAX)))
+    return well(tr("What will happen? {estimate}", estimate=caveat(case.foretold)))
+
+
+def costing(bill: ImpactReport, age: float) -> Why:
+    """Of what was done: since when, until when, and whether all is well again."""
+    missing, begun = bill["missing"], done(bill, age)
+    if missing and missing["back"] is None:
+        return wrong(
+            tr("What is the impact? {done}. The cluster has not returned to its desired state yet.", done=begun)
+        )
+    if missing:
+        return well(
+            tr(
+                "What was the impact? {done}. The cluster returned to its desired state after {span}.",
+                done=begun,
+                span=duration(missing["back"]),
+            )
+        )
+    return well(tr("What was the impact? {done}. The cluster has stayed in its desired state.", done=begun))
+
+
+def done(bill: ImpactReport, age: float) -> str:
+    """When and by whom, and when it was healed."""
+    if who := bill["fault"].get("by"):
+        said = tr("The fault was injected {ago} by {who}", ago=ago(age), who=retold(who))
+    else:
+        said = tr("The fault was injected {ago}", ago=ago(age))
+    if bill["healed"] is None:
+        return said
+    return tr("{done} and fixed after {span}", done=said, span=duration(bill["healed"]))
+
+
+def remarks(case: Case) -> tuple[str, ...]:
+    """What must be known to read the numbers rightly."""
+    bill = case.happened or case.foretold
+    if bill is None:
+        return ()
+    others = ", ".join(f"{one['target']} ({tr(FAULT_VERBS[one['verb']].now)})" for one in bill["meanwhile"])
+    return *([tr(MEANWHILE, others=others)] if others else ()), tr(SIMULATED)

@@ -1,0 +1,25 @@
+"""What lies under fog has no panel: nor has its fault, nor what one could foretell of it."""
+
+from collections.abc import Callable
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.web.dashboard.inspect.controller.facts import MANAGERS
+
+ABOUT: dict[str, Callable[[str], str]] = {
+    "apiserver": lambda _: "apiserver",
+    "scheduler": lambda _: "scheduler",
+    "controllers": lambda manager: manager or "controller-manager",
+    "controller": lambda loop: next((manager for manager, loops in MANAGERS.items() if loop in loops), ""),
+    "component": lambda target: target,
+    "node": lambda name: f"node/{name}",
+    "impair": lambda target: target,
+    "fault": lambda target: target,
+    "predict": lambda deed: deed.partition("/")[2].partition(",")[0],
+}
+"""Kind of panel → the part that one of this subject is about, as a fault names it."""
+
+
+def fog_over(moment: ClusterView, kind: str, subject: str) -> str:
+    """Why one may not look into this yet; nothing where one may."""
+    part = moment.parts.get(ABOUT[kind](subject)) if kind in ABOUT else None
+    return part.fog if part else ""

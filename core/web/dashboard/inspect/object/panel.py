@@ -1,0 +1,54 @@
+"""The panel of any object that has none of its own."""
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.history import path_of
+from core.lib.kube.customresources import CustomResource
+from core.lib.language import tr
+from core.web.dashboard.inspect.hands import hands
+from core.web.dashboard.inspect.object import custom, facts, words
+from core.web.dashboard.inspect.panel import Panel
+from core.web.dashboard.inspect.silence import stale
+from core.web.dashboard.inspect.usage_charts import usage_charts
+from core.web.dashboard.inspect.veil import is_veiled, veiled
+from core.web.dashboard.inspect.widgets.yaml import highlighted
+from core.web.dashboard.templatetags.formatting import ago
+
+MADE_SHOWN = 60
+
+
+def thing(moment: ClusterView, subject: str) -> Panel:
+    """`subject`: RESOURCE/NAMESPACE/NAME or RESOURCE/NAME."""
+    found = facts.read(moment, subject)
+    resource, option = found.resource, f"-n {found.namespace} " if found.namespace else ""
+    if isinstance(resource, CustomResource):
+        why, figures = custom.why(resource), custom.columns(moment, resource, found.obj)
+        made = custom.dependents(moment, found.obj)
+    else:
+        why, figures, made = words.why(found), list(words.numbers(found.workload)), list(map(words.child, found.made))
+    return Panel(
+        kick=resource.kind,
+        title=found.name,
+        tone="ctl",
+        why=why,
+        notes=stale(moment),
+        figures=(
+            (tr("namespace"), found.namespace or "–"),
+            (tr("created"), ago(found.age)),
+            ("resourceVersion", found.revision),
+            *figures,
+        ),
+        commands=(
+            f"kubectl {option}get {resource.plural} {found.name} -o yaml",
+            f"kubectl {option}describe {resource.singular} {found.name}",
+        ),
+        facts=found,
+        rows={
+            "usage_charts": usage_charts(moment, found.obj),
+            "made": made[:MADE_SHOWN],
+            "more": max(0, len(made) - MADE_SHOWN),
+            "key": path_of(resource.name, found.namespace, found.name),
+            "hides": is_veiled(found.obj),
+        },
+        yaml=highlighted(veiled(moment.served(found.obj))),
+        hands=hands(found.obj, resource),
+    )

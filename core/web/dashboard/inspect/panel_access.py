@@ -1,0 +1,36 @@
+"""Who may open which panel, and as what kind of moment panels are shown to who only looks on."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.language import marked, tr
+from core.web.common.access.rights import LOOKS_ON, Permission
+from core.web.dashboard.inspect.registry import COMMANDS, FILES
+from core.web.dashboard.inspect.veil import Veiled
+
+NOT_FOR_ALL: Mapping[str, tuple[Permission, str]] = {
+    **dict.fromkeys(COMMANDS, (Permission.WORK, LOOKS_ON)),
+    "values": (Permission.WORK, marked("you need permission to change this cluster to see the values of Secrets")),
+    **dict.fromkeys(
+        FILES,
+        (Permission.WORK, marked("you need permission to change this cluster to see the files of its containers")),
+    ),
+    "workers": (
+        Permission.WORK,
+        marked("you need permission to change this cluster to see its worker processes"),
+    ),
+    "sharing": (Permission.KEEP, marked("you do not have permission to share this cluster")),
+}
+"""Panels that not everybody may open who may look: what one needs to be allowed, and what others are told."""
+
+
+def why_not(kind: str, rights: frozenset[Permission]) -> str:
+    """Why a panel is not for who has these rights; nothing if it is."""
+    needed, words = NOT_FOR_ALL.get(kind, (Permission.LOOK, ""))
+    return "" if needed in rights else tr(words)
+
+
+def as_seen(moment: ClusterView, rights: frozenset[Permission]) -> ClusterView:
+    """The moment as far as its reader may know it."""
+    return moment if Permission.WORK in rights else replace(moment, objects=Veiled(moment.objects))

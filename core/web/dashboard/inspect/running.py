@@ -1,0 +1,101 @@
+"""Reads the files and processes of one container from its node's disk, without changing them."""
+
+from typing import NamedTuple
+
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.kubernetes.runtime.records import Container
+from core.kubernetes.runtime.tasks import observe
+from core.lib.kube.objects import Obj
+from core.lib.language import retold, tr
+from core.linux.kernel.encoding import to_text
+from core.linux.kernel.errors import SystemCallError
+from core.linux.kernel.filesystem import FileSystem
+from core.linux.kernel.task import Task
+from core.linux.programs.accounts import Accounts, parse_accounts
+from core.web.dashboard.inspect.veil import Veiled
+
+PROCESSES_SHOWN = 50
+COMMAND_MAX = 200  # characters
+
+
+class Observed(NamedTuple):
+    """A container as of now. `files` are read as root."""
+
+    pod: Obj
+    record: Container
+    task: Task
+    files: FileSystem
+    accounts: Accounts
+
+
+class ProcessRow(NamedTuple):
+    """A process, as `ps` lists it."""
+
+    pid: int
+    user: str
+    command: str
+
+
+class PortRow(NamedTuple):
+    """A listening socket, and the process that owns it."""
+
+    protocol: str
+    address: str
+    pid: int
+
+
+def observed(moment: ClusterView, namespace: str, pod_name: str, name: str) -> Observed:
+    """Return the newest container with this name that was started, even if it has ended. Raises NothingThere."""
+    key, pod = f"{namespace}/{pod_name}", moment.find("pods", namespace, pod_name)
+    node = pod["spec"].get("nodeName", "")
+    for part in moment.parts.values():
+        if part.node == node and part.kind == "node" and part.fog:  # the processes would tell whether it has power
+            raise NothingThere(tr("this component is {hidden}", hidden=retold(part.fog)))
+    if node:
+        disk = moment.disk(node)
+        tasks, copy = observe(disk, moment.volumes(disk), key, moment.now)
+        started = (each for each in copy.containers.of_pod(key) if each.name == name and each.task is not None)
+        if (record := max(started, key=lambda each: (each.started_at or 0, each.attempt), default=None)) is not None:
+            task = tasks.task_of(copy, record)
+            files = FileSystem(task.overlay)
+            accounts = parse_accounts(_content(files, "/etc/passwd"), _content(files, "/etc/group"))
+            return Observed(pod, record, task, files, accounts)
+    raise NothingThere(tr("container {name!r} of Pod {pod} has not started, or does not exist", name=name, pod=key))
+
+
+def activity(moment: ClusterView, namespace: str, pod_name: str, name: str) -> dict[str, object]:
+    """Return the rows of a container's processes and listening ports, or nothing if they cannot be shown.
+
+    A reader who may not see Secrets gets only the names of the programs, because arguments can contain them.
+    """
+    try:
+        found = observed(moment, namespace, pod_name, name)
+    except NothingThere:
+        return {}
+    state, words = found.task.state, 1 if isinstance(moment.objects, Veiled) else None
+    processes = [each for each in state.processes if not each.hidden and each.status is None]
+    return {
+        "processes": [
+            ProcessRow(each.pid, shown(found.accounts.user_name(each.uid)), _command(each.argv[:words]))
+            for each in processes[:PROCESSES_SHOWN]
+        ],
+        "more_processes": max(0, len(processes) - PROCESSES_SHOWN),
+        "ports": [PortRow(each.protocol, each.local, each.pid) for each in state.listeners],
+    }
+
+
+def shown(data: str) -> str:
+    """Return a name from a container as text, with `?` for each character that is not printable, as `ls` does."""
+    return "".join(character if character.isprintable() else "?" for character in to_text(data))
+
+
+def _command(argv: list[str]) -> str:
+    line = " ".join(argv).replace("\n", " ")
+    return shown(line[:COMMAND_MAX]) + "…" * (len(line) > COMMAND_MAX)
+
+
+def _content(files: FileSystem, path: str) -> str:
+    try:
+        return files.find(path)[1].data
+    except SystemCallError:
+        return ""

@@ -1,0 +1,33 @@
+"""What happened, in one line of time: the journal's sentences and the cluster's own Events."""
+
+from typing import NamedTuple
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.sentences import SENTENCES, sentence
+from core.lib.kube.events import happened_at
+from core.web.dashboard.feed.story import reported
+from core.web.dashboard.moments import moment_address
+from core.web.dashboard.templatetags.formatting import clock
+
+LINES_SHOWN = 40
+
+
+class Line(NamedTuple):
+    """`at` is the cluster's own time: what a screen reader has read must not change under it. `address`: that moment's."""
+
+    at: str
+    say: str
+    address: str
+
+
+def lines(moment: ClusterView, lived: float) -> list[Line]:
+    """The newest first. `lived`: the cluster's age in seconds."""
+    told = [(past.age, sentence(past.event)) for past in moment.journal(*SENTENCES, most=LINES_SHOWN)]
+    told += [(moment.now - happened_at(event), sentence(reported(event))) for event in moment.objects.all("events")]
+    told.sort(key=lambda row: row[0])
+    return [Line(clock(lived - ago), say, moment_address(lived - ago, 0)) for ago, say in told[:LINES_SHOWN]]
+
+
+def age(moment: ClusterView) -> float:
+    """Seconds since the cluster's life began."""
+    return moment.now - moment.cluster.started

@@ -1,0 +1,151 @@
+"""The rows of the twin's tables. What a panel says of a thing at length is said here in one word."""
+
+from collections import Counter
+from typing import Any, NamedTuple
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.analysis.why.node import heartbeat
+from core.journal.terms import term
+from core.lib.kube.nodes import pressures
+from core.lib.kube.objects import key_of
+from core.lib.language import marked, tr
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.lifecycle.status import failure_text
+from core.web.dashboard.inspect import traffic
+from core.web.dashboard.inspect.controller import facts as controllers
+from core.web.dashboard.inspect.controller.words import did
+from core.web.dashboard.inspect.impairments import active_faults
+from core.web.dashboard.inspect.member import facts as members
+from core.web.dashboard.inspect.member.words import standing
+from core.web.dashboard.inspect.node.facts import registered
+from core.web.dashboard.inspect.panel import Act, lifecycle
+from core.web.dashboard.inspect.pod.brief import brief
+from core.web.dashboard.inspect.request import facts as requests
+from core.web.dashboard.inspect.request.words import subject, took
+from core.web.dashboard.inspect.service import facts as services
+from core.web.dashboard.inspect.silence import APISERVER, stale, unheard_nodes
+from core.web.dashboard.inspect.volume import facts as volumes
+from core.web.dashboard.inspect.volume import words as volume_words
+from core.web.dashboard.inspect.workers.facts import drivers
+from core.web.dashboard.inspect.workers.panel import Role, role
+from core.web.dashboard.inspect.workload import facts as workloads
+from core.web.dashboard.inspect.workload import words as workload_words
+
+REQUESTS_SHOWN = 8
+PODS_SHOWN = 300
+SIMULATED = marked(
+    "Container processes are simulated: no real program runs, and their output and resource usage are generated."
+)
+IN_DRILL = marked(
+    "During a drill, this page shows only what kubectl would show. The explanations return with the debrief."
+)
+
+
+def tables(moment: ClusterView, only: frozenset[str] | None = None) -> dict[str, Any]:
+    """Every table by the name its template knows it by. With `only`, the tables of objects have just these subjects."""
+
+    def is_shown(subject: str) -> bool:
+        return only is None or subject in only
+
+    status, pods, unheard = moment.status, moment.objects.all("pods"), unheard_nodes(moment)
+    pods = [pod for pod in pods if is_shown(f"pod/{key_of(pod)}")]
+    counted, paths = traffic.of_cluster(moment)
+    return {
+        "status": status,
+        "notes": (tr(IN_DRILL),) if EXPLANATIONS in moment.hidden else stale(moment),
+        "members": [member(moment, row["name"]) for row in status["etcd"]["members"] if "fog" not in row],
+        "cuts": [cut(ends) for ends in moment.cuts],
+        "impairments": list(active_faults(moment)),
+        "failures": list(map(failure_text, status["failures"])),
+        "components": [
+            (part, () if part.fog else lifecycle(part.target, part.state))
+            for part in moment.parts.values()
+            if not part.node
+        ],
+        "nodes": [node for node in nodes(moment) if is_shown(f"node/{node.name}")],
+        "workloads": [
+            (one, workload_words.tally(one), workload_words.is_lacking(one))
+            for one in workloads.every(moment)
+            if is_shown(f"object/{one.resource}/{one.key}")
+        ],
+        "pods": [brief(pod, unheard) for pod in pods[:PODS_SHOWN]],
+        "more_pods": max(0, len(pods) - PODS_SHOWN),
+        "simulated": tr(SIMULATED),
+        "services": [one for one in services.every(moment) if is_shown(f"service/{one.key}")],
+        "counted": counted,
+        "paths": paths,
+        "connections": traffic.connections(moment),
+        "volumes": [
+            (one, volume_words.tally(one), volume_words.is_lacking(one))
+            for one in volumes.every(moment)
+            if is_shown(one.subject)
+        ],
+        "loops": [
+            (loop, did(loop.last) if loop.last else "")
+            for manager in controllers.MANAGERS
+            for loop in controllers.loops(moment, manager)
+        ],
+        "workers": workers(moment),
+        "requests": [
+            (one, subject(one), took(one, status["clock"])) for one in requests.newest(moment, REQUESTS_SHOWN)
+        ],
+    }
+
+
+def member(moment: ClusterView, name: str) -> tuple[members.Member, str, tuple[Act, ...]]:
+    """An etcd member, its role in words, and its buttons."""
+    found = members.read(moment, name)
+    return found, standing(found), lifecycle(name, found.state)
+
+
+def cut(ends: frozenset[str]) -> tuple[str, tuple[Act, ...]]:
+    """A cut wire, and the button that joins it."""
+    one, other = sorted(ends, reverse=True)
+    return f"{one} – {other}", (Act("heal", one, other),)
+
+
+class Node(NamedTuple):
+    """`broken` names what does not run on it, and what it is short of; `state` is empty when there is no such machine."""
+
+    name: str
+    word: str
+    state: str
+    beat: float | None
+    pods: int
+    broken: str
+    acts: tuple[Act, ...]
+
+
+def nodes(moment: ClusterView) -> list[Node]:
+    """Machines first, then objects that no machine stands for."""
+    pods = Counter(pod["spec"].get("nodeName", "") for pod in moment.objects.all("pods"))
+    objects = {key_of(obj).name: obj for obj in moment.objects.all("nodes")}
+    machines = {part.node: part for part in moment.parts.values() if part.kind == "node"}
+    broken: dict[str, list[str]] = {}
+    for part in moment.parts.values():
+        if part.node and part.kind != "node" and not part.runs:
+            broken.setdefault(part.node, []).append(f"{part.kind} {term(part.state)}")
+        if frozenset((part.target, APISERVER)) in moment.cuts:
+            broken.setdefault(part.node, []).append(tr("partitioned from the API server"))
+    for name, obj in objects.items():
+        broken.setdefault(name, []).extend(pressures(obj))
+    return [
+        Node(
+            name,
+            registered(objects.get(name)),
+            machines[name].word if name in machines else "",
+            heartbeat(moment, name),
+            pods[name],
+            ", ".join(broken.get(name, ())),
+            lifecycle(f"node/{name}", machines[name].state) if name in machines and not machines[name].fog else (),
+        )
+        for name in dict.fromkeys((*machines, *objects))
+    ]
+
+
+def workers(moment: ClusterView) -> list[Role]:
+    """Who drives this cluster's roles; of the past nobody wrote it down."""
+    if moment.is_past:
+        return []
+    return [role(one) for one in drivers(moment.cluster, WallClock().wall()) if one.is_own]

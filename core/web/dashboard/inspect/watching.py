@@ -1,0 +1,221 @@
+"""Who watches the cluster's objects: since which revision, how far behind, and what woke each last.
+
+What a component watches its own loops declare (`core.simulator.engine.analysis.watches`); whom a watch told is in the
+journal, as far as somebody looked. How far behind one is counts the changes that it watches and has not heard of: of
+others it never hears.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+
+from core.analysis.readmodel.cluster_view import ClusterView, Part
+from core.analysis.readmodel.history import name_of
+from core.journal.events import Relisted, WatchDelivered
+from core.kubernetes.apiserver.store.watch import Watch
+from core.kubernetes.apiserver.store.watchcache import Event
+from core.kubernetes.client.agenda import next_multiple
+from core.lib.language import tr, trn
+from core.models import State
+from core.simulator.engine.analysis.watches import watches_of
+from core.simulator.engine.loop.host import RELIST_EVERY
+from core.simulator.engine.roles import LOOPS
+from core.web.dashboard.inspect.drifting import Drift, drift_of
+from core.web.dashboard.inspect.panel import Act, Why, wrong
+from core.web.dashboard.inspect.replicas import ALONE, replicas
+from core.web.dashboard.inspect.silence import Silence, silence_of
+from core.web.dashboard.templatetags.formatting import span
+
+SHOWN = 16  # watchers in the list of all
+NAMED = 3  # resources in one line
+PANELS = {
+    "controller-manager": "controllers/",
+    "cloud-controller-manager": "controllers/cloud-controller-manager",
+    "scheduler": "scheduler/",
+}
+TOLD = 200  # happenings in which is looked for what woke somebody last
+
+
+@dataclass(frozen=True, slots=True)
+class Woken:
+    """What woke a watcher last: a change of `key` by `actor`, `age` seconds ago."""
+
+    resource: str
+    key: str
+    actor: str
+    age: float
+
+
+@dataclass(frozen=True, slots=True)
+class Watcher:
+    """
+    name      `kubelet/worker-1`, as a fault names it; of a client its user
+    program   of a client only: `kubectl`
+    watches   the resources it watches, and of which objects: `pods, spec.nodeName=worker-1`
+    since     the revision at which it listed what there was; it watches what came after
+    heard     the revision up to which it heard of all that it watches
+    behind    changes it watches and has not heard of; None when there are more than is remembered
+    woken     None when nothing is remembered
+    silence   why it hears of nothing, if so
+    lists_in  seconds until it lists everything anew
+    drift     what it believes though it is not so, because its watch lost an event
+    """
+
+    name: str
+    program: str
+    watches: tuple[str, ...]
+    since: int
+    heard: int
+    behind: int | None
+    woken: Woken | None = None
+    silence: Silence | None = None
+    lists_in: float = 0.0
+    drift: Drift | None = None
+
+    @property
+    def panel(self) -> str:
+        """The subject of its panel; a client has none."""
+        return "" if self.program else PANELS.get(self.name, f"component/{self.name}")
+
+    @property
+    def what(self) -> str:
+        """All it watches, if that can be said in a line."""
+        if len(self.watches) <= NAMED:
+            return "; ".join(self.watches)
+        return trn("{count} resource", "{count} resources", len(self.watches))
+
+
+@dataclass(frozen=True, slots=True)
+class Watchers:
+    """Those that are shown, and how many more there are."""
+
+    shown: tuple[Watcher, ...] = ()
+    more: int = 0
+
+    @property
+    def total(self) -> int:
+        """Of all."""
+        return len(self.shown) + self.more
+
+
+def watchers(moment: ClusterView) -> Watchers:
+    """Clients first, then the control plane; of what is on nodes first who hears of nothing."""
+    parts = [part for part in moment.parts.values() if is_watching(moment, part)]
+    parts.sort(key=lambda part: (bool(part.node), silence_of(moment, part.target) is None))
+    clients = [of_client(watch, moment) for watch in moment.watching().clients]
+    shown = (*clients, *of_components(moment, parts[: max(0, SHOWN - len(clients))]))[:SHOWN]
+    return Watchers(shown, len(clients) + len(parts) - len(shown))
+
+
+def watcher(moment: ClusterView, target: str) -> Watcher | None:
+    """One component; None for what watches nothing or does not run."""
+    part = moment.part(target)
+    return next(of_components(moment, [part])) if is_watching(moment, part) else None
+
+
+def is_watching(moment: ClusterView, part: Part) -> bool:
+    """Whether it is a process that watches, and there is one. One that is paused still has its watches; one that waits to
+    lead has none; of the past nobody knows."""
+    machine = moment.parts.get(f"node/{part.node}")
+    if moment.is_past or part.kind not in LOOPS or State.STOPPED in (part.state, machine.state if machine else ""):
+        return False
+    rivals = ALONE if part.node else replicas(moment, part.kind)
+    return len(rivals.processes) < 2 or rivals.leader == part.target
+
+
+def of_components(moment: ClusterView, parts: Sequence[Part]) -> Iterator[Watcher]:
+    """Each as a watcher."""
+    watching = moment.watching()
+    told: dict[str, int] = {}
+    for past in moment.journal(WatchDelivered, most=TOLD):
+        for name in past.event.watchers:
+            told.setdefault(name, past.event.revision)
+    for part in parts:
+        role, informers, silence = (
+            LOOPS[part.kind][0],
+            watches_of(part.kind, part.node),
+            silence_of(moment, part.target),
+        )
+        newest = told.get(part.target, 0)
+        heard, is_known = max(watching.seen.get(role, 0), newest), True
+        if silence is not None and silence.age is not None:
+            heard = watching.revision_at(moment.now - silence.age)
+            is_known = heard >= watching.start
+        yield Watcher(
+            name=part.target,
+            program="",
+            watches=tuple(", ".join(filter(None, (name, *only))) for name, only in informers.watched().items()),
+            since=listed(moment, part, role, silence),
+            heard=heard,
+            behind=sum(map(informers.concerns, after(heard, watching.changes))) if is_known else None,
+            woken=woken(moment, newest),
+            silence=silence,
+            lists_in=next_multiple(moment.now, RELIST_EVERY) - moment.now,
+            drift=drift_of(moment, part.target),
+        )
+
+
+def listed(moment: ClusterView, part: Part, role: str, silence: Silence | None) -> int:
+    """When it listed last: by the clock, or when it started; who hears of nothing has not listed since."""
+    quiet = (silence.age if silence else 0.0) or 0.0
+    lists = (past.event.revision for past in moment.journal(Relisted, most=TOLD, role=role) if past.age >= quiet)
+    started = moment.watching().revision_at(moment.now - part.age) if part.runs else 0
+    return max(next(lists, 0), started)
+
+
+def of_client(watch: Watch, moment: ClusterView) -> Watcher:
+    """A watch that somebody holds open at the API server's door."""
+    request = watch.request
+    chosen = (request.options.get(name) for name in ("labelSelector", "fieldSelector"))
+    where = request.resource
+    if request.namespace:
+        where = tr("{resource} in {namespace}", resource=request.resource, namespace=request.namespace)
+    return Watcher(
+        name=request.user.name,
+        program=request.user_agent.partition("/")[0],
+        watches=(", ".join(filter(None, (where, *chosen))),),
+        since=watch.since,
+        heard=watch.revision,
+        behind=sum(map(watch.hears, after(watch.revision, moment.watching().changes))),
+        woken=woken(moment, watch.woken.revision) if watch.woken else None,
+    )
+
+
+def after(revision: int, changes: Sequence[Event]) -> Iterator[Event]:
+    """Those of the `changes`, which are in order, that came after `revision`; the newest first."""
+    return takewhile(lambda event: event.revision > revision, reversed(changes))
+
+
+def woken(moment: ClusterView, revision: int) -> Woken | None:
+    """By the change that made `revision`; None when there is none, or it is forgotten."""
+    written = moment.watching().written(revision) if revision else None
+    if written is None:
+        return None
+    resource, path, actor, time, _ = written
+    return Woken(resource, name_of(path, resource), actor, moment.now - time)
+
+
+def why_drifting(watcher: Watcher | None) -> Why | None:
+    """The sentence on top of the panel of who acts on the past; None for all others."""
+    if watcher is None or watcher.drift is None or not watcher.drift.is_lost:
+        return None
+    return wrong(
+        tr(
+            "Why is it acting on stale data? Its watch dropped an event, so its informer cache has an outdated "
+            "view of {subject}. The cache is corrected when that object changes again, or at the next relist in "
+            "{span}.",
+            subject=watcher.drift.subject,
+            span=span(watcher.lists_in),
+        )
+    )
+
+
+def acts(watcher: Watcher | None) -> tuple[Act, ...]:
+    """What can be done to its watch."""
+    if watcher is None:
+        return ()
+    return (
+        Act("relist", watcher.name, label=tr("Relist"))
+        if watcher.drift
+        else Act("drop", watcher.name, label=tr("Drop next watch event")),
+    )

@@ -1,0 +1,63 @@
+"""A workload's numbers are its controller's last word: whether they still hold depends on that controller."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.resources import REGISTRY, WORKLOADS
+from core.web.dashboard.feed.compact import COMPACT
+from core.web.dashboard.inspect.silence import Silence, silence_of
+
+
+@dataclass(frozen=True, slots=True)
+class Workload:
+    """
+    want, have, ready   how many are wanted, there, and ready; of a Job: completions, those begun, those that succeeded
+    updated             how many have the newest template
+    schedule            of a CronJob only: it wants no number
+    is_owned            another workload made it, and is shown in its place
+    is_seen             its controller knows what is wanted now
+    manager             why no controller acts on it, if so
+    """
+
+    resource: str
+    kind: str
+    key: str
+    want: int = 0
+    have: int = 0
+    ready: int = 0
+    updated: int = 0
+    schedule: str = ""
+    is_owned: bool = False
+    is_suspended: bool = False
+    is_seen: bool = True
+    manager: Silence | None = None
+
+    @property
+    def is_job(self) -> bool:
+        """Whether it is to end, not to last."""
+        return self.resource == "jobs.batch"
+
+
+def read(moment: ClusterView, resource: str, obj: Obj) -> Workload:
+    """Of one object of WORKLOADS."""
+    numbers = COMPACT[resource](obj) or {}
+    status, meta = obj.get("status") or {}, obj["metadata"]
+    return Workload(
+        resource=resource,
+        kind=REGISTRY[resource].kind,
+        key=str(key_of(obj)),
+        **{name: numbers[name] for name in ("want", "have", "ready", "updated")},
+        schedule=numbers.get("schedule", ""),
+        is_owned=bool(numbers["owner"]),
+        is_suspended=bool(obj["spec"].get("suspend")),
+        is_seen=status.get("observedGeneration", meta.get("generation", 0)) >= meta.get("generation", 0),
+        manager=silence_of(moment, "controller-manager"),
+    )
+
+
+def every(moment: ClusterView) -> Iterator[Workload]:
+    """All that was asked for; what another workload made is found in that."""
+    found = (read(moment, resource, obj) for resource in WORKLOADS for obj in moment.objects.all(resource))
+    return (workload for workload in found if not workload.is_owned)

@@ -1,0 +1,52 @@
+"""How many pods a workload has, and whether that is as it should be."""
+
+from core.lib.language import tr
+from core.web.dashboard.inspect.panel import Why, well
+from core.web.dashboard.inspect.workload.facts import Workload
+
+
+def tally(workload: Workload) -> str:
+    """`2 of 3 ready`; of a CronJob its schedule."""
+    if workload.schedule:
+        return workload.schedule
+    if workload.is_job:
+        return tr("{ready} of {want} succeeded", ready=workload.ready, want=workload.want)
+    return tr("{ready} of {want} ready", ready=workload.ready, want=workload.want)
+
+
+def is_lacking(workload: Workload) -> bool:
+    """Whether what is there is not what is wanted; why, says `core/analysis/why/rollout.py`."""
+    if workload.schedule or workload.is_suspended:
+        return False
+    is_old = workload.resource == "deployments.apps" and workload.updated < workload.want
+    return workload.ready < workload.want or is_old or workload.have > workload.want or not workload.is_seen
+
+
+def why(workload: Workload) -> Why:
+    """The sentence on top of one that has what is wanted."""
+    if workload.manager:
+        idle = tr(
+            "Why is nothing changing? {silence}, so this workload is not being reconciled.",
+            silence=workload.manager.sentence,
+        )
+        last = tr("Last reported status: {tally}.", tally=tally(workload))
+        return well(idle if workload.schedule else f"{idle} {last}")
+    if workload.is_suspended:
+        return well(tr("Why is nothing happening? It is suspended, so no Pods are created until you resume it."))
+    if workload.schedule:
+        return well(tr("What is it doing? It is waiting for its next scheduled time, when it creates a Job."))
+    if workload.is_job:
+        return well(tr("Why is nothing happening? The Job is complete."))
+    if (more := workload.have - workload.want) > 0:
+        return well(
+            tr(
+                "What is happening? The controller is terminating the Pods that exceed the desired count ({more}).",
+                more=more,
+            )
+        )
+    return well(
+        tr(
+            "Why is nothing happening? The current state matches the desired state, so the controller has "
+            "nothing to do."
+        )
+    )

@@ -1,0 +1,55 @@
+"""The manual's first page, its search, its pages, and its pictures and examples."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.http import conditional_page, require_safe
+
+from core.lib.instance import paths
+from core.web.dashboard.manual.files import CONTENT_TYPES, attachment_names, page_names, path_of
+from core.web.dashboard.manual.pages import addresses_in, all_pages, contents, navigation, page_at
+from core.web.dashboard.manual.redirects import moved_pages, moved_sections
+from core.web.dashboard.manual.search import QUERY_MAX, search
+
+RESULTS_MAX = 30
+
+
+@require_safe
+def index(request: HttpRequest) -> HttpResponse:
+    """List the task pages and then all others, or the search results for `?q=`."""
+    query = request.GET.get("q", "").strip()
+    if not query:
+        return _render(request, "manual/index.html", {})
+    if len(query) > QUERY_MAX:
+        return _render(request, "manual/search.html", {"query": query[:QUERY_MAX], "is_too_long": True}, status=400)
+    results = search(query, all_pages(), addresses_in("docs"), addresses_in("docs/reference"))
+    context = {"query": query, "results": results[:RESULTS_MAX], "total": len(results)}
+    return _render(request, "manual/search.html", context)
+
+
+@require_safe
+def page(request: HttpRequest, address: str) -> HttpResponse:
+    """Serve a page, a picture or an example."""
+    if address in page_names():
+        context = {"page": page_at(address), "chapters": navigation(address), "moved": moved_sections(address)}
+        return _render(request, "manual/page.html", context)
+    if address in attachment_names():
+        return _attachment(request, address)
+    target = address.removesuffix("/") + "/"
+    target = moved_pages().get(target, target)
+    if target in page_names():
+        return redirect(reverse("manual-page", args=[target], query=request.GET))
+    raise Http404
+
+
+@conditional_page
+def _attachment(request: HttpRequest, address: str) -> HttpResponse:
+    path = path_of(attachment_names()[address])
+    return HttpResponse(path.read_bytes(), CONTENT_TYPES[path.suffix], headers={"Cache-Control": "no-cache"})
+
+
+def _render(request: HttpRequest, template: str, context: dict[str, Any], status: int = 200) -> HttpResponse:
+    common = {"chapters": contents(), "query_max": QUERY_MAX, "command": "" if paths.IS_CHECKOUT else paths.COMMAND}
+    return render(request, template, common | context, status=status)

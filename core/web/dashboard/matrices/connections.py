@@ -1,0 +1,111 @@
+"""Who can reach whom: the ports that NetworkPolicies allow between workloads, built-in servers and other addresses."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from functools import cache, partial
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube import addons
+from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.objects import key_of
+from core.lib.kube.pods import workload_of
+from core.lib.language import marked, tr
+from core.linux.network.objects import POLICIES
+from core.linux.network.policy import EGRESS, INGRESS, Peer
+from core.linux.network.ports import ALL_PORTS, Ports
+from core.linux.network.possible_peers import address_ranges
+from core.linux.network.reachability import Connection, Profile, Reachability, Side, is_active, peer_of
+from core.linux.network.servers import builtin_servers
+from core.web.dashboard.matrices.model import (
+    ALL,
+    LISTED_MAX,
+    NONE,
+    SOME,
+    Cell,
+    Filters,
+    Heading,
+    Link,
+    Matrix,
+    Reason,
+    build_matrix,
+    listed,
+)
+
+NOT_ISOLATED = {
+    EGRESS: marked("Egress: no policy isolates the sender."),
+    INGRESS: marked("Ingress: no policy isolates the receiver."),
+}
+BLOCKED = {
+    EGRESS: marked("Egress: the sender is isolated, and no rule allows this receiver."),
+    INGRESS: marked("Ingress: the receiver is isolated, and no rule allows this sender."),
+}
+
+
+def connection_matrix(view: ClusterView, filters: Filters) -> Matrix:
+    """Raises TooComplex."""
+    reachability = Reachability(view.objects.all(POLICIES), view.objects.all("namespaces"))
+    peers = dict([*_workloads(view, reachability), *_addresses(reachability)])
+    reasons_of = cache(lambda direction, side: tuple(_reasons(direction, side)))
+    cell_of = cache(partial(_cell, reasons_of))
+    return build_matrix(peers, peers, lambda source, target: cell_of(reachability.between(source, target)), filters)
+
+
+def _workloads(view: ClusterView, reachability: Reachability) -> Iterator[tuple[Heading, Profile]]:
+    """If the policies treat the Pods of a workload differently, each Pod gets a heading."""
+    workloads: dict[Heading, dict[str, Profile]] = defaultdict(dict)
+    for peer in _peers(view):
+        if peer.pod is not None:
+            _, namespace, name = workload_of(peer.pod).split("/", 2)
+            workloads[Heading(name, namespace)][key_of(peer.pod).name] = reachability.profile(peer)
+    for heading in sorted(workloads, key=lambda each: (each.detail == "kube-system", each.detail, each.name)):
+        first, *others = workloads[heading].values()
+        if all(each == first for each in others):
+            yield heading, first
+        else:
+            yield from ((Heading(name, heading.detail), profile) for name, profile in workloads[heading].items())
+
+
+def _peers(view: ClusterView) -> list[Peer]:
+    has_ingress = addons.INGRESS not in view.cluster.missing_addons and bool(view.objects.all(INGRESSES))
+    servers = builtin_servers(has_dns=not view.cluster.is_kubeadm, has_ingress=has_ingress)
+    pods = map(peer_of, filter(is_active, view.objects.all("pods")))
+    return [*(each for each in pods if each.address), *(each.peer for each in servers.values())]
+
+
+def _addresses(reachability: Reachability) -> Iterator[tuple[Heading, Profile]]:
+    ranges: dict[Profile, list[str]] = defaultdict(list)
+    for each in address_ranges(list(reachability.policies.values())):
+        if not each.is_for_pods:
+            ranges[reachability.profile(Peer(str(each.first)))].append(str(each))
+    rest, *blocks = ranges
+    for profile in blocks:
+        yield Heading(listed(ranges[profile]), "ipBlock"), profile
+    yield Heading(tr("Outside"), tr("other addresses")), rest
+
+
+def _cell(reasons_of: Callable[[str, Side], tuple[Reason, ...]], connection: Connection) -> Cell:
+    ports, egress, ingress = connection
+    blocking = [name for side in (egress, ingress) if not side.ports for name in side.isolating]
+    deciding = blocking or [name for name, _ in (*egress.allowing, *ingress.allowing)]
+    cause = listed(name.partition("/")[2] for name in deciding)
+    reasons = reasons_of(EGRESS, egress) + reasons_of(INGRESS, ingress)
+    if not ports:
+        return Cell(NONE, tr("blocked"), cause, reasons)
+    return Cell(ALL if ports == ALL_PORTS else SOME, _text(ports), cause, reasons)
+
+
+def _reasons(direction: str, side: Side) -> Iterator[Reason]:
+    if not side.isolating:
+        yield Reason(tr(NOT_ISOLATED[direction]))
+    elif not side.allowing:
+        yield Reason(tr(BLOCKED[direction]), tuple(map(_link, side.isolating[:LISTED_MAX])))
+    for name, ports in side.allowing[:LISTED_MAX]:
+        yield Reason(tr("{direction}: a rule allows {ports}.", direction=direction, ports=_text(ports)), (_link(name),))
+
+
+def _text(ports: Ports) -> str:
+    return tr("all ports") if ports == ALL_PORTS else listed(str(ports).split(", "))
+
+
+def _link(name: str) -> Link:
+    return Link.to("NetworkPolicy", POLICIES, name)

@@ -1,0 +1,95 @@
+"""Chooses the one problem that the line above the diagram describes, and assembles the report that contains it."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from core.analysis.incidents.detection import detect, with_cached_reads
+from core.analysis.incidents.grouping import Incident, incidents
+from core.analysis.incidents.problem import Problem, Source
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why.outlook import Outlook, of_component, of_members, of_nodes, of_subject
+from core.analysis.why.spoken import capitalized
+from core.lib.impairments import IMPAIRMENTS, PARTITION
+from core.lib.language import tr
+from core.simulator.engine.history.skips import active_skip
+from core.simulator.engine.loop.clock_changes import SKIP_SECONDS_MAX
+from core.web.dashboard.incident_reports import health_fields, pane_context, pane_html
+from core.web.dashboard.moments import seconds_on_clock
+
+SUBJECTS_MAX = 40
+TRAFFIC_SECONDS = 15
+SKIP_MARGIN = 2.0  # seconds
+
+
+def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Outlook | None:
+    """Describe the first incident. None if there is none, or if an exercise hides a part of the cluster."""
+    found = incidents(view) if found is None else found
+    if view.hidden or not found:
+        return None
+    problems = sorted(found[0].problems, key=lambda each: min(each.source, Source.OBJECT))  # their timers matter most
+    if any(each.source == Source.SILENT_NODE for each in problems):
+        problems += [each for other in found[1:] for each in other.problems if each.source == Source.SILENT_NODE]
+    return next(filter(None, _by_urgency(view, problems)), None)
+
+
+def _by_urgency(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Outlook | None]:
+    """Silent nodes are described together. Once their timers have run out, they come after the other problems."""
+    silent = frozenset(each.subject for each in problems if each.source == Source.SILENT_NODE)
+    nodes = of_nodes(view, [subject.removeprefix("node/") for subject in silent])
+    for problem in problems[: len(silent) + SUBJECTS_MAX]:
+        if problem.source == Source.SILENT_NODE:
+            yield nodes if nodes and nodes.seconds is not None else None
+        elif problem.source == Source.MEMBER:
+            yield from of_members(view)
+        elif problem.source == Source.FAULT:
+            yield nodes or _of_fault(view, problem)
+        elif problem.target in view.parts:
+            yield of_component(view, view.parts[problem.target]) or of_subject(view, problem.subject)
+        else:
+            yield of_subject(view, problem.subject, silent if problem.source != Source.CONTROL_PLANE else ())
+    yield nodes
+    yield from (Outlook(problem.subject, f"{problem.text}.") for problem in problems)
+
+
+def _of_fault(view: ClusterView, problem: Problem) -> Outlook:
+    if problem.fault == PARTITION:
+        one, other = next(sorted(ends) for ends in view.cuts if problem.target in ends)
+        return Outlook(problem.subject, tr("{one} is partitioned from {other}.", one=one, other=other))
+    detail = capitalized(problem.symptom) if problem.fault in IMPAIRMENTS else problem.text
+    return Outlook(f"fault/{problem.target}", tr("An injected fault is active."), detail)
+
+
+def report_of(view: ClusterView, *, may_work: bool, seen: Sequence[float] = ()) -> dict[str, Any]:
+    """Return all that the dashboard shows of a cluster's problems: the line, the top bar's list and the pane."""
+    view = with_cached_reads(view)
+    problems = detect(view)
+    overdue = [problem for problem in problems if problem.warn_at <= view.now]
+    found = incidents(view, overdue)
+    fields = outlook_fields(view, found) | health_fields(view, problems, found)
+    if pane := pane_html(view.cluster, pane_context(view, found, may_work=may_work, seen=seen)):
+        fields |= {"pane": pane, "at": seconds_on_clock(view.now, view.cluster.started)}
+    return fields
+
+
+def outlook_fields(view: ClusterView, found: Sequence[Incident] | None = None) -> dict[str, Any]:
+    """Return what the dashboard and the text view show. Empty without a problem.
+
+    `due` is a cluster time, and `skip_to` is in seconds since the cluster started.
+    """
+    outlook = outlook_of(view, found)
+    if outlook is None:
+        return {}
+    fields: dict[str, Any] = {"subject": outlook.subject, "headline": outlook.headline, "detail": outlook.detail}
+    if outlook.next is None:
+        return fields
+    fields["next"] = outlook.next.said
+    if outlook.seconds is None or view.is_past:
+        return fields
+    fields |= {"event": outlook.next.text, "due": view.now + outlook.seconds}
+    if active_skip(view.cluster):
+        return fields | {"is_skipping": True}
+    # A running clock slows down in time for you to watch the event. A paused clock stops when it has happened.
+    seconds = outlook.seconds + (SKIP_MARGIN if view.cluster.paused else -SKIP_MARGIN)
+    if SKIP_MARGIN <= seconds <= SKIP_SECONDS_MAX:
+        fields["skip_to"] = round(view.now + seconds - view.cluster.started)
+    return fields

@@ -1,0 +1,65 @@
+"""Renders a part by its name."""
+
+from collections.abc import Sequence
+
+from django.template.loader import render_to_string
+
+from core.analysis.incidents.detection import failing
+from core.analysis.incidents.tones import BAD, pods_with_failures, tones_of
+from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
+from core.lib.kube.objects import key_of
+from core.lib.kube.pods import node_of
+from core.lib.language import retold, tr
+from core.web.dashboard.inspect.workload.facts import every
+from core.web.dashboard.parts.model import Card, Detail
+from core.web.dashboard.parts.names import DETAIL
+from core.web.dashboard.parts.node import node
+from core.web.dashboard.parts.scheduler import scheduler
+from core.web.dashboard.parts.subjects import are_parts_hidden, workload_part
+from core.web.dashboard.parts.workload import workload
+
+READERS = {"workload": workload, "node": node, "scheduler": scheduler}
+
+
+def detail_of(view: ClusterView, name: str) -> Detail:
+    """Return a part, or only a note that says why it cannot open."""
+    if are_parts_hidden(view):
+        return Detail([], [], note=tr("This part stays closed while the exercise hides its cause."))
+    if not DETAIL.fullmatch(name):
+        return Detail([], [], note=tr("The diagram has no such part."))
+    kind, _, key = name.partition("/")
+    try:
+        detail = READERS[kind](view, key)
+    except NothingThere as error:
+        return Detail([], [], note=retold(str(error)))
+    return detail if kind == "scheduler" else _colored(view, detail)  # there, a node's color is a filter's result
+
+
+def _colored(view: ClusterView, detail: Detail) -> Detail:
+    """Give each card with a problem the color that its subject has in the diagram."""
+    problems = failing(view)
+    tones = dict.fromkeys(pods_with_failures(view, problems), BAD) | tones_of(view, problems)
+
+    def colored(cards: Sequence[Card]) -> list[Card]:
+        return [card._replace(tone=tones.get(card.subject, card.tone)) for card in cards]
+
+    groups = [group._replace(cards=colored(group.cards)) for group in detail.groups]
+    return detail._replace(summary=colored(detail.summary), groups=groups)
+
+
+def html_of(detail: Detail) -> str:
+    """Render a part."""
+    return render_to_string("dashboard/parts/detail.html", {"detail": detail})
+
+
+def part_names(view: ClusterView, most: int) -> list[str]:
+    """Return the names of up to `most` parts of each kind. The cluster's own workloads come last."""
+    if are_parts_hidden(view):
+        return []
+    workloads = sorted(every(view), key=lambda each: each.key.startswith("kube-system/"))
+    pending = [pod for pod in view.objects.all("pods") if not node_of(pod)]
+    return [
+        *(workload_part(view, each.resource, each.key) for each in workloads[:most]),
+        *(f"node/{key_of(each).name}" for each in view.objects.all("nodes")[:most]),
+        *(f"scheduler/{key_of(pod)}" for pod in pending[:most]),
+    ]

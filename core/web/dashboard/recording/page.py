@@ -1,0 +1,69 @@
+"""Puts the dashboard's page, its scripts and the content of a period into one file."""
+
+import gzip
+import secrets
+from base64 import b64encode
+from typing import Any
+
+import orjson
+from django.template.loader import render_to_string
+from django.templatetags.static import static
+
+from core.lib.language import ENGLISH, language
+from core.simulator.engine.history.past import cluster_then, moment_at
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.dashboard.feed.replay import batches_between
+from core.web.dashboard.feed.snapshot import snapshot_then
+from core.web.dashboard.feed.timeline import timeline_between
+from core.web.dashboard.history.document import standalone, translated
+from core.web.dashboard.incident_reports import pane_html
+from core.web.dashboard.lanes import Period
+from core.web.dashboard.recording import assets
+from core.web.dashboard.recording.explanations import explanations_of
+from core.web.dashboard.recording.parts import parts_of
+from core.web.dashboard.recording.redaction import confidential_values, redacted
+
+STEP = 0.01  # seconds in a batch: as fine as the times that History selects
+
+
+def content_of(period: Period) -> Any:
+    """Return what the player reads in place of a server (`static/js/recording/content.js`)."""
+    cluster, start, end = period
+    server, history = server_of(cluster.pk), translated(standalone(period))
+    content = {
+        "snapshot": snapshot_then(server, start),
+        "batches": list(batches_between(server, start, end, STEP)),
+        "timeline": timeline_between(cluster_then(cluster, moment_at(cluster, end)), start, end),
+        "history": history,
+        "explanations": list(explanations_of(period, history)),
+        "parts": list(parts_of(period, history)),
+    }
+    shareable = redacted(content, confidential_values(cluster))
+    for each in shareable["explanations"]:  # in HTML, the redaction would miss escaped values and damage the markup
+        each["health"]["pane"] = pane_html(cluster, each["health"]["pane"])
+    return shareable
+
+
+def recording_of(period: Period) -> bytes:
+    """Return the HTML file, in the current language. The template gets no request, so it cannot leak a session."""
+    scripts = ["js/theme.js", *([] if language() == ENGLISH else [f"locale/{language()}.js"])]
+    payload = {
+        "files": assets.player_files() | {path: assets.source_of(path) for path in scripts},
+        "styles": assets.STYLES,
+        "scripts": [*scripts, assets.ENTRY],
+        "content": content_of(period),
+    }
+    context = {
+        "base_template": "recording/base.html",
+        "menu_template": "recording/menu.html",
+        "is_recording": True,
+        "may": "look",
+        "cluster": {"name": period.cluster.name},
+        "nonce": secrets.token_hex(16),
+        "payload": b64encode(gzip.compress(orjson.dumps(payload), 6, mtime=0)).decode(),
+        "loader": assets.source_of("js/recording/loader.js"),
+        "icons": assets.icon_sprite(),
+        "licenses": assets.licenses(),
+    }
+    page = render_to_string("recording/player.html", context)
+    return page.replace(f"{static('vendor/icons.svg')}#", f"#{assets.ICON_PREFIX}").strip().encode()

@@ -1,0 +1,137 @@
+"""The permission check for WebSockets: at the handshake, and again while the socket is open.
+
+After a share link is revoked, a user logs out or a student leaves, messages pass for at most `RECHECK_SECONDS`.
+"""
+
+import time
+from collections.abc import Awaitable, Callable, MutableMapping
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial
+from importlib import import_module
+from types import SimpleNamespace
+from typing import Any, cast
+
+from autobahn.exception import Disconnected
+from channels.sessions import CookieMiddleware  # type: ignore[import-untyped]
+from django.conf import settings
+from django.contrib.auth import get_user
+from django.contrib.sessions.backends.base import SessionBase
+from django.http import HttpRequest
+from django.urls import ResolverMatch
+
+from core.models.exam_pause import is_in_locked_exam
+from core.web.common.access.links import COOKIE, embedded_link_at, link_at
+from core.web.common.access.visitor import Visitor
+from core.web.common.guards import exam_access
+from core.web.common.guards.middleware import cluster_in, is_allowed, visitor_with
+from core.web.common.guards.paused_input import PausedInput
+from core.web.common.guards.permissions import TERMINALS
+from core.web.common.guards.staff_routes import needs_changes_allowed
+from core.web.dashboard.feed.broadcast import in_thread
+from core.web.dashboard.routing import SOCKETS
+
+RECHECK_SECONDS = 5.0  # the next message after this time triggers a new permission check
+FORBIDDEN = 4403  # close code
+CLOSE = {"type": "websocket.close", "code": FORBIDDEN}
+SHUT = {"type": "websocket.send", "text": '{"t": "shut"}'}  # so the page does not try again
+
+# Separate from the feed's threads, where a handshake would time out behind the snapshots of a whole class.
+_threads = ThreadPoolExecutor(2, thread_name_prefix="socket-guard")
+
+Message = MutableMapping[str, Any]
+Scope = MutableMapping[str, Any]
+Receive = Callable[[], Awaitable[Message]]
+Send = Callable[[Message], Awaitable[None]]
+Application = Callable[[Scope, Receive, Send], Awaitable[None]]
+
+
+def guarded(application: Application) -> Any:
+    """Wrap a WebSocket application in the permission check."""
+
+    async def guard(scope: Scope, receive: Receive, send: Send) -> None:
+        visitor = await in_thread(lambda: admitted(scope), _threads)
+        if visitor is None:
+            await receive()  # "websocket.connect": ASGI allows no reply before it
+            await send(CLOSE)
+            return
+        socket = GuardedSocket(scope, await _pausable(scope, visitor, receive), send)
+        guarded_scope = {**scope, "visitor": visitor, "is_still_allowed": socket.is_still_allowed}
+        await application(guarded_scope, socket.receive, socket.send)
+
+    return CookieMiddleware(guard)
+
+
+async def _pausable(scope: Scope, visitor: Visitor, receive: Receive) -> Receive:
+    """Only the terminals of an exam pay for the checks."""
+    found, student = _route_of(scope), visitor.student
+    if student is None or found is None or found.url_name not in TERMINALS:
+        return receive
+    if not await in_thread(student.exams.exists, _threads):
+        return receive
+    is_paused = partial(is_in_locked_exam, cluster_in(found))
+    return PausedInput(receive, lambda: in_thread(is_paused, _threads)).receive
+
+
+def _route_of(scope: Scope) -> ResolverMatch | None:
+    return next((found for route in SOCKETS if (found := route.resolve(scope["path"].removeprefix("/")))), None)
+
+
+class GuardedSocket:
+    """An open WebSocket. Messages in both directions pass through it."""
+
+    def __init__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        self.scope = scope
+        self.ends = receive, send
+        self.checked_at = time.monotonic()
+        self.is_shut = False
+
+    async def receive(self) -> Message:
+        """Return the browser's next message, or a disconnect if the visitor has lost the permission."""
+        message = await self.ends[0]()
+        if message["type"] == "websocket.receive" and not await self.is_still_allowed():
+            return {"type": "websocket.disconnect", "code": FORBIDDEN}
+        return message
+
+    async def send(self, message: Message) -> None:
+        """Send the message, unless the visitor has lost the permission."""
+        if await self.is_still_allowed():
+            with suppress(Disconnected):  # daphne raises it while a socket closes, and reports the disconnect afterward
+                await self.ends[1](message)
+
+    async def is_still_allowed(self) -> bool:
+        """Repeat the permission check if it is due, and close the socket if it fails."""
+        now = time.monotonic()
+        if not self.is_shut and now - self.checked_at > RECHECK_SECONDS:
+            self.checked_at = now
+            if await in_thread(lambda: admitted(self.scope), _threads) is None:
+                self.is_shut = True
+                await self.ends[1](SHUT)
+                await self.ends[1](CLOSE)
+        return not self.is_shut
+
+
+def admitted(scope: Scope) -> Visitor | None:
+    """Return the socket's visitor as of now, or None if that visitor may not use the socket."""
+    found = _route_of(scope)
+    visitor = visitor_at(found, scope["cookies"]) if found is not None else None
+    if found is None or visitor is None or needs_changes_allowed(visitor, found, "GET"):
+        return None
+    if not is_allowed(visitor, found):
+        return None
+    return visitor if exam_access.admit(_session_of(scope["cookies"]), visitor, found) else None
+
+
+def visitor_at(found: ResolverMatch, cookies: MutableMapping[str, str]) -> Visitor | None:
+    """Return the visitor that the cookies identify, or None if the route's share link is invalid."""
+    if door := found.kwargs.get("door"):
+        key = found.kwargs.get("key")
+        link = embedded_link_at(door, key) if key else link_at(door, cookies.get(COOKIE, ""))
+        return Visitor(link=link) if link else None
+    session = _session_of(cookies)
+    return visitor_with(session, get_user(cast("HttpRequest", SimpleNamespace(session=session))), cluster_in(found))
+
+
+def _session_of(cookies: MutableMapping[str, str]) -> SessionBase:
+    store: type[SessionBase] = import_module(settings.SESSION_ENGINE).SessionStore
+    return store(cookies.get(settings.SESSION_COOKIE_NAME))

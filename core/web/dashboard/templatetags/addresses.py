@@ -1,0 +1,38 @@
+"""Filters and tags that build links and the command that sets `KUBECONFIG`."""
+
+from html import escape
+
+from django import template
+from django.conf import settings
+from django.http import HttpRequest
+
+from core.simulator.engine.lifecycle import kubeconfigs
+from core.web.common.access.visitor import STUDENT, visitor_of
+from core.web.common.origins import absolute_url, remote_host
+from core.web.common.static_versions import scan
+from core.web.dashboard.moments import moment_address
+
+register = template.Library()
+register.filter(moment_address)
+register.simple_tag(absolute_url)
+
+
+@register.simple_tag
+def export_line(name: str, request: HttpRequest) -> str:
+    """Return the command that points kubectl at the cluster. A student or a remote user gets the downloaded file."""
+    is_downloaded = remote_host(request) or visitor_of(request).name == STUDENT
+    return f"export KUBECONFIG=~/Downloads/{name}.yaml" if is_downloaded else kubeconfigs.export_line(name)
+
+
+@register.simple_tag
+def iframe_code(source: str, title: str) -> str:
+    """Return the HTML that embeds a page, as text for the user to copy."""
+    return f'<iframe src="{escape(source)}" title="{escape(title)}" width="960" height="540"></iframe>'
+
+
+@register.simple_tag
+def scan_static_files() -> str:
+    """In debug mode, look for changed static files. Fragments skip this cost."""
+    if settings.DEBUG:
+        scan()
+    return ""

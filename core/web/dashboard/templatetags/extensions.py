@@ -1,0 +1,10 @@
+"""Template access to `core.web.common.hooks`."""
+
+from django import template
+
+from core.web.common import hooks
+
+register = template.Library()
+register.filter("with_titles_of", hooks.checkpoint_title)
+register.simple_tag(hooks.demo_scripts, name="stage_scripts")
+register.filter("holds_download", hooks.holds_download)

@@ -1,0 +1,57 @@
+"""Formats durations, times and values for display. Python code and templates use the same functions."""
+
+import re
+from typing import Any
+
+import orjson
+from django import template
+from django.utils.html import escape
+from django.utils.safestring import SafeString, mark_safe
+from django.utils.text import Truncator
+
+from core.analysis.why import spoken
+from core.lib.language import durations, tr, trc
+
+register = template.Library()
+VALUE_MAX = 80  # characters
+
+span = register.filter(durations.span)
+ago = register.filter(spoken.ago)
+capitalized = spoken.capitalized
+
+
+@register.filter
+def lasting(seconds: float) -> str:
+    """Format a short duration: `23 ms`, `0.4 s`, `4 min 48 s`. Less than a millisecond gives an empty string."""
+    return durations.duration(seconds) if seconds >= 0.001 else ""
+
+
+@register.filter
+def clock(seconds: float) -> str:
+    """Format seconds since the cluster started, as its clock shows them: `00:04:12`."""
+    whole = max(0, int(seconds))
+    return f"{whole // 3600:02}:{whole // 60 % 60:02}:{whole % 60:02}"
+
+
+@register.filter
+def breakable(name: str) -> SafeString:
+    """Let a long name wrap after `/` and `:` instead of inside a word."""
+    return mark_safe(re.sub("([/:])", r"\1<wbr>", escape(str(name))))
+
+
+@register.filter
+def json_text(value: Any) -> str:
+    """Format a value as JSON for an attribute. The template escapes it."""
+    return orjson.dumps(value).decode()
+
+
+@register.filter
+def held(value: Any) -> str:
+    """Format the value of a field on one line. For a whole object, report only that it exists."""
+    if value is None:
+        return tr("nothing")
+    return (
+        trc("of an object: it exists", "there")
+        if isinstance(value, dict) and "metadata" in value
+        else Truncator(str(value)).chars(VALUE_MAX)
+    )

@@ -1,0 +1,62 @@
+"""A cluster as a card: how it is in three numbers, and a miniature of its picture."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+import orjson
+
+from core.analysis.readmodel.hidden_components import status_shown
+from core.analysis.readmodel.pod_states import tone_of
+from core.lib.kube.objects import Obj
+from core.lib.kube.podsummary import summary
+from core.models import Cluster, ClusterObject, Programme
+from core.simulator.engine.clock import WallClock
+from core.simulator.engine.lifecycle.servers import server_of
+from core.simulator.engine.lifecycle.status import Status
+from core.web.dashboard.views.miniature import Miniature, miniature
+
+
+@dataclass(frozen=True, slots=True)
+class Card:
+    """`ready` counts nodes, `running` pods. `asleep`: for how many wall
+    seconds, None when it is awake; `waits` is the chaos programme that rests with it."""
+
+    cluster: Cluster
+    status: Status
+    miniature: Miniature
+    ready: int
+    pods: int
+    pods_by_node: dict[str, int]
+    running: int
+    asleep: float | None
+    waits: str
+
+
+def card_of(cluster: Cluster) -> Card:
+    """As it is now."""
+    status, tones = status_shown(cluster), defaultdict(list)
+    for pod in pods_of(cluster):
+        tones[pod["spec"].get("nodeName", "")].append(tone_of(summary(pod).word))
+    return Card(
+        cluster=cluster,
+        status=status,
+        miniature=miniature(status["etcd"]["members"], status["nodes"], tones),
+        ready=sum(node["ready"] for node in status["nodes"]),
+        pods=sum(map(len, tones.values())),
+        pods_by_node={node: len(found) for node, found in tones.items()},
+        running=sum(found.count("ok") for found in tones.values()),
+        asleep=None if cluster.asleep is None else WallClock().wall() - cluster.asleep,
+        waits=str(Programme.running(cluster.pk) or "") if cluster.asleep else "",
+    )
+
+
+def pods_of(cluster: Cluster) -> Iterable[Obj]:
+    """Of one that sleeps they are read and not kept: nobody has it in memory."""
+    if cluster.asleep is not None:
+        return map(
+            orjson.loads, ClusterObject.objects.filter(cluster=cluster, resource="pods").values_list("value", flat=True)
+        )
+    cache = server_of(cluster.pk).cache
+    cache.catch_up()
+    return cache.all("pods")

@@ -1,0 +1,121 @@
+"""The home page: a live cluster, the ways to learn and teach, all clusters, the examples, and the forms for a new one."""
+
+from pathlib import Path
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.text import slugify
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_http_methods, require_POST
+
+from core.lib.kube.addons import ADDONS
+from core.lib.language import tr
+from core.models import Cluster
+from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks
+from core.simulator.engine.lifecycle.etcd_status import SIZES
+from core.web.common import hooks
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import Visitor, visitor_of
+from core.web.common.errors import BadRequest
+from core.web.common.forms import ImportForm
+from core.web.common.security import BOTH, HtmxHttpRequest
+from core.web.dashboard import gallery
+from core.web.dashboard.actions import CLUSTER_DEFAULTS, create_cluster, person
+from core.web.dashboard.inspect.etcd.words import survives
+from core.web.dashboard.views.cards import card_of
+from core.web.dashboard.views.live_cluster import live_cluster
+
+OWN_NAME = "lab"
+NAME_CHARS = 50  # taken from a file name; leaves space for a numeric suffix
+
+
+@ensure_csrf_cookie
+@require_http_methods(["GET", "POST"])
+def home(request: HtmxHttpRequest) -> HttpResponse:
+    """The page; its form and its gallery come back here."""
+    if request.method == "POST":
+        return begin(request)
+    if request.htmx:
+        return cards(request)
+    return page(request, CLUSTER_DEFAULTS | {"name": gallery.free_name(OWN_NAME)})
+
+
+def begin(request: HttpRequest) -> HttpResponse:
+    """Make the cluster that was asked for, and open it; why it cannot be is said on the page."""
+    wish: dict[str, Any] = {name: request.POST.get(name, "") for name in CLUSTER_DEFAULTS}
+    wish["without"] = request.POST.getlist("without")
+    slug = request.POST.get("start", gallery.BLANK)
+    try:
+        if "start" in request.POST:
+            cluster = gallery.begin(gallery.start_named(slug), gallery.free_name(slug))
+        else:
+            cluster = create_cluster(wish)
+    except (gallery.UnknownStart, BadRequest, clusters.BadCluster) as error:
+        return page(request, wish, str(error))
+    return redirect(f"{reverse('stage', args=[cluster.name])}?start={slug}")
+
+
+@require_POST
+def open_file(request: HttpRequest) -> HttpResponse:
+    """A cluster from a file, under its name there or the next that is free."""
+    form, wish = ImportForm(files=request.FILES), CLUSTER_DEFAULTS | {"name": gallery.free_name(OWN_NAME)}
+    if not form.is_valid():
+        return page(request, wish, tr("choose a cluster file to import"))
+    file = form.cleaned_data["file"]
+    try:
+        cluster = forks.unpack(file, gallery.free_name(name_of(file.name)), by=person(request))
+    except clusters.BadCluster as error:
+        return page(request, wish, str(error))
+    return redirect("stage", cluster.name)
+
+
+def name_of(file: str) -> str:
+    """A name for a cluster, of that of its file: browsers call a second download `demo (1).cvz`."""
+    return slugify(Path(file).stem).replace("_", "-")[:NAME_CHARS].strip("-") or OWN_NAME
+
+
+def page(request: HttpRequest, wish: dict[str, Any], problem: str = "") -> HttpResponse:
+    """`wish` fills the form; `problem` says why it was not granted."""
+    context = {
+        **shown(visitor_of(request)),
+        "wish": {name: str(value) for name, value in wish.items()},
+        "problem": problem,
+        "progress": hooks.lab_progress(request),
+        "can_teach": Permission.TEACH in visitor_of(request).rights(),
+        "name_pattern": clusters.NAME_PATTERN,
+        "name_max": clusters.NAME_MAX,
+        "workers_max": clusters.WORKERS[1],
+        "profiles": Cluster.Profile.choices,
+        "addons": [(addon, addon in wish["without"]) for addon in ADDONS],
+        "layouts": Cluster.Layout.choices,
+        "starts": gallery.all_starts(),
+        "sizes": [(str(size.members), survives(size)) for size in SIZES],
+    }
+    response = render(request, "dashboard/home.html", context, status=400 if problem else 200)
+    response.headers["Content-Security-Policy"] = BOTH
+    return response
+
+
+def cards(request: HttpRequest) -> HttpResponse:
+    """The cards and the live cluster, as htmx puts them into the page."""
+    return render(request, "dashboard/home_update.html", shown(visitor_of(request)))
+
+
+def shown(visitor: Visitor) -> dict[str, Any]:
+    """A card for each cluster that somebody may open; of the others, that they are there, and whose. Those of classes are
+    only counted: each class has a page of its own."""
+    everything = visitor.clusters()
+    own = [cluster for cluster in everything if not cluster.guest]
+    others = () if visitor.is_host else Cluster.objects.exclude(pk__in=[one.pk for one in own]).exclude(owner=None)
+    guided = set(Cluster.objects.exclude(run=None, showing=None).values_list("pk", flat=True))
+    unguided = [(card_of(cluster), visitor.whose(cluster)) for cluster in own if cluster.pk not in guided]
+    return {
+        "live": live_cluster(card for card, whose in unguided if not whose),
+        "cards": unguided,
+        "guided_cards": [(card_of(cluster), visitor.whose(cluster)) for cluster in own if cluster.pk in guided],
+        "guests": len(everything) - len(own),
+        "others": [(cluster.name, visitor.whose(cluster)) for cluster in others],
+    }

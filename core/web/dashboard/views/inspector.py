@@ -1,0 +1,86 @@
+"""Serves the inspector's panels as htmx fragments. A subject that no longer exists gets a panel too, not an error."""
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_GET
+
+from core.analysis.readmodel.cluster_view import HIDDEN, ClusterView, NothingThere
+from core.analysis.readmodel.secrecy import EXPLANATIONS
+from core.lib.language import retold, tr
+from core.models import Cluster
+from core.simulator.engine.history.past import Forgotten
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import visitor_of
+from core.web.common.found import UnknownCluster, cluster_named
+from core.web.common.security import HtmxHttpRequest
+from core.web.dashboard.inspect.action_bar import action_bar
+from core.web.dashboard.inspect.panel_access import as_seen, why_not
+from core.web.dashboard.inspect.panel_terms import PANEL_TERMS
+from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS
+from core.web.dashboard.moments import time_asked
+
+TEMPLATES = "dashboard/inspect"
+
+
+@require_GET
+def inspect(request: HtmxHttpRequest, name: str, kind: str, subject: str = "") -> HttpResponse:
+    """`kind` is one of PANELS, `subject` what its panel takes."""
+    try:
+        cluster = cluster_named(name)
+    except UnknownCluster as error:
+        return gone(request, str(error), name, status=404)
+    return panel_of(request, cluster, kind, subject)
+
+
+def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) -> HttpResponse:
+    """The panel about one thing, also when there is none: an address typed by hand goes into the panel like all others."""
+    from core.web.dashboard.inspect.selection import select_panel  # on first use, like the panels
+    from core.web.dashboard.parts.subjects import part_about
+
+    if kind not in PANELS:
+        message = tr("unknown panel {name!r}; choose from: {names}", name=kind, names=", ".join(PANELS))
+        return gone(request, message, kind, status=404)
+    rights = visitor_of(request).rights(cluster.name)
+    if reason := why_not(kind, rights):
+        return gone(request, reason, subject or kind)
+    try:
+        moment = moment_asked(request, cluster)
+        if moment.is_past and kind in ONLY_NOW:
+            return gone(request, tr(ONLY_NOW[kind]), subject or kind)
+        if isinstance(found := select_panel(moment, kind, subject), str):
+            return gone(request, found, subject or kind, kick=tr(HIDDEN))
+    except (Forgotten, NothingThere) as error:
+        return gone(request, str(error), subject or kind)
+    template, panel = found
+    was = moment.now - cluster.started if moment.is_past else None
+    templates = [
+        f"{TEMPLATES}/{template}.html",
+        f"{TEMPLATES}/panel.html",
+    ]  # the second for what has no part of its own
+    context = {"panel": panel, "cluster": cluster, "was": was, "facts": panel.facts, **panel.rows}
+    context |= {"glossary_terms": PANEL_TERMS.get(kind, ()), "may_work": Permission.WORK in rights}
+    context["buttons"] = action_bar(panel)
+    context["part"] = part_about(moment, kind, subject)
+    context["is_drill"] = EXPLANATIONS in moment.hidden
+    response = render(request, templates, context)
+    response.headers["Cache-Control"] = "no-store"
+    return response
+
+
+def moment_asked(request: HttpRequest, cluster: Cluster) -> ClusterView:
+    """The moment that a page is at, as far as its reader may know it: now, or with `?at=` a past one. Raises Forgotten."""
+    time = time_asked(request, cluster)
+    moment = ClusterView.of(cluster) if time is None else ClusterView.at(cluster, time)
+    return as_seen(moment, visitor_of(request).rights(cluster.name))
+
+
+@require_GET
+def misspelt(request: HttpRequest, rest: str) -> HttpResponse:
+    """An address typed by hand that names no thing: it goes into the panel like all others, so it is a fragment too."""
+    return gone(request, tr("this link does not point to a panel"), rest, status=404)
+
+
+def gone(request: HttpRequest, message: str, subject: str, status: int = 200, kick: str = "") -> HttpResponse:
+    """A panel that only says that there is nothing, and why. `kick`: where it is, if it is not gone."""
+    context = {"message": retold(message), "subject": subject, "kick": kick}
+    return render(request, f"{TEMPLATES}/gone.html", context, status=status)

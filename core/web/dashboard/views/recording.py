@@ -1,0 +1,43 @@
+"""The form that chooses the period of a recording, and its download."""
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_GET
+
+from core.lib.language import retold
+from core.simulator.engine.history.past import Forgotten
+from core.web.common.found import cluster_named
+from core.web.common.pages import in_a_lane
+from core.web.dashboard.history.document import history_of
+from core.web.dashboard.recording.period import DEFAULT_SECONDS, SECONDS_MAX, BadPeriod, period_of, stored_period
+
+INCIDENTS_MAX = 20
+
+
+@require_GET
+def form(request: HttpRequest, name: str) -> HttpResponse:
+    """Offer the last ten minutes and the newest incidents."""
+    stored = stored_period(cluster_named(name))
+    first, now = stored.seconds(stored.start), stored.seconds(stored.end)
+    incidents = history_of(stored.cluster, stored.end, now)["incidents"][::-1][:INCIDENTS_MAX]
+    context = {
+        "cluster": stored.cluster,
+        "start": max(first, now - DEFAULT_SECONDS),
+        "end": now,
+        "incidents": [each | {"end": min(each["end"], each["start"] + SECONDS_MAX, now)} for each in incidents],
+    }
+    return render(request, "recording/form.html", context)
+
+
+@in_a_lane
+@require_GET
+def download(request: HttpRequest, name: str) -> HttpResponse:
+    """Return the period between `?from=` and `?to=` as a file."""
+    from core.web.dashboard.recording.page import recording_of  # on first use, like the panels
+
+    try:
+        content = recording_of(period_of(cluster_named(name), request.GET.get("from", ""), request.GET.get("to", "")))
+    except (BadPeriod, Forgotten) as error:
+        return HttpResponse(retold(str(error)), "text/plain; charset=utf-8", 400)
+    headers = {"Content-Disposition": f'attachment; filename="{name}.html"', "Cache-Control": "no-store"}
+    return HttpResponse(content, headers=headers)

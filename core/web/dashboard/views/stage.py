@@ -1,0 +1,106 @@
+"""The dashboard page, and the JSON of its first snapshot, replay and timeline. Updates arrive over the WebSocket."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from http import HTTPStatus
+from typing import Any
+
+import orjson
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET
+
+from core.models import Cluster
+from core.simulator.engine.history.past import Forgotten
+from core.simulator.engine.lifecycle.servers import server_of
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import visitor_of
+from core.web.common.found import cluster_named
+from core.web.common.security import BESIDE, framed
+from core.web.dashboard import gallery
+from core.web.dashboard.feed.details import with_details
+from core.web.dashboard.feed.replay import STEPS
+from core.web.dashboard.feed.replay import replay as replay_of
+from core.web.dashboard.feed.scribe import mark_watched
+from core.web.dashboard.feed.snapshot import snapshot as picture_of
+from core.web.dashboard.feed.snapshot import snapshot_then
+from core.web.dashboard.feed.timeline import timeline as timeline_of
+from core.web.dashboard.moments import number_in, seconds_on_clock, time_asked
+
+
+@ensure_csrf_cookie
+@require_GET
+def stage(request: HttpRequest, name: str) -> HttpResponse:
+    """The page. `?start=` names the starting point it was opened from, whose suggestions it shows."""
+    context = context_of(request, cluster_named(name))
+    response = render(request, "dashboard/stage.html", context)
+    return framed(response, BESIDE) if context["beside"] else response
+
+
+def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
+    """What the template of the stage wants. Somebody looks from now on."""
+    mark_watched(cluster)
+    visitor = visitor_of(request)
+    may_work = Permission.WORK in visitor.rights(cluster.name)
+    return {
+        "cluster": cluster,
+        "whose": visitor.whose(cluster),
+        "may": visitor.offered(cluster.name),
+        "kubectl": may_work,
+        "editable_student": visitor.reviewed(cluster.name) if may_work else None,
+        "teaches": Permission.TEACH in visitor.rights(),
+        "beside": "beside" in request.GET,
+        "tries": suggestions(request.GET.get("start", ""), cluster.name),
+    }
+
+
+def suggestions(slug: str, name: str) -> list[gallery.Try]:
+    """What can be tried in the cluster `name`, with commands that can be copied as they are. None for an unknown start: that
+    is a link of another version."""
+    try:
+        tries = gallery.start_named(slug).tries
+    except gallery.UnknownStart:
+        return []
+    return [replace(one, command=one.command.replace("NAME", name)) for one in tries]
+
+
+@require_GET
+def snapshot(request: HttpRequest, name: str) -> HttpResponse:
+    """The whole picture as it is now, or with `?at=` as it was. `?compact` leaves out what the page does not draw."""
+    cluster = cluster_named(name)
+    time, server = time_asked(request, cluster), server_of(cluster.pk)
+    if time is not None:
+        return told(lambda: snapshot_then(server, time), cluster)
+    if "compact" in request.GET:
+        return told(lambda: picture_of(server), cluster)
+    return told(lambda: with_details(picture_of(server), server), cluster)
+
+
+@require_GET
+def replay(request: HttpRequest, name: str) -> HttpResponse:
+    """What happened after the moment `?at=`, in batches of `?step=` virtual seconds."""
+    cluster = cluster_named(name)
+    least, most = STEPS
+    step = min(most, max(least, number_in(request, "step") or least))
+    time = time_asked(request, cluster) or cluster.started
+    return told(lambda: replay_of(server_of(cluster.pk), time, step), cluster)
+
+
+@require_GET
+def timeline(request: HttpRequest, name: str) -> HttpResponse:
+    """What the time bar begins with."""
+    cluster = cluster_named(name)
+    return told(lambda: timeline_of(cluster), cluster)
+
+
+def told(make: Callable[[], dict[str, Any]], cluster: Cluster) -> HttpResponse:
+    """The answer as JSON; of a moment that is not kept any more, the first that is."""
+    try:
+        made, status = make(), HTTPStatus.OK
+    except Forgotten as gone:
+        seconds = seconds_on_clock(gone.earliest, cluster.started)
+        if cluster.started + seconds < gone.earliest:  # rounding tolerates a few microseconds
+            seconds = round(seconds + 0.01, 2)
+        made, status = {"earliest": seconds}, HTTPStatus.GONE
+    return HttpResponse(orjson.dumps(made), "application/json", status, headers={"Cache-Control": "no-store"})

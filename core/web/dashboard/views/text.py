@@ -1,0 +1,73 @@
+"""The text view: the dashboard as tables and an event log. htmx reloads it every two seconds."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.csrf import ensure_csrf_cookie
+from django.views.decorators.http import require_GET
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.models import Cluster
+from core.simulator.engine.history.past import Forgotten
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import visitor_of
+from core.web.common.found import cluster_named
+from core.web.common.security import HtmxHttpRequest
+from core.web.dashboard.feed.scribe import mark_watched
+from core.web.dashboard.inspect.twin import log
+from core.web.dashboard.views.inspector import moment_asked
+
+PARTS_LISTED = 100  # of each kind
+ENDED_SECONDS = 900  # of cluster time, in which the page looks for incidents that have ended
+
+
+@ensure_csrf_cookie
+@require_GET
+def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
+    """The page, or its tables for htmx. With `?at=` it tells of that moment."""
+    cluster = cluster_named(name)
+    mark_watched(cluster)
+    if request.htmx:
+        return twin(request, cluster)
+    try:
+        moment = moment_asked(request, cluster)
+    except Forgotten as gone:
+        moment = ClusterView.at(cluster, gone.earliest)
+    return render(request, "dashboard/text.html", told(request, cluster, moment) | parts_in(request, moment))
+
+
+def parts_in(request: HttpRequest, moment: ClusterView) -> dict[str, Any]:
+    """Return the parts of the diagram that the page offers, and the one that `?parts=` opens."""
+    from core.web.dashboard.parts.rendering import detail_of, part_names
+
+    name = request.GET.get("parts", "")
+    names = part_names(moment, PARTS_LISTED)
+    return {"part_names": names, "detail": detail_of(moment, name) if name else None}
+
+
+def twin(request: HttpRequest, cluster: Cluster) -> HttpResponse:
+    """The tables alone, as htmx puts them into the page: those of now, for the past stays as it was."""
+    return render(request, "dashboard/text_tables.html", told(request, cluster, ClusterView.of(cluster)))
+
+
+def told(request: HttpRequest, cluster: Cluster, moment: ClusterView) -> dict[str, Any]:
+    """What the tables show. Whose processes drive the cluster is for those who may change it."""
+    from core.analysis.incidents.detection import failing
+    from core.analysis.incidents.ended import likely_times
+    from core.analysis.incidents.grouping import incidents
+    from core.web.dashboard.incident_reports import pane_context
+    from core.web.dashboard.inspect.twin.tables import tables  # it imports most panels, which would delay the start
+    from core.web.dashboard.outlook import outlook_fields
+    from core.web.dashboard.search import search
+
+    visitor, age = visitor_of(request), log.age(moment)
+    results = search(moment, request.GET.get("q") or request.POST.get("q", ""))
+    only = frozenset(results.subjects) if results and not results.error else None
+    found = tables(moment, only) | ({} if Permission.WORK in visitor.rights(cluster.name) else {"workers": None})
+    more = {"age": age, "was": moment.is_past, "log": log.lines(moment, age), "may": visitor.offered(cluster.name)}
+    problems = failing(moment)
+    current, seen = incidents(moment, problems), likely_times(moment, moment.now - ENDED_SECONDS)
+    found |= pane_context(moment, current, may_work=Permission.WORK in visitor.rights(cluster.name), seen=seen)
+    found["cluster"] = moment.cluster
+    return {"results": results, "warnings": problems, "outlook": outlook_fields(moment, current), **more, **found}

@@ -1,0 +1,59 @@
+"""Reads the form that starts a run."""
+
+from django.http import HttpRequest
+
+from core.analysis.resilience.results import Options
+from core.lib.language import marked, tr
+
+UPLOAD_MAX = 4 << 20  # bytes of all files
+PATH_MAX = 255  # characters
+NUMBERS = {
+    "rate": (marked("Requests per second"), 1, 1000),
+    "nodes": (marked("Worker nodes"), 1, 12),
+    "zones": (marked("Zones"), 1, 3),
+    "seed": (marked("Seed"), 0, 999_999_999),
+}
+"""The label and the range of each numeric option."""
+TOO_LARGE = marked("the files are too large: the limit is {limit}")
+
+
+class BadForm(ValueError):
+    """The message says what to change, in the reader's language."""
+
+
+def options_of(request: HttpRequest) -> Options:
+    """Return the options. A field that is missing has its default. Raises BadForm."""
+    numbers = {}
+    for name, (label, least, most) in NUMBERS.items():
+        text = request.POST.get(name, "").strip() or str(getattr(Options(), name))
+        if not text.isdecimal() or len(text) > len(str(most)) or not least <= int(text) <= most:
+            raise BadForm(
+                tr("{label}: enter a whole number from {least} to {most}", label=tr(label), least=least, most=most)
+            )
+        numbers[name] = int(text)
+    return Options(
+        seed=numbers["seed"],
+        rate=numbers["rate"],
+        nodes=numbers["nodes"],
+        zones=min(numbers["zones"], numbers["nodes"]),
+        advice="skip-advice" not in request.POST,
+    )
+
+
+def files_of(request: HttpRequest) -> dict[str, bytes]:
+    """Return the files by path. An upload has only a base name, so the page sends the paths too. Raises BadForm."""
+    uploads = request.FILES.getlist("files")
+    if not uploads:
+        raise BadForm(tr("choose at least one file"))
+    if sum(upload.size or 0 for upload in uploads) > UPLOAD_MAX:
+        raise BadForm(too_large())
+    paths = request.POST.getlist("paths") or [upload.name or "" for upload in uploads]
+    are_valid = all(0 < len(path) <= PATH_MAX and "\0" not in path for path in paths)
+    if not are_valid or not len(set(paths)) == len(paths) == len(uploads):
+        raise BadForm(tr("each file needs its own name, of at most {most} characters", most=PATH_MAX))
+    return {path: upload.read() for path, upload in zip(paths, uploads, strict=True)}
+
+
+def too_large() -> str:
+    """Return the message for files above the limit."""
+    return tr(TOO_LARGE, limit=f"{UPLOAD_MAX >> 20} MiB")

@@ -1,0 +1,150 @@
+"""Prepares one report, or two to compare, for the templates in `templates/resilience`. Pure."""
+
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from django.utils.html import escape
+from django.utils.safestring import mark_safe
+
+from core.analysis.resilience import comparison, presentation
+from core.analysis.resilience.results import Advice, Figures, Incident, Report, Row
+from core.lib.language import marked, tr
+
+BAR_MIN, BAR_MAX = 4, 120  # pixels
+SCALE_MIN = 60  # seconds of the longest bar, so that a short outage never looks long
+DIFF_TONES = {"+": "tone-ok", "-": "tone-bad"}
+
+DETECTION = marked(
+    "Kubernetes needs up to 50 s to notice a lost node, and sends requests to its Pods until then. "
+    "Clients that retry can hide that."
+)
+DETECTION_MAX = 60  # seconds; a longer outage has another cause
+LABS = {
+    **dict.fromkeys(("node", "zone"), "when-a-node-dies"),
+    **dict.fromkeys(("rollout", "bad-release"), "a-rollout-gone-wrong"),
+    **dict.fromkeys(("slow-dependency", "lost-dependency"), "operations-cascading-failures"),
+    "crash": "basics-probes",
+    "spike": "operations-resources",
+    "quorum": "why-three",
+}
+
+
+class Column(NamedTuple):
+    """A run. A report that is not complete has no score and no digest."""
+
+    number: int
+    report: Report
+    is_complete: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """A cell of the table, and its details. `bar` is the width of its outage."""
+
+    key: str
+    number: int
+    row: Row
+    cell: presentation.Cell
+    bar: int
+
+    def is_text_colored(self) -> bool:
+        """Return whether the cell's text reports a problem that no bar shows."""
+        return self.cell.tone == "wait" or (self.cell.tone == "bad" and not self.cell.figure)
+
+    def replay_speed(self) -> int:
+        """Return a speed at which the replay takes about a minute at most."""
+        return 10 if self.row.experiment and self.row.experiment.seconds > 60 else 1
+
+    def incident(self) -> Incident | None:
+        """Return the row's incident in the reader's language."""
+        return self.row.incident and presentation.translated(self.row.incident)
+
+    def figures(self) -> tuple[str, str, str]:
+        """Return the failed requests, the outage and the recovery."""
+        return _figures(self.row.figures)
+
+    def breakdowns(self) -> list[tuple[str, list[tuple[str, ...]]]]:
+        """Return the figures by Service and by target, where there are several."""
+        groups = {"Services": self.row.services, tr("Targets"): self.row.targets}
+        return [
+            (title, [(name, *_figures(figures)) for name, figures in group.items()])
+            for title, group in groups.items()
+            if len(group) > 1
+        ]
+
+    def remedies(self) -> list[dict[str, Any]]:
+        """Return the row's advice."""
+        return [_remedy(advice) for advice in self.row.advice]
+
+    def remaining(self) -> str:
+        """Explain the failures that no advice prevents."""
+        shortest = min([self.row.figures.outage_s, *(advice.after.outage_s for advice in self.row.advice)])
+        return tr(DETECTION) if self.row.fault in ("node", "zone") and 0 < shortest <= DETECTION_MAX else ""
+
+    def lab(self) -> str:
+        """Return the name of the lab that teaches this fault, if any."""
+        return LABS.get(self.row.fault, "")
+
+
+def context_of(later: Column, earlier: Column | None = None) -> dict[str, Any]:
+    """Return what the page and the file both show."""
+    report = later.report
+    columns = [earlier, later] if earlier else [later]
+    lines = _lines(columns)
+    results = [result for _, cells in lines for result in cells if result]
+    own = [result for result in results if result.number == later.number]
+    context: dict[str, Any] = {
+        "report": report,
+        "start_incident": report.start_incident and presentation.translated(report.start_incident),
+        "columns": columns,
+        "lines": lines,
+        "results": results,
+        "worst": max(own, key=lambda result: (result.row.is_judged, result.row.figures.failed), default=None),
+        "assumptions": [(presentation.location(each), each.text) for each in report.assumptions],
+        "untested": [(presentation.location(each), each.text) for each in report.untested],
+    }
+    if later.is_complete:
+        context["headline"] = presentation.headline(report)
+        context["conditions"] = presentation.conditions(report)
+    if earlier and later.is_complete:
+        fields = comparison.changed_fields(earlier.report, report)
+        context["changes"] = [*comparison.changed_options(earlier.report, report), *fields]
+    return context
+
+
+def _lines(columns: list[Column]) -> list[tuple[str, list[Result | None]]]:
+    """Return each fault's title, and its result in each column. One reason for not judging it spans both."""
+    scale = max([SCALE_MIN, *(row.figures.outage_s for column in columns for row in column.report.rows)])
+    lines = []
+    for index, pair in enumerate(comparison.paired_rows(columns[0].report, columns[-1].report)):
+        title = [row.title for row in pair if row][-1]
+        rows = zip(columns, pair, strict=False)
+        cells = [_result(column, index, row, scale) if row else None for column, row in rows]
+        first, last = cells[0], cells[-1]
+        is_same_reason = first and last and not last.row.is_judged and first.cell == last.cell
+        lines.append((title, [last] if is_same_reason else cells))
+    return lines
+
+
+def _result(column: Column, index: int, row: Row, scale: int) -> Result:
+    bar = max(BAR_MIN, BAR_MAX * row.figures.outage_s // scale)
+    return Result(f"{column.number}-{index}", column.number, row, presentation.cell(row), bar)
+
+
+def _figures(figures: Figures) -> tuple[str, str, str]:
+    return presentation.number(figures.failed), presentation.seconds(figures.outage_s), presentation.recovery(figures)
+
+
+def _remedy(advice: Advice) -> dict[str, Any]:
+    lines = [(line, "") for line in advice.diff.splitlines()]
+    if advice.form == "diff":
+        is_one_file = advice.diff.count("\n+++ ") == 1
+        lines = [(line, DIFF_TONES.get(line[:1], "mute")) for line, _ in lines[2 if is_one_file else 0 :]]
+    return {
+        "titles": (advice.title, *advice.also),
+        "notes": advice.notes,
+        "location": presentation.location(advice),
+        "patch": mark_safe(escape(advice.diff).replace("\r", "&#13;")),  # a browser would drop a literal CR
+        "lines": lines,
+        "tried": presentation.tried(advice),
+    }

@@ -1,0 +1,174 @@
+"""The page of resilience reports and its actions. `?run=` selects a run by number, and `?with=` the one to compare."""
+
+from http import HTTPStatus
+from typing import Any
+
+from django.conf import settings
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET, require_POST
+
+from core.analysis.resilience.results import Options, Report
+from core.lib.language import language, retold, tr
+from core.models import Cluster, ResilienceRun
+from core.web.common.access.rights import Permission
+from core.web.common.access.visitor import visitor_of
+from core.web.common.found import cluster_named
+from core.web.common.pages import in_a_lane
+from core.web.common.security import BOTH, HtmxHttpRequest, framed
+from core.web.reports import client, document, forms, jobs, runs
+from core.web.reports.client import JobError, Requester
+from core.web.reports.runs import Scope
+from core.web.reports.stored_baseline import StoredBaseline
+from core.web.reports.table import Column, Result, context_of
+
+CLUSTERS_MAX = 12  # links on the page outside a cluster
+REPLAY_POLICY = "frame-ancestors 'self'"  # a recording has the rest of its policy in its markup
+
+
+@require_GET
+@never_cache
+def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
+    """Show a run, by default the newest. While it runs, htmx polls for the report alone."""
+    scope = _scope(request, name)
+    jobs.fail_interrupted()
+    stored = list(scope.runs())
+    run = _numbered(stored, request.GET.get("run")) or next(reversed(stored), None)
+    busy = runs.running().filter(requester=Requester.of(request.visitor).key).first()
+    context: dict[str, Any] = {
+        "cluster": scope.cluster,
+        "runs": stored,
+        "run": run,
+        "busy_url": _url(busy.cluster, busy) if busy and busy != run else "",
+        "is_read_only": bool(name) and request.visitor.is_read_only(name),
+        "has_labs": Permission.MAKE in request.visitor.rights(),
+    }
+    if run:
+        context |= _report_context(request, stored, run)
+    context |= _form_context(request, context["report"].options if run else Options())
+    response = render(request, "resilience/run.html" if request.htmx else "resilience/page.html", context)
+    response.headers["Content-Security-Policy"] = BOTH
+    return response
+
+
+@require_POST
+def start(request: HttpRequest, name: str = "") -> HttpResponse:
+    """Start a run of the uploaded files, or with `source=cluster` of the cluster."""
+    scope = _scope(request, name)
+    try:
+        files = {} if name and request.POST.get("source") == "cluster" else forms.files_of(request)
+        run = jobs.start(scope, Requester.of(visitor_of(request)), files, forms.options_of(request))
+    except (forms.BadForm, JobError) as error:
+        messages.error(request, retold(str(error)))
+        return redirect(_url(scope.cluster))
+    return redirect(_url(scope.cluster, run))
+
+
+@require_POST
+def cancel(request: HttpRequest, name: str = "") -> HttpResponse:
+    """Stop a run, and keep the rows that it has."""
+    scope = _scope(request, name)
+    if run := _numbered(list(scope.runs()), request.POST.get("run")):
+        runs.update(run, state=runs.State.CANCELED)
+    return redirect(_url(scope.cluster, run))
+
+
+@require_POST
+def delete(request: HttpRequest, name: str = "") -> HttpResponse:
+    """Delete a run and its copy of the application."""
+    scope = _scope(request, name)
+    if run := _numbered(list(scope.runs()), request.POST.get("run")):
+        run.delete()
+    return redirect(_url(scope.cluster))
+
+
+@require_GET
+@never_cache
+def download(request: HttpRequest, name: str = "") -> HttpResponse:
+    """Return a finished run as an HTML file."""
+    stored = list(_scope(request, name).runs())
+    run = _numbered(stored, request.GET.get("run"))
+    if run is None or not run.is_finished:
+        raise Http404(tr("This run was deleted, or has not finished."))
+    report = Report.from_json(run.report)
+    if other := _compared(request, stored, run):
+        content = document.html(report, Report.from_json(other.report), (other.number, run.number))
+    else:
+        content = document.html(report)
+    filename = f"{name or 'files'}-resilience-{run.number}.html"
+    return HttpResponse(content, headers={"Content-Disposition": f'attachment; filename="{filename}"'})
+
+
+@in_a_lane
+@require_GET
+@never_cache
+def replay(request: HttpRequest, name: str = "") -> HttpResponse:
+    """Repeat the row `?fault=` on a copy of the run's baseline, and return it as a recording."""
+    run = _numbered(list(_scope(request, name).runs()), request.GET.get("run"))
+    rows = Report.from_json(run.report).rows if run else ()
+    experiment = next((row.experiment for row in rows if row.fault == request.GET.get("fault")), None)
+    if run is None or run.baseline is None or experiment is None:
+        return _no_replay(tr("This run was deleted, or has not finished."), HTTPStatus.NOT_FOUND)
+    baseline = StoredBaseline(bytes(run.baseline), run.signing_key)
+    requester = Requester.of(visitor_of(request))
+    try:
+        requester.check_share()
+        (content,) = client.results(requester, ("recording", baseline, experiment, language()))
+    except JobError as error:
+        return _no_replay(retold(str(error)), HTTPStatus.CONFLICT)
+    return framed(HttpResponse(content), REPLAY_POLICY)
+
+
+def _no_replay(message: str, status: HTTPStatus) -> HttpResponse:
+    return framed(HttpResponse(message, "text/plain; charset=utf-8", status), REPLAY_POLICY)
+
+
+def _scope(request: HttpRequest, name: str) -> Scope:
+    return Scope(cluster_named(name), None) if name else Scope(None, visitor_of(request).user)
+
+
+def _url(cluster: Cluster | None, run: ResilienceRun | None = None) -> str:
+    path = reverse("report", args=[cluster.name]) if cluster else reverse("resilience")
+    return f"{path}?run={run.number}" if run else path
+
+
+def _numbered(stored: list[ResilienceRun], number: str | None) -> ResilienceRun | None:
+    return next((run for run in stored if str(run.number) == number), None)
+
+
+def _compared(request: HttpRequest, stored: list[ResilienceRun], run: ResilienceRun) -> ResilienceRun | None:
+    """Return the requested run, or by default the previous one of the cluster or of one of the same files."""
+    others = [other for other in stored if other.is_finished and other != run]
+    if "with" in request.GET:
+        return _numbered(others, request.GET["with"])
+    related = [other for other in others if other.files == run.files or set(other.files) & set(run.files)]
+    return next((other for other in reversed(related) if other.number < run.number), None)
+
+
+def _report_context(request: HttpRequest, stored: list[ResilienceRun], run: ResilienceRun) -> dict[str, Any]:
+    other = _compared(request, stored, run)
+    earlier = Column(other.number, Report.from_json(other.report)) if other else None
+    context = context_of(Column(run.number, Report.from_json(run.report), run.is_finished), earlier)
+    results: list[Result] = context["results"]
+    selected = next((result for result in results if result.key == request.GET.get("row")), context["worst"])
+    return context | {
+        "other": other,
+        "query": f"run={run.number}&with={other.number if other else ''}",
+        "selected": selected,
+        "selected_run": run if selected and selected.number == run.number else other,
+    }
+
+
+def _form_context(request: HttpRequest, options: Options) -> dict[str, Any]:
+    return {
+        "options": options,
+        "numbers": [
+            (name, label, least, most, min(max(getattr(options, name), least), most))
+            for name, (label, least, most) in forms.NUMBERS.items()
+        ],
+        "upload": {"bytes": forms.UPLOAD_MAX, "files": settings.DATA_UPLOAD_MAX_NUMBER_FILES},
+        "clusters": visitor_of(request).clusters().filter(guest=False)[:CLUSTERS_MAX],
+    }

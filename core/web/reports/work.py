@@ -1,0 +1,62 @@
+"""The jobs that run in a child of `server.py`, in its own database."""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from io import BytesIO
+
+from django.utils import translation
+
+from core.analysis.resilience import injection
+from core.analysis.resilience.analysis import analyze
+from core.analysis.resilience.baseline import Baseline
+from core.analysis.resilience.manifests import BadInput, read_files
+from core.analysis.resilience.results import Experiment, Options
+from core.lib.language import speaking
+from core.models import Cluster
+from core.simulator.engine.history import clusterfile
+from core.simulator.engine.history.clusterfile.layout import PARTS, fields_of
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table
+from core.web.dashboard.lanes import Period
+from core.web.dashboard.recording.page import recording_of
+from core.web.reports.runs import BASELINE_MAX
+from core.web.reports.stored_baseline import StoredBaseline
+
+LEAD_IN = 3  # virtual seconds of a recording before its fault
+
+
+def report(source: dict[str, bytes] | Checkpoint, options: Options, workers: int) -> Iterator[object]:
+    """Yield the results of `analyze`, with the baseline in its stored form. Bad input gives a list of problems."""
+    try:
+        for result in analyze(source if isinstance(source, Checkpoint) else read_files(source), options, workers):
+            if not isinstance(result, Baseline):
+                yield result
+            elif len((stored := _packed(result.checkpoint)).baseline) <= BASELINE_MAX:
+                yield stored
+    except BadInput as error:
+        yield list(error.problems)
+
+
+def recording(stored: StoredBaseline, experiment: Experiment, language: str) -> Iterator[bytes]:
+    """Repeat a row's experiment, and yield its recording."""
+    runner = injection.replay(_unpacked(stored), experiment)
+    start = runner.now() - experiment.seconds - LEAD_IN
+    Cluster.objects.filter(pk=runner.cluster.pk).update(clock_base=runner.now(), paused=True)
+    runner.cluster.refresh_from_db()
+    with speaking(language), translation.override(language):
+        page = recording_of(Period(runner.cluster, start, runner.now()))
+    yield page
+
+
+def _packed(state: Checkpoint) -> StoredBaseline:
+    (cluster,) = state.cluster
+    empty = {model: Table(tuple(fields_of(model)), ()) for model in PARTS.values()}  # a file needs every table
+    whole = replace(state, parts={**empty, **state.parts})
+    return StoredBaseline(clusterfile.write(whole, clusterfile.Header("baseline")), cluster["signing_key"])
+
+
+def _unpacked(stored: StoredBaseline) -> Checkpoint:
+    _, state = clusterfile.read(BytesIO(stored.baseline))
+    return replace(state, cluster=state.cluster.with_values(signing_key=stored.signing_key))
+
+
+JOBS: Mapping[str, Callable[..., Iterator[object]]] = {"report": report, "recording": recording}

@@ -1,0 +1,1 @@
+"""Programs for developers. The wheel does not contain them."""

@@ -1,0 +1,116 @@
+"""The files that are generated from the code. `WRITTEN` maps each path to a function from its old text to its new text.
+
+A function either ignores the old text or replaces parts of it with `section`. `make docs` writes the files, and a test in
+tests/structure checks that they are up to date.
+"""
+
+import re
+from collections.abc import Callable
+
+from core.kubernetes.apiserver.verbs.effectless import TABLE, shown
+from core.lib.kube.leniencies import LENIENCIES
+from core.teaching.labs.loading.registry import lab_catalog
+from core.teaching.labs.variables import VARIABLES
+from core.web.dashboard.api.operations import OPERATIONS
+from tests.compare.faults import outcomes
+from tests.compare.nodes import recordings
+from tests.compare.resilience import recordings as outages
+from tools.docs import cli, decision_index, glossary, journal_events, questions
+from tools.docs.packages import ROOT, as_table
+
+__all__ = ["ROOT", "WRITTEN"]
+
+
+def architecture(text: str) -> str:
+    """docs/internals/architecture.md with the first sentence of each package's docstring."""
+    return section(text, "packages", as_table())
+
+
+def command_line(text: str) -> str:
+    """docs/reference/cli.md with every subcommand and its arguments."""
+    return section(text, "commands", cli.as_reference())
+
+
+def resilience(text: str) -> str:
+    """docs/reference/resilience.md with the outages on a real cluster."""
+    return section(text, "real outages", outages.as_table())
+
+
+def kubernetes_api(text: str) -> str:
+    """docs/reference/differences.md with each field and kind that is accepted without effect."""
+    text = section(text, "nodes", recordings.as_tables())
+    by_reason: dict[tuple[str, str], list[str]] = {}
+    for row in TABLE:
+        field = f"`{shown(row.path)}`" if row.path else "the whole kind"
+        by_reason.setdefault((row.why, row.resource), []).append(field)
+    rows = (f"| {why} | `{resource}` | {', '.join(fields)} |" for (why, resource), fields in sorted(by_reason.items()))
+    return section(text, "effectless", "\n".join(("| Reason | Resource | Fields |", "|---|---|---|", *rows)))
+
+
+def control_api(text: str) -> str:
+    """docs/reference/control-api.md with every operation."""
+    rows = (
+        f"| `{method.upper()} {path}` | {operation.summary} |"
+        for path, methods in OPERATIONS.items()
+        for method, operation in methods.items()
+    )
+    return section(text, "operations", "\n".join(("| Request | Purpose |", "|---|---|", *rows)))
+
+
+def labs(text: str) -> str:
+    """docs/reference/labs.md with what expressions see."""
+    rows = (f"| `{name}` | {variable.help} |" for name, variable in VARIABLES.items())
+    return section(text, "variables", "\n".join(("| Variable | Value |", "|---|---|", *rows)))
+
+
+def leniencies(text: str) -> str:
+    """docs/reference/leniencies.md with each leniency."""
+    rows = (f"| `{each.name}` | `{each.release}` | {each.description} |" for each in LENIENCIES)
+    return section(text, "leniencies", "\n".join(("| Name | Release | Effect |", "|---|---|---|", *rows)))
+
+
+def concepts(text: str) -> str:
+    """docs/reference/concepts.md with the labs, and the concepts that each teaches."""
+    rows = (f"| {lab.title} | {', '.join(lab.sentences)} |" for lab in lab_catalog().labs.values())
+    return section(text, "labs", "\n".join(("| Lab | Concepts |", "|---|---|", *rows)))
+
+
+def why(text: str) -> str:
+    """docs/reference/diagnostics.md with all questions."""
+    return section(text, "questions", questions.as_table())
+
+
+def extending(text: str) -> str:
+    """docs/internals/extending.md with one question as an example."""
+    return section(text, "example", questions.as_example())
+
+
+def symptoms(text: str) -> str:
+    """docs/reference/symptoms.md with the faults of `make compare-faults`."""
+    return section(text, "faults", outcomes.as_table())
+
+
+def section(text: str, name: str, content: str) -> str:
+    """`text` with `content` between the comments that begin and end the generated section `name`."""
+    begin, end = f"<!-- {name}: written by `make docs` -->\n", f"\n<!-- end of {name} -->"
+    assert begin in text, f"no section {name!r}"
+    return re.sub(f"{re.escape(begin)}.*?{re.escape(end)}", lambda _: f"{begin}{content}{end}", text, flags=re.DOTALL)
+
+
+WRITTEN: dict[str, Callable[[str], str]] = {
+    "docs/internals/architecture.md": architecture,
+    "docs/internals/extending.md": extending,
+    "docs/decisions/index.md": decision_index.as_document,
+    "docs/reference/control-api.md": control_api,
+    "docs/reference/cli.md": command_line,
+    "docs/reference/differences.md": kubernetes_api,
+    "docs/reference/glossary.md": glossary.as_document,
+    "docs/reference/labs.md": labs,
+    "docs/reference/leniencies.md": leniencies,
+    "docs/reference/resilience.md": resilience,
+    "docs/reference/concepts.md": concepts,
+    "docs/reference/symptoms.md": symptoms,
+    "docs/reference/diagnostics.md": why,
+    "docs/reference/journal.md": journal_events.as_document,
+    "static/js/events.gen.js": journal_events.as_module,
+}
