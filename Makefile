@@ -21,8 +21,10 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .PHONY: help run setup-run setup wheel check-wheels check-exercises test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
 
+##@ Run
+
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) ":" } /^[a-z-]+:.*## / { printf "  %-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: setup-run ## start the dashboard (PORT) and the Kubernetes API (API_PORT) with a demo cluster, storing all state in DATA
 	@exec $(PY) manage.py up --port $(PORT) --api-port $(API_PORT) --data "$$DATA"
@@ -30,17 +32,74 @@ run: setup-run ## start the dashboard (PORT) and the Kubernetes API (API_PORT) w
 setup-run: ## create the virtual environment with Python 3.11 to 3.14 (PYTHON) and install the run-time dependencies
 	@bin/setup --run-time $(VENV)
 
+clean: ## delete the virtual environment and the data folder (DATA)
+	rm -rf $(VENV) "$$DATA"
+
+##@ Develop
+
 setup: ## create the virtual environment and also install the tools for tests and checks
 	@bin/setup $(VENV)
+
+format: $(JS_CHECKS) ## format Python code, JavaScript and templates
+	@$(VENV)/bin/ruff check --fix .
+	@$(VENV)/bin/ruff format .
+	@$(VENV)/bin/djade --target-version 5.2 $(TEMPLATES) || true # exits with 1 if it changed a file
+	@$(VENV)/bin/djlint --reformat --quiet --warn templates
+	@$(WITH_TOOLS) node tests/lint/check.js --fix
+
+lint: setup lint-js ## check code style, types, import contracts, templates and migrations
+	@$(VENV)/bin/ruff check .
+	@$(VENV)/bin/ruff format --check .
+	@$(VENV)/bin/mypy
+	@$(VENV)/bin/lint-imports
+	@$(VENV)/bin/djade --check --target-version 5.2 $(TEMPLATES)
+	@$(VENV)/bin/djlint --check templates
+	@! LC_ALL=C.UTF-8 grep -rnE '.{161}' templates || { echo "Wrap these template lines at 160 characters."; false; }
+	@$(PY) manage.py makemigrations --check --dry-run
+
+lint-js: $(JS_CHECKS) ## check only JavaScript, with ESLint, Prettier and tsc
+	@$(WITH_TOOLS) node tests/lint/check.js
+
+$(JS_CHECKS): tests/lint/package-lock.json | node
+	@$(WITH_TOOLS) npm ci --prefix tests/lint --ignore-scripts --no-audit --no-fund --loglevel error
+	@touch $@
+
+types: setup ## check types only
+	@$(VENV)/bin/mypy
+
+messages: setup ## extract the UI strings into the translation catalogs, and compile them
+	@$(PY) -m tools.docs.messages
+
+docs: setup ## regenerate the parts of the manual that are generated from the code
+	@$(PY) -m tools.docs
+
+pictures: setup ## regenerate the README's recording and the manual's screenshots (all, or PICTURES="…"); needs chromium-headless-shell
+	@test -d $(IMAGE_TOOLS)/PIL || $(PY) -m pip install --quiet --target $(IMAGE_TOOLS) pillow==13.0.0
+	@PYTHONPATH=$(IMAGE_TOOLS) $(PY) -m tests.manual_pictures $(PICTURES)
+
+scenes: setup ## draw the dashboard in the middle of failures (all, or SCENES="…") into FOLDER (dist/scenes); needs chromium-headless-shell
+	@$(PY) -m tests.dashboard.scenes "$(or $(FOLDER),dist/scenes)" $(SCENES)
+
+assets: node ## rebuild the vendored front-end files
+	@$(WITH_TOOLS) npm ci --ignore-scripts --no-audit --no-fund
+	@$(WITH_TOOLS) node static/vendor/build.mjs
+
+node: setup ## install Node.js into .venv/test-tools
+	@$(PY) -m tests.tools.install Node.js
 
 wheel: setup ## build the wheel into dist/
 	@$(PY) -m hatchling build --target wheel
 
-check-wheels: setup ## check that every run-time dependency has a wheel for each supported platform (queries the package index)
-	@bin/check-wheels $(VENV)
+##@ Test
 
 test: setup ## run the quick tests of every package and a real instance, in about five minutes; needs only Python
 	@$(PYTEST) --suite=quick -n logical --maxprocesses 3
+
+check: setup ## run lint and all tests, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
+	@$(RESUMABLE) check lint test test-long test-system
+
+check-wheels: setup ## check that every run-time dependency has a wheel for each supported platform (queries the package index)
+	@bin/check-wheels $(VENV)
 
 test-long: setup ## run the other tests that need only Python (all, or one part such as SHARD=1/3)
 	@$(PYTEST) --suite=long
@@ -95,35 +154,7 @@ compare-faults: setup ## apply the same faults to a real control plane and to a 
 compare-nodes: setup ## run the same Pods on a real, disposable cluster (PEER=its kubeconfig) and on a simulated one
 	@$(PY) -m tests.compare.nodes "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)
 
-lint: setup lint-js ## check code style, types, import contracts, templates and migrations
-	@$(VENV)/bin/ruff check .
-	@$(VENV)/bin/ruff format --check .
-	@$(VENV)/bin/mypy
-	@$(VENV)/bin/lint-imports
-	@$(VENV)/bin/djade --check --target-version 5.2 $(TEMPLATES)
-	@$(VENV)/bin/djlint --check templates
-	@! LC_ALL=C.UTF-8 grep -rnE '.{161}' templates || { echo "Wrap these template lines at 160 characters."; false; }
-	@$(PY) manage.py makemigrations --check --dry-run
-
-lint-js: $(JS_CHECKS) ## check only JavaScript, with ESLint, Prettier and tsc
-	@$(WITH_TOOLS) node tests/lint/check.js
-
-$(JS_CHECKS): tests/lint/package-lock.json | node
-	@$(WITH_TOOLS) npm ci --prefix tests/lint --ignore-scripts --no-audit --no-fund --loglevel error
-	@touch $@
-
-node: setup ## install Node.js into .venv/test-tools
-	@$(PY) -m tests.tools.install Node.js
-
-format: $(JS_CHECKS) ## format Python code, JavaScript and templates
-	@$(VENV)/bin/ruff check --fix .
-	@$(VENV)/bin/ruff format .
-	@$(VENV)/bin/djade --target-version 5.2 $(TEMPLATES) || true # exits with 1 if it changed a file
-	@$(VENV)/bin/djlint --reformat --quiet --warn templates
-	@$(WITH_TOOLS) node tests/lint/check.js --fix
-
-types: setup ## check types only
-	@$(VENV)/bin/mypy
+##@ Measure
 
 bench: setup ## run the benchmarks (all, or FIGURES="…"), compare them with their budgets and write bench/results.json
 	@$(PY) -m bench $(FIGURES)
@@ -166,28 +197,5 @@ bench-week: setup ## run a cluster for a virtual week, and print its rows, disk 
 profile: setup ## profile an API write, stage by stage
 	@$(PY) -m bench.profile
 
-assets: node ## rebuild the vendored front-end files
-	@$(WITH_TOOLS) npm ci --ignore-scripts --no-audit --no-fund
-	@$(WITH_TOOLS) node static/vendor/build.mjs
-
-messages: setup ## extract the UI strings into the translation catalogs, and compile them
-	@$(PY) -m tools.docs.messages
-
-docs: setup ## regenerate the parts of the manual that are generated from the code
-	@$(PY) -m tools.docs
-
-pictures: setup ## regenerate the README's recording and the manual's screenshots (all, or PICTURES="…"); needs chromium-headless-shell
-	@test -d $(IMAGE_TOOLS)/PIL || $(PY) -m pip install --quiet --target $(IMAGE_TOOLS) pillow==13.0.0
-	@PYTHONPATH=$(IMAGE_TOOLS) $(PY) -m tests.manual_pictures $(PICTURES)
-
 incidents: setup ## measure how often an incident names its cause, on HARMFUL (200) random changes from SEED (a fresh one)
 	@$(PY) -m tests.incidents --harmful $(or $(HARMFUL),200) $(if $(SEED),--seed $(SEED))
-
-scenes: setup ## draw the dashboard in the middle of failures (all, or SCENES="…") into FOLDER (dist/scenes); needs chromium-headless-shell
-	@$(PY) -m tests.dashboard.scenes "$(or $(FOLDER),dist/scenes)" $(SCENES)
-
-check: setup ## run lint and all tests, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
-	@$(RESUMABLE) check lint test test-long test-system
-
-clean: ## delete the virtual environment and the data folder (DATA)
-	rm -rf $(VENV) "$$DATA"

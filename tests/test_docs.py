@@ -108,7 +108,8 @@ def test_every_make_target_is_explained_by_help():
     told = subprocess.run(
         ["make", "--no-print-directory", "help"], cwd=ROOT, capture_output=True, text=True, check=True
     ).stdout
-    assert set(phony) == {line.split()[0] for line in told.splitlines() if line.strip()}
+    assert set(phony) == {line.split()[0] for line in told.splitlines() if line.startswith(" ")}
+    assert re.findall(r"^\S.*", told, re.MULTILINE) == ["Run:", "Develop:", "Test:", "Measure:"]
 
 
 CODE = re.compile(r"^```[a-z]*\n(.*?)^```$|`([^`\n]+)`", re.MULTILINE | re.DOTALL)
