@@ -4,7 +4,7 @@ A journal event is stored by the transaction that caused it (`etcd.Section.recor
 lock. This package defines the kinds of events, reads them back, describes them in sentences, and notifies readers of
 new entries (`announce.py`).
 
-Start with: `happening.py`.
+Start with: `events/base.py`.
 """
 
 from core.journal.announce import (
@@ -13,6 +13,7 @@ from core.journal.announce import (
     announce_creation,
     announce_end,
     heard,
+    notify_listeners,
     on_announcement,
     on_commit,
 )
@@ -25,6 +26,7 @@ __all__ = [
     "announce_creation",
     "announce_end",
     "heard",
+    "notify_listeners",
     "on_announcement",
     "on_commit",
 ]

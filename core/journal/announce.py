@@ -45,7 +45,7 @@ class Change(Protocol):
         """`/registry/pods/default/web`"""
 
 
-class Section(Protocol):
+class CommittedTransaction(Protocol):
     """What a critical section leaves behind; `core.kubernetes.etcd.Transaction` is one."""
 
     cluster: Cluster
@@ -85,35 +85,44 @@ def on_commit(publisher: Listener) -> Callable[[], None]:
     return lambda: _publishers.remove(publisher)
 
 
-def announce(section: Section, *, topology: bool = False, also: frozenset[str] = frozenset()) -> None:
+def announce(section: CommittedTransaction, *, topology: bool = False, also: frozenset[str] = frozenset()) -> None:
     """This process committed a section: tell the others, then everybody here. `topology`: members, components, wires or the
     clock changed. `also` counts as changed, besides the resources."""
     cluster = section.cluster
     touched = frozenset(resource_of_key(change.key).name for change in section.changes) | also
     is_asleep = cluster.asleep is not None
     announcement = Announcement(cluster.pk, cluster.revision, cluster.journal_seq, touched, topology, is_asleep)
-    store.on_commit(partial(_tell, announcement))
+    store.on_commit(partial(_publish, announcement))
 
 
 def announce_creation(cluster: Cluster) -> None:
     """The cluster was created. Its first writes were announced before other processes could see it."""
-    _tell(Announcement(cluster.pk, cluster.revision, cluster.journal_seq, frozenset(), topology=True))
+    _publish(Announcement(cluster.pk, cluster.revision, cluster.journal_seq, frozenset(), topology=True))
 
 
 def announce_end(cluster_id: int) -> None:
     """The cluster was deleted."""
-    _tell(Announcement(cluster_id, 0, 0, frozenset(), topology=True))
+    _publish(Announcement(cluster_id, 0, 0, frozenset(), topology=True))
 
 
-def _tell(said: Announcement) -> None:
+def _publish(announcement: Announcement) -> None:
     for publisher in tuple(_publishers):
-        publisher(said)
-    heard(said)
+        publisher(announcement)
+    notify_listeners(announcement)
+
+
+def notify_listeners(announcement: Announcement) -> None:
+    """Somebody committed, maybe another process: tell everybody here."""
+    with _subscribing:
+        listeners = _listeners.get(None, ()) + _listeners.get(announcement.cluster_id, ())
+    for listener in listeners:
+        listener(announcement)
+
+
+# Released names.
+Section = CommittedTransaction
 
 
 def heard(said: Announcement) -> None:
-    """Somebody committed, maybe another process: tell everybody here."""
-    with _subscribing:
-        listeners = _listeners.get(None, ()) + _listeners.get(said.cluster_id, ())
-    for listener in listeners:
-        listener(said)
+    """Call `notify_listeners`. This is its released name and signature."""
+    notify_listeners(said)

@@ -15,14 +15,14 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple, TypeVar
 
 from core.journal.events import Decided, RaftMessage, Reconciled, RequestAnswered, RuntimeCalled, WatchDelivered
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 
 ACKNOWLEDGED = "MsgAppResp"
 READ = (RaftMessage, RequestAnswered, WatchDelivered, Reconciled, Decided, RuntimeCalled)
 """The kinds that are joined."""
 
-H = TypeVar("H", bound=Happening)
+H = TypeVar("H", bound=JournalEvent)
 
 
 class Change(NamedTuple):
@@ -162,7 +162,7 @@ class _Journal:
     """The entries, by what joins them to changes."""
 
     def __init__(self, changes: Sequence[Change], entries: Iterable[Entry[Any]]) -> None:
-        of: dict[type[Happening], list[Entry[Any]]] = defaultdict(list)
+        of: dict[type[JournalEvent], list[Entry[Any]]] = defaultdict(list)
         for entry in entries:
             of[type(entry.event)].append(entry)
         self.others = of[Reconciled] + of[Decided] + of[RuntimeCalled]

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import fields
 from enum import Enum, EnumType
 
-from core.journal.happening import Happening, wire_name
+from core.journal.events.base import JournalEvent, wire_name
 
 DOCUMENT = """# The journal
 
@@ -37,12 +37,12 @@ import {{ tr }} from './language.js';
 """
 
 
-def document(journaled: Iterable[type[Happening]], derived: Iterable[type[Happening]]) -> str:
+def document(journaled: Iterable[type[JournalEvent]], derived: Iterable[type[JournalEvent]]) -> str:
     """docs/reference/journal.md"""
     return DOCUMENT.format(journaled=_rows(journaled), derived=_rows(derived))
 
 
-def _rows(kinds: Iterable[type[Happening]]) -> str:
+def _rows(kinds: Iterable[type[JournalEvent]]) -> str:
     return "\n".join(
         ROW.format(
             kind=each.kind,
@@ -54,11 +54,11 @@ def _rows(kinds: Iterable[type[Happening]]) -> str:
     )
 
 
-class Said(dict[str, str]):
+class Translated(dict[str, str]):
     """A table whose values are messages: the page has them in its reader's language."""
 
 
-def module(kinds: Iterable[type[Happening]], words: Mapping[str, Iterable[str]]) -> str:
+def module(kinds: Iterable[type[JournalEvent]], words: Mapping[str, Iterable[str]]) -> str:
     """static/js/events.gen.js: a constant for each kind; for each name of `words` a frozen list, and of an
     Enum or a mapping a frozen object."""
     constants = (f"export const {each.kind.upper().replace('.', '_')} = '{each.kind}';" for each in kinds)
@@ -70,8 +70,12 @@ def _frozen(words: Iterable[str]) -> str:
     if isinstance(words, EnumType):
         named: Iterable[Enum] = words
         return f"{{ {', '.join(f'{one.name}: {str(one)!r}' for one in named)} }}"
-    if isinstance(words, Said):
+    if isinstance(words, Translated):
         return f"{{ {', '.join(f'{name!r}: tr({word!r})' for name, word in words.items())} }}"
     if isinstance(words, Mapping):
         return f"{{ {', '.join(f'{name!r}: {word!r}' for name, word in words.items())} }}"
     return f"[{', '.join(map(repr, map(str, words)))}]"
+
+
+# Released names.
+Said = Translated

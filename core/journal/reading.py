@@ -13,13 +13,13 @@ from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 
 from core.journal.events import KINDS, UNTOLD, Before
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.packing import unpack
 from core.models import JournalEntry
 from core.models.fields import load_json
 from core.models.prepared import prepared, prepared_cursor
 
-H = TypeVar("H", bound=Happening)
+H = TypeVar("H", bound=JournalEvent)
 Rows = dict[str, dict[str, Any] | None]
 COLUMNS = ("seq", "time", "kind", "data")
 BETWEEN = (
@@ -41,7 +41,7 @@ class RawEntry(NamedTuple):
 
     seq: int
     time: float
-    kind: type[Happening]
+    kind: type[JournalEvent]
     data: dict[str, Any]
 
     @classmethod
@@ -132,7 +132,7 @@ def _newest_query(kinds: tuple[str, ...], fields: tuple[str, ...], most: int) ->
     return prepared(query)
 
 
-def undone(cluster_id: int, seq: int, table: str, *, notes: int | None = None) -> Rows:
+def rows_as_of(cluster_id: int, seq: int, table: str, *, notes: int | None = None) -> Rows:
     """The rows of `table` that changed after entry `seq`, by name, as they were then; None for one that was not there yet.
 
     What was noted first after a moment was so at the moment. `notes`: so many of them say all.
@@ -166,7 +166,9 @@ def _typed(rows: Iterable[Any], after: int = 0) -> list[Entry[Any]]:
     return found
 
 
-def since(cluster_id: int, time: float, until: float, kinds: Iterable[type[Happening]], most: int) -> list[Entry[Any]]:
+def since(
+    cluster_id: int, time: float, until: float, kinds: Iterable[type[JournalEvent]], most: int
+) -> list[Entry[Any]]:
     """The first entries of these kinds from a virtual moment on, oldest first: `most`, and none later than `until`.
 
     Numbers are in the order of time, and only they have an index.
@@ -182,3 +184,7 @@ def since(cluster_id: int, time: float, until: float, kinds: Iterable[type[Happe
     first = ends["first"] + bisect_left(range(ends["first"], ends["last"] + 1), time, key=written_at)
     found = rows.filter(seq__gte=first, time__lte=until, kind__in=[each.kind for each in kinds])
     return _read(found[:most])[:most]
+
+
+# Released names.
+undone = rows_as_of

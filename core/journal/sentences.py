@@ -10,28 +10,28 @@ from typing import Any
 from core.journal.events import (
     AdmissionSwitched,
     Bound,
+    CacheRepaired,
     ClockSet,
-    ComponentTurned,
+    ComponentChanged,
     Continued,
-    CopyMended,
     Decided,
-    DrainTurned,
+    DrainChanged,
     Dropped,
     Elected,
     EtcdChanged,
     EventLost,
+    ExperimentChanged,
     Intervened,
     LeaseLost,
-    LoopTurned,
-    ProgrammeTurned,
+    LoopChanged,
     QuorumChanged,
     Reported,
     RoleChanged,
     VoteCast,
     Written,
 )
+from core.journal.events.base import JournalEvent
 from core.journal.fault_verbs import FAULT_VERBS
-from core.journal.happening import Happening
 from core.lib.language import marked, retold, tr, trc, trn
 
 ROLES = {
@@ -86,7 +86,7 @@ def elected(event: Elected) -> str:
     return tr("{won}, after {seconds:.1f} s without a leader", won=won, seconds=float(event.silence))
 
 
-def first(event: Elected) -> str:
+def election_timeouts(event: Elected) -> str:
     """Why it was this one: `etcd-1 waited 1.0 s, etcd-2 would have waited 1.4 s`."""
     if not event.waits:
         return ""
@@ -112,7 +112,7 @@ def quorum(event: QuorumChanged) -> str:
 CHOSE = marked("the scheduler chose {node} for {pod}")
 CHOSE_IN_TURN = marked("the scheduler chose {node} for {pod}, one of {equals} nodes tied for the best score")
 NO_NODE = marked("the scheduler found no node for {pod}")
-MAKES_ROOM = marked("the scheduler found no node for {pod} and is preempting {pods} on {node}")
+PREEMPTING = marked("the scheduler found no node for {pod} and is preempting {pods} on {node}")
 
 
 def decided(event: Decided) -> str:
@@ -120,7 +120,7 @@ def decided(event: Decided) -> str:
     if event.winner:
         return tr(CHOSE_IN_TURN if event.equals else CHOSE, node=event.winner, pod=event.pod, equals=event.equals)
     said = tr(
-        MAKES_ROOM if event.victims else NO_NODE, pod=event.pod, node=event.promised, pods=", ".join(event.victims)
+        PREEMPTING if event.victims else NO_NODE, pod=event.pod, node=event.promised, pods=", ".join(event.victims)
     )
     return _quoting(said, event.message.rstrip(": "))
 
@@ -162,7 +162,7 @@ def lost(event: EventLost) -> str:
     )
 
 
-def mended(event: CopyMended) -> str:
+def cache_repaired(event: CacheRepaired) -> str:
     """And acts on what it finds."""
     return tr(
         "the cache of {target} has the current {resource} {key} again, after {means}",
@@ -173,19 +173,19 @@ def mended(event: CopyMended) -> str:
     )
 
 
-TURNED = {
+COMPONENT_STATES = {
     "running": marked("{target} is running"),
     "stopped": marked("{target} is stopped"),
     "paused": marked("{target} is paused"),
 }
 
 
-def turned(event: ComponentTurned) -> str:
+def component_changed(event: ComponentChanged) -> str:
     """The state a component is in from now on."""
-    return tr(TURNED.get(event.state, "{target} is {state}"), target=event.target, state=event.state)
+    return tr(COMPONENT_STATES.get(event.state, "{target} is {state}"), target=event.target, state=event.state)
 
 
-def loop(event: LoopTurned) -> str:
+def loop(event: LoopChanged) -> str:
     """A fault of the simulator's own: told as loud as the cluster's."""
     named = marked("the {loop} control loop of {target}") if event.loop else marked("the {target} process")
     subject = tr(named, loop=event.loop, target=event.target)
@@ -202,7 +202,7 @@ def lease_lost(event: LeaseLost) -> str:
     )
 
 
-def programme(event: ProgrammeTurned) -> str:
+def experiment_changed(event: ExperimentChanged) -> str:
     """From when on faults come by themselves, and until when."""
     if event.runs:
         return tr("the chaos experiment “{title}” was started{by}", title=retold(event.title), by=_by(event.by))
@@ -218,7 +218,7 @@ DRAINS = {
 }
 
 
-def drained(event: DrainTurned) -> str:
+def drained(event: DrainChanged) -> str:
     """How far a node has come on its way to being empty."""
     return _signed(tr(DRAINS[event.how], node=event.node, pods=", ".join(event.pods), why=event.why), event.by)
 
@@ -264,11 +264,11 @@ CONTINUED = {
     "game-day": marked("the game day starts here"),
 }
 
-AGAIN = marked(
+OLDER_DISKS = marked(
     "Objects, etcd members, components and faults are restored exactly. The node disks are "
     "{seconds:.0f} s older, so containers repeat what they did in that time"
 )
-ANEW = marked(
+EMPTY_DISKS = marked(
     "Objects, etcd members, components and faults are restored exactly. The node disks are empty, so "
     "all containers start again"
 )
@@ -276,7 +276,7 @@ ANEW = marked(
 
 def continued(event: Continued) -> str:
     """What is told before it was so in another life, too."""
-    again = AGAIN if event.disks > 0 else ANEW if event.disks < 0 else ""
+    again = OLDER_DISKS if event.disks > 0 else EMPTY_DISKS if event.disks < 0 else ""
     said = _signed(tr(CONTINUED[event.how], of=event.of), event.by)
     return f"{said}. {tr(again, seconds=event.disks)}" if again else said
 
@@ -317,7 +317,7 @@ def reported(event: Reported) -> str:
     return _quoting(f"{event.kind_.lower()} {subject}", event.message or event.reason)
 
 
-SENTENCES: dict[type[Happening], Callable[[Any], str]] = {
+SENTENCES: dict[type[JournalEvent], Callable[[Any], str]] = {
     RoleChanged: role,
     VoteCast: vote,
     Elected: elected,
@@ -325,13 +325,13 @@ SENTENCES: dict[type[Happening], Callable[[Any], str]] = {
     Decided: decided,
     Bound: bound,
     Intervened: intervened,
-    ComponentTurned: turned,
-    LoopTurned: loop,
+    ComponentChanged: component_changed,
+    LoopChanged: loop,
     LeaseLost: lease_lost,
-    ProgrammeTurned: programme,
-    DrainTurned: drained,
+    ExperimentChanged: experiment_changed,
+    DrainChanged: drained,
     EventLost: lost,
-    CopyMended: mended,
+    CacheRepaired: cache_repaired,
     AdmissionSwitched: switched,
     EtcdChanged: etcd_changed,
     ClockSet: clock,
@@ -342,18 +342,28 @@ SENTENCES: dict[type[Happening], Callable[[Any], str]] = {
 }
 
 
-TOLD = SENTENCES  # the earlier, documented name
-
-WHY: dict[type[Happening], Callable[[Any], str]] = {Elected: first}
+WHY: dict[type[JournalEvent], Callable[[Any], str]] = {Elected: election_timeouts}
 
 
-def reason(event: Happening) -> str:
+def reason(event: JournalEvent) -> str:
     """Why it happened as it did, where that is a sentence of its own."""
     function = WHY.get(type(event))
     return function(event) if function else ""
 
 
-def sentence(event: Happening) -> str:
+def sentence(event: JournalEvent) -> str:
     """One sentence, or nothing for what is only drawn."""
     function = SENTENCES.get(type(event))
     return function(event) if function else ""
+
+
+# Released names.
+first = election_timeouts
+mended = cache_repaired
+turned = component_changed
+programme = experiment_changed
+TURNED = COMPONENT_STATES
+AGAIN = OLDER_DISKS
+ANEW = EMPTY_DISKS
+MAKES_ROOM = PREEMPTING
+TOLD = SENTENCES

@@ -48,6 +48,7 @@ MOVED = {
     "impairments": "lib.impairments",
     "incidents": "analysis.incidents",
     "journal.deeds": "journal.fault_verbs",
+    "journal.happening": "journal.events.base",
     "kernel": "linux.kernel",
     "kits": "terminal.kits",
     "kube": "lib.kube",

@@ -42,6 +42,7 @@ RENAMED = {
     "analysis.readmodel.fault_records": {"Trials": "FaultRecords"},
     "analysis.why.last_fault": {"deed": "last_fault"},
     "journal.actors": {"fault_author": "author"},
+    "journal.events.base": {"Happening": "JournalEvent"},
     "journal.fault_verbs": {"DEEDS": "FAULT_VERBS", "Deed": "FaultVerb"},
     "kubernetes.etcd.journal_writer": {"Minutes": "JournalWriter"},
     "kubernetes.etcd.transaction": {"Section": "Transaction"},

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView, EventT, Past, WatchState
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.kubernetes.runtime import Disk
 from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.resources import find_by_kind
@@ -132,7 +132,7 @@ def member(name: str, role: str | None = "follower", **more: Any) -> dict[str, A
     return {"name": name, "role": role} | usual | more
 
 
-def past(event: Happening, age: float = 1.0, seq: int = 0) -> Past[Any]:
+def past(event: JournalEvent, age: float = 1.0, seq: int = 0) -> Past[Any]:
     """Something that happened `age` seconds ago."""
     return Past(seq, age, event)
 

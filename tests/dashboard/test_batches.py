@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from core.journal.events import Dropped, Intervened, RaftMessage, RequestAnswered
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, RawEntry
 from core.kubernetes.apiserver.store.stored import Stored
 from core.kubernetes.apiserver.store.watchcache import Event
@@ -33,7 +33,7 @@ def changed(name: str, revision: int, node: str = "", kind: str = "MODIFIED") ->
     return change("pods", obj, revision, kind)
 
 
-def made_of(changes: list[Event], *happenings: Happening) -> dict[str, Any]:
+def made_of(changes: list[Event], *happenings: JournalEvent) -> dict[str, Any]:
     """The batch of these changes and of entries numbered from 1."""
     entries = [RawEntry.of(Entry(number, 1.0, happening)) for number, happening in enumerate(happenings, 1)]
     return batch(changes, entries, Position(99, len(entries)), Lineage())

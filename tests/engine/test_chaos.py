@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.journal.events import Intervened, ProgrammeTurned
+from core.journal.events import ExperimentChanged, Intervened
 from core.journal.reading import newest
 from core.models import Cluster, Component, EtcdMember, Programme, State
 from core.simulator.engine.clock import ManualClock
@@ -50,7 +50,7 @@ def test_a_programme_breaks_and_heals_by_itself_round_by_round(world):
     start(world, LESSON)
     world.run(200)
     assert faults(world) == ALL
-    assert [entry.event.runs for entry in reversed(newest(world.cluster.pk, [ProgrammeTurned], 9))] == [True, False]
+    assert [entry.event.runs for entry in reversed(newest(world.cluster.pk, [ExperimentChanged], 9))] == [True, False]
     assert Programme.running(world.cluster.pk) is None
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.journal.events import CopyMended, EventLost
+from core.journal.events import CacheRepaired, EventLost
 from core.journal.reading import newest
 from core.models import Component, Fault
 from core.simulator.engine.loop.drive import Driver
@@ -39,7 +39,7 @@ def scale(world: World, replicas: int) -> None:
 
 
 def mended(world: World) -> list[str]:
-    return [entry.event.by for entry in reversed(newest(world.cluster.pk, [CopyMended], 9))]
+    return [entry.event.by for entry in reversed(newest(world.cluster.pk, [CacheRepaired], 9))]
 
 
 def open_faults(world: World) -> list[str]:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.journal.events import DrainTurned
+from core.journal.events import DrainChanged
 from core.journal.reading import newest
 from core.journal.sentences import sentence
 from core.lib.kube.errors import ApiError
@@ -49,7 +49,7 @@ REFUSAL = "Cannot evict pod as it would violate the pod's disruption budget."
 
 def turns(world: World) -> list[str]:
     """How the drain went, as the story has it."""
-    return [sentence(entry.event) for entry in reversed(newest(world.cluster.pk, [DrainTurned], 10))]
+    return [sentence(entry.event) for entry in reversed(newest(world.cluster.pk, [DrainChanged], 10))]
 
 
 def wish(world: World) -> Drain | None:

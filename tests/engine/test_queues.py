@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.journal.events import Compared, QueuesStood, Reconciled
+from core.journal.events import Compared, QueuesChanged, Reconciled
 from core.journal.reading import after, newest
 from core.models import Cluster
 from core.simulator.engine.loop import control
@@ -24,8 +24,8 @@ def world() -> World:
     return world
 
 
-def stood(world: World) -> QueuesStood:
-    (entry,) = newest(world.cluster.pk, [QueuesStood], 1, target=MANAGER)
+def stood(world: World) -> QueuesChanged:
+    (entry,) = newest(world.cluster.pk, [QueuesChanged], 1, target=MANAGER)
     return entry.event
 
 
@@ -77,12 +77,12 @@ def test_a_loop_tells_what_it_found_once_also_when_there_is_nothing_to_do(world:
 def test_nothing_is_noted_while_nobody_looks() -> None:
     world = World(workers=1)
     world.run(5)
-    assert newest(world.cluster.pk, [QueuesStood], 1) == []
+    assert newest(world.cluster.pk, [QueuesChanged], 1) == []
 
 
 def test_no_page_is_told_of_queues(world: World) -> None:
     assert stood(world)
-    assert QueuesStood not in {type(entry.event) for entry in after(world.cluster.pk, 0)}
+    assert QueuesChanged not in {type(entry.event) for entry in after(world.cluster.pk, 0)}
 
 
 def test_a_step_shows_who_has_a_key_in_hand(world: World) -> None:

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from core.journal import Announcement, heard, reading
+from core.journal import Announcement, notify_listeners, reading
 from core.journal.events import WatchDelivered
 from core.kubernetes.apiserver.store.watch import Watch
 from core.lib.kube.requests import ADMIN
@@ -219,7 +219,7 @@ def test_announcement_of_another_cluster_wakes_nobody(api: Client, cluster: Clus
     reply = api.request(
         "GET",
         f"{MAPS}?watch=1&resourceVersion={start(api)}&timeoutSeconds=1",
-        meanwhile=lambda: heard(Announcement(cluster.pk + 1, 99, 0, frozenset({"configmaps"}))),
+        meanwhile=lambda: notify_listeners(Announcement(cluster.pk + 1, 99, 0, frozenset({"configmaps"}))),
     )
     assert reply.lines == []
 

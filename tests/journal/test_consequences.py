@@ -14,7 +14,7 @@ from core.journal.events import (
     RuntimeCalled,
     WatchDelivered,
 )
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 
 ADMIN, MANAGER, KUBELET = "kubernetes-admin", "system:manager", "system:node:worker-1"
@@ -26,7 +26,7 @@ def change(revision: int, cause: int = 0, actor: str = MANAGER, *, time: float =
     return Change(revision=revision, cause=cause, time=time, actor=actor, **usual | more)
 
 
-def journal(*events: Happening, time: float = 0.0) -> list[Entry[Any]]:
+def journal(*events: JournalEvent, time: float = 0.0) -> list[Entry[Any]]:
     return [Entry(number, time, event) for number, event in enumerate(events, 1)]
 
 
@@ -79,7 +79,7 @@ def test_nodes_work_that_no_object_tells_of_follows_too() -> None:
     ],
     ids=["it only waits", "its write tells it", "its binding tells it"],
 )
-def test_what_another_row_tells_is_no_deed_of_its_own(event: Happening) -> None:
+def test_what_another_row_tells_is_no_deed_of_its_own(event: JournalEvent) -> None:
     assert tree([WROTE], journal(event)).after == ()
 
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from core.journal.events import DERIVED, JOURNALED, KINDS, RaftMessage, RoleChanged
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from tests.journal.examples import EXAMPLES
 
 
@@ -15,7 +15,7 @@ def test_every_kind_has_an_example_and_a_name_of_its_own() -> None:
 
 
 @pytest.mark.parametrize("happening", EXAMPLES, ids=lambda happening: happening.kind)
-def test_a_happening_comes_back_from_the_wire_as_it_was(happening: Happening) -> None:
+def test_a_happening_comes_back_from_the_wire_as_it_was(happening: JournalEvent) -> None:
     stored = json.dumps(happening.to_wire())
     assert KINDS[happening.kind].from_wire(json.loads(stored)) == happening
 

@@ -5,16 +5,16 @@ import pytest
 from core.journal.events import (
     AdmissionSwitched,
     Bound,
+    CacheRepaired,
     ClockSet,
-    ComponentTurned,
-    CopyMended,
+    ComponentChanged,
     Decided,
     Dropped,
     Elected,
     EventLost,
     Intervened,
     LeaseLost,
-    LoopTurned,
+    LoopChanged,
     QuorumChanged,
     Reported,
     RequestAnswered,
@@ -23,10 +23,10 @@ from core.journal.events import (
     Waited,
     Written,
 )
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.sentences import reason, sentence
 
-SAID: list[tuple[Happening, str]] = [
+SAID: list[tuple[JournalEvent, str]] = [
     (RoleChanged("etcd-1", "leader", 5), "etcd-1 became the leader in term 5"),
     (RoleChanged("etcd-1", "candidate", 5), "etcd-1 reached its election timeout and started an election for term 5"),
     (
@@ -58,17 +58,17 @@ SAID: list[tuple[Happening, str]] = [
     (Intervened("partition", "etcd-0", "etcd-1"), "etcd-0 was partitioned from etcd-1"),
     (Intervened("heal", "etcd-0", by="root"), "all network links of etcd-0 were reconnected by root"),
     (Intervened("kill", "pod/default/web", by="root"), "the processes of default/web were killed by root"),
-    (ComponentTurned("scheduler", "stopped"), "scheduler is stopped"),
+    (ComponentChanged("scheduler", "stopped"), "scheduler is stopped"),
     (
-        LoopTurned("controller-manager", "job", fails=False),
+        LoopChanged("controller-manager", "job", fails=False),
         "the job control loop of controller-manager is running again",
     ),
     (
-        LoopTurned("controller-manager", "job", fails=True, error="KeyError", key="default/a"),
+        LoopChanged("controller-manager", "job", fails=True, error="KeyError", key="default/a"),
         "the job control loop of controller-manager failed on default/a: KeyError",
     ),
     (LeaseLost("scheduler"), "scheduler could not renew its Lease: it restarted and is waiting to become the leader"),
-    (LoopTurned("nodes", "", fails=True, error="KeyError"), "the nodes process failed: KeyError"),
+    (LoopChanged("nodes", "", fails=True, error="KeyError"), "the nodes process failed: KeyError"),
     (ClockSet(paused=True, speed=1), "the clock was paused"),
     (ClockSet(paused=True, speed=1, by="grace"), "the clock was paused (by grace)"),
     (ClockSet(paused=True, speed=1, stepped=True), "the clock advanced one step"),
@@ -89,7 +89,7 @@ SAID: list[tuple[Happening, str]] = [
     ),
     (EventLost("scheduler", "pods", "a/b", 7, 5), "scheduler missed a watch event for pods a/b: its cache is stale"),
     (
-        CopyMended("scheduler", "pods", "a/b", "a list"),
+        CacheRepaired("scheduler", "pods", "a/b", "a list"),
         "the cache of scheduler has the current pods a/b again, after a list",
     ),
     (
@@ -100,7 +100,7 @@ SAID: list[tuple[Happening, str]] = [
 
 
 @pytest.mark.parametrize(("happening", "said"), SAID, ids=lambda value: value if isinstance(value, str) else "")
-def test_it_is_told_in_one_sentence(happening: Happening, said: str) -> None:
+def test_it_is_told_in_one_sentence(happening: JournalEvent, said: str) -> None:
     assert sentence(happening) == said
 
 

@@ -6,7 +6,7 @@ from concurrent.futures import Executor, ThreadPoolExecutor
 
 import pytest
 
-from core.journal import Announcement, heard
+from core.journal import Announcement, notify_listeners
 from core.journal.tail import Tail
 
 
@@ -45,7 +45,7 @@ async def test_a_follower_is_woken_by_what_concerns_it() -> None:
         (said(2, topology=True), [True, True, True]),
         (said(2, "pods", cluster=8), [False, False, False]),
     ):
-        heard(announcement)
+        notify_listeners(announcement)
         await asyncio.sleep(0)
         assert [follower.changed.is_set() for follower in (pods, nodes, everything)] == expected
         for follower in (pods, nodes, everything):
@@ -60,7 +60,7 @@ async def test_what_others_committed_is_read_once_for_all_who_wake(threads: Exec
     followers = [tail.follow("pods") for _ in range(20)]
     await tail.catch_up(threads)
     source.committed = 5
-    heard(said(5, "pods"))
+    notify_listeners(said(5, "pods"))
     await asyncio.gather(*(tail.catch_up(threads) for _ in followers))
     assert (source.looks, source.revision) == (2, 5)
     for follower in followers:
@@ -72,7 +72,7 @@ async def test_that_the_api_server_stopped_is_seen_at_the_next_look(threads: Exe
     tail = Tail(source)
     follower = tail.follow("pods")
     source.serves = False
-    heard(said(1, topology=True))
+    notify_listeners(said(1, topology=True))
     await tail.catch_up(threads)
     assert not tail.is_served
     tail.leave(follower)
@@ -84,7 +84,7 @@ async def test_nobody_is_told_who_has_left() -> None:
     tail = Tail(Source())
     follower = tail.follow()
     tail.leave(follower)
-    heard(said(2))
+    notify_listeners(said(2))
     await asyncio.sleep(0)
     assert not follower.changed.is_set()
 
@@ -94,11 +94,11 @@ async def test_followers_that_share_an_event_know_which_of_them_was_told() -> No
     other.cluster_id = 8
     tails = [Tail(Source()), Tail(Source()), Tail(other)]
     followers = [tail.follow(changed=changed) for tail in tails]
-    heard(said(2))
+    notify_listeners(said(2))
     await changed.wait()
     assert [follower.take() for follower in followers] == [True, True, False]
     tails[0].leave(followers[0])
-    heard(said(3))
+    notify_listeners(said(3))
     assert [follower.take() for follower in followers] == [False, True, False]
     for tail, follower in zip(tails, followers, strict=True):
         tail.leave(follower)

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from core.journal.events import Dropped, Effect, Intervened, RequestAnswered, RoleChanged, WatchDelivered
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import newest
 from core.kubernetes.apiserver.section import asides
 from core.lib.kube.errors import ApiError
@@ -30,7 +30,7 @@ def watched(**options: Any) -> World:
     return world
 
 
-def told(world: World, kind: type[Happening]) -> list[Any]:
+def told(world: World, kind: type[JournalEvent]) -> list[Any]:
     """All happenings of a kind so far, oldest first."""
     return [entry.event for entry in reversed(newest(world.cluster.pk, [kind], 1000))]
 

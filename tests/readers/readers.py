@@ -22,7 +22,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.analysis.why.silence import panel_of
 from core.analysis.why.subjects import UnknownSubject, address_of
-from core.journal.events import ComponentTurned, Intervened, QuorumChanged
+from core.journal.events import ComponentChanged, Intervened, QuorumChanged
 from core.journal.reading import newest
 from core.lib.kube.objects import key_of
 from core.lib.kube.resources import CHATTER
@@ -70,7 +70,7 @@ class Readers(logging.Handler):
         """Ask for all explanations at many times, and run the other readers at one of them."""
         cluster = Cluster.read(cluster.pk)
         period = stored_period(cluster)
-        turns = {entry.time for entry in newest(cluster.pk, (ComponentTurned, Intervened, QuorumChanged), 100)}
+        turns = {entry.time for entry in newest(cluster.pk, (ComponentChanged, Intervened, QuorumChanged), 100)}
         writes = set(cluster.revisions.exclude(resource__in=CHATTER).values_list("time", flat=True))
         times = [period.start, period.end]
         for candidates in (turns, writes):

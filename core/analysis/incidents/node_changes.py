@@ -15,7 +15,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.static_pods import node_holding
 from core.analysis.why.units import UNITS
 from core.journal.actors import ETCD_RESTORE
-from core.journal.events import ComponentTurned, Effect
+from core.journal.events import ComponentChanged, Effect
 from core.journal.fault_verbs import STOPPED
 from core.kubernetes.runtime.node_edits import MERGE_SECONDS, ROOT, edits_on, is_same
 from core.kubernetes.runtime.records import FileEdit
@@ -59,7 +59,7 @@ def _named_in_flags(view: ClusterView, source: Files) -> Iterator[str]:
 
 def _read_between(view: ClusterView, target: str) -> tuple[float, float, float]:
     """Return the period whose edits can have harmed a component, and the time at which it stopped, if it has."""
-    turns = view.journal(ComponentTurned, most=STARTS_MAX, target=target) if target else []
+    turns = view.journal(ComponentChanged, most=STARTS_MAX, target=target) if target else []
     part = view.parts.get(target)
     if part and part.runs:
         return 0.0, view.now - part.age + SLACK if part.kind in UNITS else inf, inf

@@ -16,7 +16,7 @@ from core.analysis.readmodel.fault_records import FaultRecords
 from core.analysis.readmodel.hidden_components import as_shown, hidden_in, is_told
 from core.analysis.readmodel.history import NO_HISTORY, History, Version, path_of
 from core.journal.events import RequestsCounted, UsageSampled
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
 from core.journal.terms import term
 from core.journal.traffic import LATE_MAX, WINDOW, RecentTraffic, counted_between, recent_in
@@ -68,7 +68,7 @@ class Objects(Protocol):
         """Every object of `resource`, of one namespace if given, ordered by key."""
 
 
-EventT = TypeVar("EventT", bound=Happening)
+EventT = TypeVar("EventT", bound=JournalEvent)
 
 
 @dataclass(frozen=True, slots=True)

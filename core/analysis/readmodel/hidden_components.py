@@ -13,8 +13,8 @@ from typing import Any
 from django.db.models import FilteredRelation, Q, QuerySet
 
 from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, hidden_etcd, is_disclosed, without_internals
-from core.journal.events import ComponentTurned, Intervened
-from core.journal.happening import Happening
+from core.journal.events import ComponentChanged, Intervened
+from core.journal.events.base import JournalEvent
 from core.models import Cluster, State
 from core.models.prepared import prepared
 from core.simulator.engine.lifecycle.status import Status, cluster_status, etcd_status
@@ -63,7 +63,7 @@ def as_shown(status: Status, hidden: Mapping[str, str]) -> Status:
     return status | {"components": rows, "nodes": nodes, "faults": faults}
 
 
-def is_told(event: Happening, hidden: Collection[str]) -> bool:
+def is_told(event: JournalEvent, hidden: Collection[str]) -> bool:
     """Return whether the event can be shown without revealing a hidden component."""
-    is_about_hidden = isinstance(event, Intervened | ComponentTurned) and event.target in hidden
+    is_about_hidden = isinstance(event, Intervened | ComponentChanged) and event.target in hidden
     return not is_about_hidden and is_disclosed(event, hidden)

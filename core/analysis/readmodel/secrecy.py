@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from core.journal import events
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 from core.lib.language import noted
 from core.models import State
@@ -28,7 +28,7 @@ CLOSED = noted("this could give the cause away, so it is unavailable until the d
 
 FROM_OUTSIDE = (
     *(events.Written, events.Bound, events.Reported, events.RequestsCounted, events.Dropped),
-    *(events.Continued, events.ClockSet, events.Intervened, events.ComponentTurned, events.DrainTurned),
+    *(events.Continued, events.ClockSet, events.Intervened, events.ComponentChanged, events.DrainChanged),
 )
 """The journal events that repeat what the API shows, or what a person did."""
 OF_ETCD = (
@@ -37,7 +37,7 @@ OF_ETCD = (
 )
 
 
-def is_disclosed(event: Happening, hidden: Collection[str]) -> bool:
+def is_disclosed(event: JournalEvent, hidden: Collection[str]) -> bool:
     """Return whether a drill shows this journal event. A kind that is not listed here is hidden."""
     if EXPLANATIONS not in hidden or isinstance(event, FROM_OUTSIDE):
         return True

@@ -3,13 +3,13 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Protocol, TypeVar
 
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.traffic import RecentTraffic
 from core.kubernetes.runtime import Disk
 from core.lib.kube.objects import Obj
 from core.lib.kube.registry import Registry
 
-Told = TypeVar("Told", bound=Happening)
+Told = TypeVar("Told", bound=JournalEvent)
 Event = TypeVar("Event", covariant=True)
 
 

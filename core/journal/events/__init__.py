@@ -6,17 +6,29 @@ diagram draws it. `make docs` generates docs/reference/journal.md and the browse
 Start with: `etcd.py`.
 """
 
-from core.journal.events.apiserver import CopyMended, EventLost, Line, Relisted, RequestAnswered, WatchDelivered
+from core.journal.events.apiserver import (
+    CacheRepaired,
+    CopyMended,
+    EventLost,
+    Line,
+    Relisted,
+    RequestAnswered,
+    WatchDelivered,
+)
+from core.journal.events.base import JournalEvent
 from core.journal.events.cluster import (
     AdmissionSwitched,
     Before,
     ClockSet,
+    ComponentChanged,
     ComponentTurned,
     Continued,
+    DrainChanged,
     DrainTurned,
     Dropped,
     Effect,
     EtcdChanged,
+    ExperimentChanged,
     Intervened,
     LeaseLost,
     ProgrammeTurned,
@@ -28,8 +40,10 @@ from core.journal.events.components import (
     Considered,
     Decided,
     Depth,
+    LoopChanged,
     LoopTurned,
     QueuedKey,
+    QueuesChanged,
     QueuesStood,
     Reconciled,
     RuntimeCalled,
@@ -47,7 +61,6 @@ from core.journal.events.traffic import (
     Span,
 )
 from core.journal.events.usage import PodUsage, UsageSampled
-from core.journal.happening import Happening
 
 __all__ = [
     "DERIVED",
@@ -59,15 +72,18 @@ __all__ = [
     "BackedOff",
     "Before",
     "Bound",
+    "CacheRepaired",
     "ClockSet",
     "Committed",
     "Compared",
+    "ComponentChanged",
     "ComponentTurned",
     "Considered",
     "Continued",
     "CopyMended",
     "Decided",
     "Depth",
+    "DrainChanged",
     "DrainTurned",
     "Dropped",
     "EdgeCount",
@@ -76,15 +92,18 @@ __all__ = [
     "EtcdChanged",
     "EventLost",
     "Example",
+    "ExperimentChanged",
     "Intervened",
     "LeaseLost",
     "Line",
+    "LoopChanged",
     "LoopTurned",
     "Outcome",
     "PathCount",
     "PodUsage",
     "ProgrammeTurned",
     "QueuedKey",
+    "QueuesChanged",
     "QueuesStood",
     "QuorumChanged",
     "RaftMessage",
@@ -106,16 +125,16 @@ __all__ = [
     "Written",
 ]
 
-JOURNALED: tuple[type[Happening], ...] = (
+JOURNALED: tuple[type[JournalEvent], ...] = (
     RaftMessage, RoleChanged, VoteCast, Elected, Committed, QuorumChanged,
-    RequestAnswered, WatchDelivered, Relisted, EventLost, CopyMended,
-    Reconciled, QueuesStood, LoopTurned, LeaseLost, Decided, BackedOff, RuntimeCalled,
-    Intervened, ComponentTurned, ProgrammeTurned, DrainTurned, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
+    RequestAnswered, WatchDelivered, Relisted, EventLost, CacheRepaired,
+    Reconciled, QueuesChanged, LoopChanged, LeaseLost, Decided, BackedOff, RuntimeCalled,
+    Intervened, ComponentChanged, ExperimentChanged, DrainChanged, EtcdChanged, AdmissionSwitched, ClockSet, Continued,
     ShellUsed, Before, Dropped, RequestsCounted, UsageSampled, RequestSampled,
 )  # fmt: skip
 """The events that the journal stores and numbers."""
 
-DERIVED: tuple[type[Happening], ...] = (Bound, Written, Reported)
+DERIVED: tuple[type[JournalEvent], ...] = (Bound, Written, Reported)
 """The events that are derived from object changes and numbered by revision."""
 
 KINDS = {event.kind: event for event in JOURNALED}

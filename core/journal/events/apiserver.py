@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from core.journal.happening import Happening, each
+from core.journal.events.base import JournalEvent, each
 
 
 class Line(NamedTuple):
@@ -16,7 +16,7 @@ class Line(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class RequestAnswered(Happening):
+class RequestAnswered(JournalEvent):
     """The API server responded to a request, or the request is waiting. A waiting request records what it `waits` for
     and its timeout in wall-clock seconds (`patience`). Its response refers to that entry (`of`) and gives the virtual
     seconds `waited`. Each row of `stages` holds the stage, its verdict, the plugin, rule or user concerned, and the CPU
@@ -47,7 +47,7 @@ class RequestAnswered(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class WatchDelivered(Happening):
+class WatchDelivered(JournalEvent):
     """Watches delivered the change to `resource` at `revision` to exactly these `watchers`. `also` lists earlier
     revisions with the same watchers. When there are many watchers on nodes, `on_nodes` gives only their number.
     `clients` are external users with a watch, such as `kubectl get -w`."""
@@ -64,7 +64,7 @@ class WatchDelivered(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class Relisted(Happening):
+class Relisted(JournalEvent):
     """The components of the worker role `role` relisted everything that they watch, at `revision`. `found` is the
     number of objects that differed from their cache."""
 
@@ -76,7 +76,7 @@ class Relisted(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class EventLost(Happening):
+class EventLost(JournalEvent):
     """The watch of `target` missed the change at `revision`. Its cache holds the object at revision `known`, or not at
     all (0)."""
 
@@ -90,7 +90,7 @@ class EventLost(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class CopyMended(Happening):
+class CacheRepaired(JournalEvent):
     """The cache of `target` is up to date again after a missed watch event. `by` is `a later change` or `a list`."""
 
     kind = "watch.mended"
@@ -99,3 +99,7 @@ class CopyMended(Happening):
     resource: str
     key: str
     by: str
+
+
+# Released names.
+CopyMended = CacheRepaired

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from core.journal.happening import EACH, Happening, each
+from core.journal.events.base import EACH, JournalEvent, each
 
 
 class Effect(NamedTuple):
@@ -23,7 +23,7 @@ class Effect(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Intervened(Happening):
+class Intervened(JournalEvent):
     """A user or a chaos experiment injected or undid a fault. `effects` lists each fault that this started or ended, as
     `[kind, target, peer, is_active, amount]`. Entries from earlier releases have no `effects`."""
 
@@ -38,7 +38,7 @@ class Intervened(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class ComponentTurned(Happening):
+class ComponentChanged(JournalEvent):
     """A component or an etcd member was started, stopped, paused or resumed."""
 
     kind = "component"
@@ -48,7 +48,7 @@ class ComponentTurned(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class ShellUsed(Happening):
+class ShellUsed(JournalEvent):
     """A user ran a command in a Pod or on a node of a student's cluster in which an instructor has acted. Grading uses
     these entries, and the server does not send them to the browser."""
 
@@ -60,7 +60,7 @@ class ShellUsed(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class LeaseLost(Happening):
+class LeaseLost(JournalEvent):
     """A controller manager or scheduler could not renew its Lease, exited, and was restarted."""
 
     kind = "lease.lost"
@@ -69,7 +69,7 @@ class LeaseLost(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class ProgrammeTurned(Happening):
+class ExperimentChanged(JournalEvent):
     """A chaos experiment started (`runs`) or ended."""
 
     kind = "programme"
@@ -80,7 +80,7 @@ class ProgrammeTurned(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class DrainTurned(Happening):
+class DrainChanged(JournalEvent):
     """The drain of `node` changed state: `how` is `begun`, `held up`, `done` or `given up`. When it is held up, `pods`
     lists the Pods that cannot be evicted yet, and `why` gives the reason."""
 
@@ -94,7 +94,7 @@ class DrainTurned(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class AdmissionSwitched(Happening):
+class AdmissionSwitched(JournalEvent):
     """A user enabled or disabled an admission plugin."""
 
     kind = "admission"
@@ -105,7 +105,7 @@ class AdmissionSwitched(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class EtcdChanged(Happening):
+class EtcdChanged(JournalEvent):
     """etcd raised an alarm or started from a restored snapshot, or an etcdctl command changed or saved it. `operation` is
     `alarm`, `restore` or the command, and `by` is the node."""
 
@@ -117,7 +117,7 @@ class EtcdChanged(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class ClockSet(Happening):
+class ClockSet(JournalEvent):
     """The clock was paused, resumed or stepped, or its speed changed; or an idle cluster was suspended or woke up
     (`asleep`). For a step, `did` describes what `target` did, `wrote` lists the objects written, and `then` describes
     the next step. A skip runs until the cluster time `skip_to`, and then returns to `speed_after` and `paused_after`."""
@@ -139,7 +139,7 @@ class ClockSet(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class Continued(Happening):
+class Continued(JournalEvent):
     """The cluster continues from a saved state: it was reset to this point (`how` is `reset`), forked from the cluster
     `of` (`fork`), imported from a file of that cluster (`file`), or set up for a drill (`drill`), a game day (`game-day`)
     or a lab step (`setup`). The node disks may be `disks` virtual seconds older than the rest, in which case containers
@@ -154,7 +154,7 @@ class Continued(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class Before(Happening):
+class Before(JournalEvent):
     """Rows of `table` changed. `rows` maps each name to the previous row, or to null for a new row. The server uses
     these entries to reconstruct past states and does not send them to the browser."""
 
@@ -165,10 +165,16 @@ class Before(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class Dropped(Happening):
+class Dropped(JournalEvent):
     """`count` journal events of the kind `of` were not recorded, or were left out of a batch for the browser."""
 
     kind = "dropped"
     fine = True
     of: str
     count: int
+
+
+# Released names.
+ComponentTurned = ComponentChanged
+DrainTurned = DrainChanged
+ProgrammeTurned = ExperimentChanged

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from core.journal.happening import Happening, each
+from core.journal.events.base import JournalEvent, each
 
 
 class Compared(NamedTuple):
@@ -15,7 +15,7 @@ class Compared(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Reconciled(Happening):
+class Reconciled(JournalEvent):
     """A control loop reconciled a key, and it wrote something, observed a change, or failed and retries in
     `retry_after` virtual seconds. `cause` is the newest revision that triggered it, and `user` the identity that it
     wrote with. Each row of `found` holds what it counted, the observed number and the desired number."""
@@ -56,7 +56,7 @@ class QueuedKey(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class QueuesStood(Happening):
+class QueuesChanged(JournalEvent):
     """The work queues of a controller manager changed. `depths` has the lengths of the queues that are not empty, and
     `keys` the first keys in each state."""
 
@@ -70,7 +70,7 @@ class QueuesStood(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class LoopTurned(Happening):
+class LoopChanged(JournalEvent):
     """A control loop or a whole worker role failed (`fails`) or recovered. `key` is the object that it failed on."""
 
     kind = "loop"
@@ -91,7 +91,7 @@ class Considered(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Decided(Happening):
+class Decided(JournalEvent):
     """The scheduler made a decision for a Pod; the binding follows separately. Each row of `nodes` holds a name, a
     total score and the reason why the node was filtered out, with the winner first. `scores` has the raw, normalized
     and weighted scores by node and plugin. `equals` is the number of nodes tied for the best score, which win in turn.
@@ -116,7 +116,7 @@ class Decided(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class BackedOff(Happening):
+class BackedOff(JournalEvent):
     """An unscheduled Pod entered the back-off queue after `attempts` attempts. The scheduler does not retry it before
     the virtual time `until`."""
 
@@ -128,7 +128,7 @@ class BackedOff(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class RuntimeCalled(Happening):
+class RuntimeCalled(JournalEvent):
     """A container runtime handled a call from the kubelet. A call that does not finish at once gives its duration in
     virtual seconds (`took`). The kubelet was syncing the Pod `key` because of the revision `cause`."""
 
@@ -143,3 +143,8 @@ class RuntimeCalled(Happening):
     key: str = ""
     cause: int = 0
     took: float = 0.0
+
+
+# Released names.
+LoopTurned = LoopChanged
+QueuesStood = QueuesChanged

@@ -3,11 +3,11 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from core.journal.happening import Happening, each
+from core.journal.events.base import JournalEvent, each
 
 
 @dataclass(frozen=True, slots=True)
-class RaftMessage(Happening):
+class RaftMessage(JournalEvent):
     """An etcd member sent a Raft message. `entries` is the number of log entries after `index` that it carries. `lost`
     means that a partition or a stopped receiver dropped it."""
 
@@ -28,7 +28,7 @@ class RaftMessage(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class RoleChanged(Happening):
+class RoleChanged(JournalEvent):
     """An etcd member changed its role or started to follow another leader."""
 
     kind = "raft.role"
@@ -40,7 +40,7 @@ class RoleChanged(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class VoteCast(Happening):
+class VoteCast(JournalEvent):
     """An etcd member granted or refused a vote. `pre` marks a pre-vote, which is not binding."""
 
     kind = "raft.vote"
@@ -60,7 +60,7 @@ class Waited(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Elected(Happening):
+class Elected(JournalEvent):
     """An etcd member won an election with the votes of `voters`, out of `total` voting members. `waits` lists the
     election timeouts of the winner and of the members that started to wait at the same time. It is empty
     after a leadership transfer, a forced timeout or delayed votes. `silence` is the time without a leader, in
@@ -77,7 +77,7 @@ class Elected(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class Committed(Happening):
+class Committed(JournalEvent):
     """An etcd member learned a new commit index."""
 
     kind = "raft.commit"
@@ -90,7 +90,7 @@ class Committed(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class QuorumChanged(Happening):
+class QuorumChanged(JournalEvent):
     """etcd lost or regained quorum (`has`). `alive` members are running and `needed` make a quorum. `but` describes
     running members that do not count."""
 

@@ -2,11 +2,11 @@
 
 from dataclasses import dataclass
 
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 
 
 @dataclass(frozen=True, slots=True)
-class Bound(Happening):
+class Bound(JournalEvent):
     """The binding of a Pod to a node was stored."""
 
     kind = "bound"
@@ -15,7 +15,7 @@ class Bound(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class Written(Happening):
+class Written(JournalEvent):
     """A client outside the control plane created, changed or deleted an object."""
 
     kind = "write"
@@ -28,7 +28,7 @@ class Written(Happening):
 
 
 @dataclass(frozen=True, slots=True)
-class Reported(Happening):
+class Reported(JournalEvent):
     """A Kubernetes Event was written for an object. `gist` is a short summary, and is empty when another entry reports
     the same thing."""
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
-from core.journal.happening import Happening, each
+from core.journal.events.base import JournalEvent, each
 
 FIRST_ERROR = 400  # HTTP status
 
@@ -60,7 +60,7 @@ class EdgeCount(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class RequestsCounted(Happening):
+class RequestsCounted(JournalEvent):
     """Requests ended between the virtual times `start` and `end`. Each row of `counts` holds a virtual second, a
     Service, an outcome (`success`, `error` for an HTTP status of 400 or more, `refused`, `timeout`, `unreachable` or
     `closed`), a mean latency in milliseconds, and the number of requests. The latencies within a row differ by less
@@ -113,7 +113,7 @@ class Span(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class RequestSampled(Happening):
+class RequestSampled(JournalEvent):
     """A request to a Service was kept as an `example`: `typical`, `slowest` or `failed`. `ended` is in virtual
     milliseconds. The first row of `spans` is the whole request. Each has a depth, a kind (`queue`, `cpu`, `throttled`,
     `delay` or `call`), a start and a duration in microseconds, and for a call its target, Pod, outcome, HTTP status,

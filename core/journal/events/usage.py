@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from core.journal.happening import Happening, each
+from core.journal.events.base import JournalEvent, each
 
 
 class PodUsage(NamedTuple):
@@ -38,7 +38,7 @@ class PodUsage(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class UsageSampled(Happening):
+class UsageSampled(JournalEvent):
     """The resource usage on a node has changed, and holds until the node's next entry. `cpu` (millicores) and `memory`
     (MiB) are those of the whole node. Each row of `pods` has a running Pod, its workload, its CPU, the percentage of
     throttled periods, its memory, and the request and the limit for CPU and for memory. For a server, it continues with

@@ -20,7 +20,7 @@ from math import inf
 from typing import Any, ClassVar
 
 from core.journal.events import Compared
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.kubernetes.client.agenda import Agenda
 from core.kubernetes.client.calls import Client
 from core.kubernetes.client.informer import Handler, Informers
@@ -61,7 +61,7 @@ class Context:
     informers: Informers
     random: random.Random
     send: Send
-    record: Callable[[Happening], None]
+    record: Callable[[JournalEvent], None]
     is_watched: Callable[[], bool]
     id: LoopId
     profile: str

@@ -3,7 +3,7 @@
 from operator import itemgetter
 from typing import Any
 
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.models import Cluster
 from core.models.fields import dump_json
 from core.models.journal import ACTOR_MAX
@@ -31,7 +31,7 @@ class JournalWriter:
     def __bool__(self) -> bool:
         return bool(self._rows or self._pack)
 
-    def record(self, happening: Happening) -> None:
+    def record(self, happening: JournalEvent) -> None:
         """Give it the next number."""
         if happening.packed:
             self.record_packed(happening.kind, happening.to_wire())

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from core.journal.reading import undone
+from core.journal.reading import rows_as_of
 from core.kubernetes.etcd import growth
 from core.kubernetes.etcd.conditions import Conditions, conditions_now, conditions_of
 from core.kubernetes.etcd.envelopes import Envelope
@@ -48,7 +48,7 @@ def members_then(
 ) -> tuple[list[Member], Conditions]:
     """The members themselves, and the faults that affected them."""
     present = read_rows(cluster_id)  # first: what changes meanwhile is in the notes
-    notes = undone(cluster_id, seq, growth.MEMBERS, notes=1)
+    notes = rows_as_of(cluster_id, seq, growth.MEMBERS, notes=1)
     members = members_of([growth.row_of(note) for note in notes.values() if note is not None] or present, seed=0)
     conditions = conditions_of(members, faults)
     if last is not None:

@@ -11,7 +11,7 @@ from functools import partial
 from operator import attrgetter
 
 from core.journal.events import Before, QuorumChanged
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.kubernetes.etcd import growth, health, history, manual, transit
 from core.kubernetes.etcd.impact import judge
 from core.kubernetes.etcd.journal_writer import JournalWriter
@@ -204,7 +204,7 @@ class Transaction:
         """Nobody will look back to what was before `revision`, which is compacted."""
         history.forget(self.cluster, revision)
 
-    def record(self, happening: Happening) -> None:
+    def record(self, happening: JournalEvent) -> None:
         """Journal it; written when the transaction ends."""
         self.minutes.record(happening)
 

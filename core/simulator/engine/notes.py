@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from core.journal.events import Decided, Reconciled, RuntimeCalled, WatchDelivered
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.kubernetes.etcd import Transaction
 
 
@@ -19,18 +19,18 @@ class Notes:
         self.is_watched = is_watched
         self.handled = ("", 0)
         self.is_urgent = False
-        self._taken: list[Happening] = []
+        self._taken: list[JournalEvent] = []
 
     def __bool__(self) -> bool:
         return bool(self._taken)
 
-    def record(self, happening: Happening) -> None:
+    def record(self, happening: JournalEvent) -> None:
         """Have it journaled with the next section; fine detail only while it is wanted."""
         if not happening.fine or self.is_watched():
             self._taken.append(self._caused(happening))
             self.is_urgent = self.is_urgent or not _can_wait(happening)
 
-    def _caused(self, happening: Happening) -> Happening:
+    def _caused(self, happening: JournalEvent) -> JournalEvent:
         """With its cause, which whoever did it does not know: a control loop is woken by a key."""
         key, cause = self.handled
         match happening:
@@ -48,7 +48,7 @@ class Notes:
         self.is_urgent = False
 
 
-def _can_wait(happening: Happening) -> bool:
+def _can_wait(happening: JournalEvent) -> bool:
     """Whether the event only follows up on a write, so that no reader computes anything from its time."""
     if isinstance(happening, Reconciled):
         return happening.retry_after is None and (happening.writes > 0 or not happening.note)

@@ -8,7 +8,7 @@ the files (`core.simulator.engine.nodes.control_plane`).
 from collections.abc import Mapping
 from typing import Any
 
-from core.journal.events import Before, ComponentTurned
+from core.journal.events import Before, ComponentChanged
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.controlplane import STATIC_PODS, is_control_plane, kind_of, node_of, target_on
 from core.lib.language import noted
@@ -142,7 +142,7 @@ def _turn(section: Transaction, target: str, row: Component | None, state: State
         _update(section, row, state=state, since=section.now, **values)
     elif (member := section.member(target)) is not None:
         member.turn(state)
-    section.record(ComponentTurned(target, state))
+    section.record(ComponentChanged(target, state))
 
 
 def _update(section: Transaction, row: Component, **values: Any) -> None:

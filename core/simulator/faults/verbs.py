@@ -12,7 +12,7 @@ import orjson
 from django.db.models import Q
 
 from core.journal import announce
-from core.journal.events import Before, ComponentTurned, Intervened
+from core.journal.events import Before, ComponentChanged, Intervened
 from core.journal.reading import Rows
 from core.kubernetes.etcd import Group
 from core.kubernetes.etcd.meeting import belonging
@@ -134,7 +134,7 @@ def turn_member(act: Act) -> str:
     if act.verb == "restart" and member.state == State.PAUSED:
         member.turn(State.STOPPED)
     member.turn(turn.result)
-    act.section.record(ComponentTurned(act.target, turn.result))
+    act.section.record(ComponentChanged(act.target, turn.result))
     if act.verb == "restart" and member.hard_state.blank:
         return f"{_said(act)}; {wordings.WIPED_RESTART}"
     if static_pods.is_static(act) and (note := static_pods.after(act)):
@@ -181,7 +181,7 @@ def turn_component(act: Act) -> str:
     if turn.result == State.STOPPED:
         forget(act, row)
     row.save(update_fields=["state", "since", "starts"])
-    act.section.record(ComponentTurned(act.target, turn.result))
+    act.section.record(ComponentChanged(act.target, turn.result))
     if row.kind == "node" and static_pods.follow_machine(act, row.node):
         return _said(act)
     message = wordings.PAST[act.verb].format(target=act.target)
@@ -244,7 +244,7 @@ def switch_mode(act: Act) -> str:
     if row.state != State.STOPPED:
         row.starts, row.state, row.since = row.starts + 1, State.RUNNING, act.section.now
     row.save(update_fields=["mode", "starts", "state", "since"])
-    act.section.record(ComponentTurned(act.target, row.state))
+    act.section.record(ComponentChanged(act.target, row.state))
     return (wordings.SWITCHED if row.state == State.RUNNING else wordings.SWITCHES).format(
         target=act.target, peer=act.peer
     )

@@ -14,7 +14,7 @@ from weakref import WeakKeyDictionary
 import redis
 from channels.layers import get_channel_layer  # type: ignore[import-untyped]
 
-from core.journal import Announcement, heard
+from core.journal import Announcement, notify_listeners
 
 logger = logging.getLogger(__name__)
 
@@ -82,7 +82,7 @@ async def listen(me: str) -> None:
         message = await layer.receive(channel)  # the layer joins again by itself after Redis was away
         if message.get("type") == MOVED and message["sender"] != me:  # one's own listeners were told at the commit
             for said in from_message(message):
-                heard(said)
+                notify_listeners(said)
 
 
 _listening: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Task[None]] = WeakKeyDictionary()

@@ -15,7 +15,7 @@ from django.db.models import Q, QuerySet
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.hidden_components import is_told
 from core.journal.actors import TEACHER
-from core.journal.events import AdmissionSwitched, ComponentTurned, EtcdChanged, Intervened, ShellUsed
+from core.journal.events import AdmissionSwitched, ComponentChanged, EtcdChanged, Intervened, ShellUsed
 from core.journal.reading import Entry, of_kinds
 from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.lib.kube.objects import Obj, is_deleting
@@ -33,7 +33,7 @@ __all__ = ["FAULT_KINDS", "OF_CLIENTS", "SYSTEM", "Attribution", "has_acted", "h
 
 BATCH = 500  # revisions in one query
 INSTANT = 1e-4  # virtual seconds
-FAULT_KINDS = (Intervened.kind, ComponentTurned.kind, AdmissionSwitched.kind, EtcdChanged.kind)
+FAULT_KINDS = (Intervened.kind, ComponentChanged.kind, AdmissionSwitched.kind, EtcdChanged.kind)
 OF_CLIENTS = Q(cause__in=(BY_CLIENT, BY_INSTRUCTOR)) | ~Q(actor__startswith=SYSTEM)
 POD_OWNERS = ("replicasets.apps", "jobs.batch")
 

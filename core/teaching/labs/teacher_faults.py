@@ -18,7 +18,7 @@ from core.journal.actors import TEACHER
 from core.journal.effects import Decoder, Key, key_of, link_of
 from core.journal.events import (
     AdmissionSwitched,
-    ComponentTurned,
+    ComponentChanged,
     Effect,
     EtcdChanged,
     Intervened,
@@ -121,13 +121,13 @@ class TeacherFaults:
     def of(cls, entries: Iterable[Entry[Any]]) -> "TeacherFaults":
         """Read a cluster's entries of `attribution.FAULT_KINDS`, oldest first."""
         faults, decoder = cls(), Decoder()
-        turned: list[Entry[ComponentTurned]] = []  # a fault records these just before itself
+        turned: list[Entry[ComponentChanged]] = []  # a fault records these just before itself
         for entry in entries:
             event = entry.event
-            if turned and (turned[0].time != entry.time or not isinstance(event, ComponentTurned | Intervened)):
+            if turned and (turned[0].time != entry.time or not isinstance(event, ComponentChanged | Intervened)):
                 faults._add_turned(turned)
                 turned = []
-            if isinstance(event, ComponentTurned):
+            if isinstance(event, ComponentChanged):
                 turned.append(entry)
             elif isinstance(event, Intervened):
                 faults._add_fault(entry, decoder.effects(event), [each.seq for each in (*turned, entry)])
@@ -155,7 +155,7 @@ class TeacherFaults:
             if not is_legacy or effect.kind in LEGACY_KINDS:
                 self._set(effect, seqs[0], entry.time, is_teachers=is_teachers, is_legacy=is_legacy)
 
-    def _add_turned(self, entries: Sequence[Entry[ComponentTurned]]) -> None:
+    def _add_turned(self, entries: Sequence[Entry[ComponentChanged]]) -> None:
         """Attribute processes that started or stopped without a fault, as after systemctl or a changed manifest."""
         if any(fault.event.effects is None for fault in self.faults):
             return

@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from core.journal import Announcement, heard
+from core.journal import Announcement, notify_listeners
 from core.kubernetes.apiserver.section.batcher import Batcher
 from core.lib.kube.errors import ApiError, Forbidden, StoreTimeout
 from core.lib.kube.requests import ADMIN, Request
@@ -83,7 +83,7 @@ def test_untouched_store_is_tried_again_when_the_cluster_moves_on():
     server = Server([StoreTimeout(is_untouched=True), {"kind": "Pod"}])
     server.gate.set()
     batcher = Batcher(server, time.monotonic, patience=5)
-    threading.Timer(0.05, lambda: heard(Announcement(7, 1, 1, frozenset()))).start()
+    threading.Timer(0.05, lambda: notify_listeners(Announcement(7, 1, 1, frozenset()))).start()
     assert batcher.submit(create("a")) == {"kind": "Pod"}
     batcher.close()
 
@@ -109,7 +109,7 @@ def test_what_a_controller_is_about_to_make_is_waited_for():
     server = Server([premature(), {"kind": "Pod"}])
     server.gate.set()
     batcher = Batcher(server, time.monotonic)
-    threading.Timer(0.05, lambda: heard(Announcement(7, 1, 1, frozenset()))).start()
+    threading.Timer(0.05, lambda: notify_listeners(Announcement(7, 1, 1, frozenset()))).start()
     assert batcher.submit(create("a")) == {"kind": "Pod"}
     batcher.close()
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from core.analysis.readmodel.cluster_view import NothingThere, Past
-from core.journal.events import Compared, Depth, QueuedKey, QueuesStood, Reconciled
+from core.journal.events import Compared, Depth, QueuedKey, QueuesChanged, Reconciled
 from core.web.dashboard.inspect.controller import facts, words
 from core.web.dashboard.inspect.controller.facts import LOOPS, Controller, Deed, Manager, Run, purpose, runs
 from core.web.dashboard.inspect.controller.panel import controller, controllers
@@ -165,7 +165,7 @@ def test_the_clouds_controllers_have_panels_like_the_others() -> None:
         controllers(moment, "nonsense")
 
 
-STOOD = QueuesStood(
+STOOD = QueuesChanged(
     "controller-manager",
     (Depth("replicaset", 1, 1, 20), Depth("job", 0, 0, 1)),
     (

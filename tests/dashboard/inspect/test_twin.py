@@ -3,7 +3,7 @@
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.journal.events import ComponentTurned, Intervened
+from core.journal.events import ComponentChanged, Intervened
 from core.web.dashboard.inspect.pod.brief import brief
 from core.web.dashboard.inspect.silence import unheard_nodes
 from core.web.dashboard.inspect.twin import log, tables
@@ -64,7 +64,7 @@ def test_cut_wire_can_be_joined() -> None:
 
 
 def test_log_is_in_the_order_of_the_cluster_own_time() -> None:
-    journal = [past(ComponentTurned("scheduler", "stopped"), 9), past(Intervened("kill", "scheduler"), 10)]
+    journal = [past(ComponentChanged("scheduler", "stopped"), 9), past(Intervened("kill", "scheduler"), 10)]
     assert log.lines(scene(journal=journal), 100) == [
         ("00:01:31", "scheduler is stopped", "?at=91.00"),
         ("00:01:30", "scheduler was killed", "?at=90.00"),

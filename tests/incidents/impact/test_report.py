@@ -8,7 +8,7 @@ from core.analysis.incidents.impact import Records, Write, measure
 from core.analysis.incidents.impact.first_detection import Detection
 from core.analysis.incidents.impact.serialization import report_of
 from core.analysis.incidents.impact.shortfalls import Shortfall
-from core.journal.events import ComponentTurned, Intervened, RequestAnswered, RoleChanged
+from core.journal.events import ComponentChanged, Intervened, RequestAnswered, RoleChanged
 from core.journal.reading import Entry
 from core.lib.kube.objects import Key, Obj, key_of
 from tests.builders import make_pod
@@ -58,7 +58,7 @@ def span(verb: str, target: str, *happened: Any, peer: str = "", **more: Any) ->
     told = [one for one in happened if not isinstance(one, Write)]
     entries = [Entry(number, time, event) for number, (time, event) in enumerate(told, 2)]
     if verb == "kill" and not target.startswith("pod/"):
-        entries.insert(0, Entry(0, 100.0, ComponentTurned(target, "stopped")))
+        entries.insert(0, Entry(0, 100.0, ComponentChanged(target, "stopped")))
     fault = Entry(1, 100.0, Intervened(verb, target, peer))
     objects = {resource: {key_of(obj): obj for obj in found} for resource, found in THERE.items()}
     usual = {"until": 500.0, "objects": objects, "members": MEMBERS, "needed": 2, "leader": "etcd-0"}

@@ -5,7 +5,7 @@ from typing import Any
 
 from core.analysis.incidents.impact.records import Records
 from core.journal.effects import Decoder, link_of
-from core.journal.events import ComponentTurned, Effect, Intervened, RoleChanged
+from core.journal.events import ComponentChanged, Effect, Intervened, RoleChanged
 from core.journal.fault_verbs import KILLED, NOSPACE, REMOVED
 from core.journal.reading import Entry
 from core.lib.impairments import PARTITION, Links
@@ -31,7 +31,7 @@ class ClusterState:
     def follow(self, entry: Entry[Any]) -> bool:
         """Apply a journal entry, and return whether it can have changed the state."""
         match entry.event:
-            case ComponentTurned(target=target, state=state):
+            case ComponentChanged(target=target, state=state):
                 (self.down.discard if state == State.RUNNING else self.down.add)(target)
             case RoleChanged(role=role, member=member) if role == LEADER:
                 self.leader = member

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from core.analysis.incidents.impact.records import NODES, PODS, WORKLOADS, Records, Write
-from core.journal.events import CopyMended, RoleChanged
+from core.journal.events import CacheRepaired, RoleChanged
 from core.lib.impairments import ETCD
 from core.lib.kube.controlplane import kind_of, with_static_pods
 from core.lib.kube.holders import leader_of
@@ -77,7 +77,7 @@ def pods(records: Records) -> Iterator[Detection]:
 def copies(records: Records) -> Iterator[Detection]:
     """A component that missed a watch event corrects its informer cache."""
     for entry in records.entries:
-        if isinstance(entry.event, CopyMended) and entry.event.target == records.fault.event.target:
+        if isinstance(entry.event, CacheRepaired) and entry.event.target == records.fault.event.target:
             yield Detection(entry.time, entry.event.target, f"corrected its informer cache after {entry.event.by}")
 
 

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 import orjson
 
 from core.analysis.incidents.impact import EVENT_TYPES, RESOURCES, Impact, Records, Write, measure
-from core.journal.events import Before, ComponentTurned, Intervened
+from core.journal.events import Before, ComponentChanged, Intervened
 from core.journal.reading import since
 from core.journal.traffic import counted_between, counts_in
 from core.kubernetes.apiserver.store.watchcache import place_of
@@ -80,7 +80,7 @@ def first_entry(fault: JournalEntry) -> int:
     rows = JournalEntry.objects.filter(cluster_id=fault.cluster_id, seq__lt=fault.seq).order_by("-seq")
     targets = with_static_pods(fault.data["target"])
     for kind, data in rows.values_list("kind", "data")[: 2 * len(targets) + 1]:
-        is_of_it = data["target"] in targets if kind == ComponentTurned.kind else kind == Before.kind
+        is_of_it = data["target"] in targets if kind == ComponentChanged.kind else kind == Before.kind
         if not is_of_it or data.get("table", "component") != "component":
             break
         first -= 1

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from core.journal.events import (
-    ComponentTurned,
-    CopyMended,
+    CacheRepaired,
+    ComponentChanged,
     Intervened,
     QuorumChanged,
     RequestAnswered,
@@ -26,7 +26,7 @@ PODS, NODES, SLICES = "pods", "nodes", "endpointslices.discovery.k8s.io"
 RESOURCES = frozenset({PODS, NODES, SLICES, LEASES}) | WORKLOADS
 """The resources whose changes count."""
 
-EVENT_TYPES = (RoleChanged, QuorumChanged, ComponentTurned, Intervened, CopyMended, RequestAnswered)
+EVENT_TYPES = (RoleChanged, QuorumChanged, ComponentChanged, Intervened, CacheRepaired, RequestAnswered)
 """The journal events that count."""
 
 

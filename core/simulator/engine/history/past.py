@@ -15,7 +15,7 @@ from typing import NamedTuple, TypeVar
 from django.db.models import Q, QuerySet
 
 from core.journal.events import SAMPLES
-from core.journal.reading import undone
+from core.journal.reading import rows_as_of
 from core.kubernetes.etcd import Change, group_status_then, kept_since, newest_versions, values_of
 from core.lib.language import noted
 from core.models import Cluster, Component, Failure, Fault, JournalEntry, Revision
@@ -110,7 +110,7 @@ def _newest_by(time_of: Callable[[int, int], list[tuple[float]]], cluster: Clust
 def cluster_then(cluster: Cluster, then: Then) -> Cluster:
     """Its row as it was; whoever saves it changes the past."""
     found = copy.copy(cluster)
-    for columns in undone(cluster.pk, then.seq, "cluster").values():
+    for columns in rows_as_of(cluster.pk, then.seq, "cluster").values():
         for name, value in (columns or {}).items():
             setattr(found, name, value)
     found.revision, found.journal_seq = then.revision, then.seq
@@ -149,7 +149,7 @@ def faults_then(cluster: Cluster, then: Then) -> QuerySet[Fault]:
 def rows_then(model: type[M], cluster: Cluster, then: Then) -> list[M]:
     """The rows of a small table, which are noted under the names they go by."""
     rows = {str(row): row for row in model._default_manager.filter(cluster=cluster)}
-    for name, was in undone(cluster.pk, then.seq, model._meta.model_name or "").items():
+    for name, was in rows_as_of(cluster.pk, then.seq, model._meta.model_name or "").items():
         rows.pop(name, None)
         if was is not None:
             rows[name] = model(**was)

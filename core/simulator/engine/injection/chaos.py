@@ -12,7 +12,7 @@ import orjson
 
 from core.journal import announce
 from core.journal.actors import TEACHER
-from core.journal.events import ProgrammeTurned
+from core.journal.events import ExperimentChanged
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client import Agenda, Reconciler
 from core.kubernetes.etcd import Group, group_status
@@ -70,7 +70,7 @@ def start(cluster: Cluster, text: str, *, by: str = "", now: Now | None = None) 
         if running := Programme.running(cluster.pk):
             raise NothingToDo(ONE_AT_A_TIME.format(title=running.title))
         Programme.objects.create(cluster=cluster, title=plan.title, text=text, began=at, agenda=agenda)
-    _publish(cluster, ProgrammeTurned(plan.title, runs=True, by=by), now)
+    _publish(cluster, ExperimentChanged(plan.title, runs=True, by=by), now)
     return "; ".join([noted("“{title}” was started", title=plan.title), *warnings])
 
 
@@ -222,7 +222,7 @@ def _send_request(server: ApiServer, step: Step, target: str, by: str) -> None:
 def _finish(cluster: Cluster, row: Programme, now: Now, *, by: str = "") -> None:
     row.ended, row.agenda, row.hides = now(cluster), [], []
     _save(row, "ended", "agenda", "hides")
-    _publish(cluster, ProgrammeTurned(row.title, runs=False, by=by), now)
+    _publish(cluster, ExperimentChanged(row.title, runs=False, by=by), now)
 
 
 def _save(row: Programme, *fields: str) -> None:
@@ -230,7 +230,7 @@ def _save(row: Programme, *fields: str) -> None:
         row.save(update_fields=fields)
 
 
-def _publish(cluster: Cluster, event: ProgrammeTurned, now: Now) -> None:
+def _publish(cluster: Cluster, event: ExperimentChanged, now: Now) -> None:
     """Write the event to the journal, and notify the dashboards and the cluster's drivers."""
     with Group(cluster.pk, now).transaction() as section:
         section.cluster.topology += 1

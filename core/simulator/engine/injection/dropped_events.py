@@ -8,7 +8,7 @@ event is lost, and is healed with the cache. A new driver relists, which also he
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from core.journal.events import CopyMended, EventLost
+from core.journal.events import CacheRepaired, EventLost
 from core.kubernetes.client import Delivery, Informers
 from core.kubernetes.client.lossy import LossyInformers
 from core.kubernetes.etcd import Transaction
@@ -104,5 +104,5 @@ class DroppedEvents:
                 self.notes.record(EventLost(lapse.target, lost.resource, str(lost.key), lost.revision, known))
                 lapse.kind = self._turned[lapse.fault] = DRIFT
             if lost is not None and mended and lapse.kind == DRIFT:
-                self.notes.record(CopyMended(lapse.target, lost.resource, str(lost.key), mended))
+                self.notes.record(CacheRepaired(lapse.target, lost.resource, str(lost.key), mended))
                 lapse.kind = self._turned[lapse.fault] = HEALED

@@ -15,8 +15,8 @@ from typing import Any, NamedTuple, Self
 import orjson
 
 from core.journal.actors import TEACHER
-from core.journal.events import DrainTurned
-from core.journal.happening import Happening
+from core.journal.events import DrainChanged
+from core.journal.events.base import JournalEvent
 from core.journal.reading import newest
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client import Agenda, Informers, Reconciler
@@ -70,10 +70,12 @@ def _signature(cluster_id: int, node: str, wish: Drain) -> str:
     """Return TEACHER if the drain is an instructor's. A student can write the annotation, so the journal must agree."""
     if wish.by != TEACHER:
         return ""
-    return next((TEACHER for entry in newest(cluster_id, [DrainTurned], 1, node=node) if _is_teachers(entry.event)), "")
+    return next(
+        (TEACHER for entry in newest(cluster_id, [DrainChanged], 1, node=node) if _is_teachers(entry.event)), ""
+    )
 
 
-def _is_teachers(event: DrainTurned) -> bool:
+def _is_teachers(event: DrainChanged) -> bool:
     return event.by == TEACHER and event.how in ("begun", "held up")
 
 
@@ -85,10 +87,10 @@ def drain(server: ApiServer, node: str, by: str = "") -> str:
     server.cache.catch_up()
     pods = [pod for pod in server.cache.all("pods") if node_of(pod) == node]
     wanted, stays = [pod for pod in pods if is_evictable(pod)], evict_pods(execute, pods)
-    turned = [DrainTurned(node, "begun", by=by)]
+    turned = [DrainChanged(node, "begun", by=by)]
     if not any(map(is_awaited, pods)):
         _note(execute, node, None)
-        turned.append(DrainTurned(node, "done", signature))
+        turned.append(DrainChanged(node, "done", signature))
     elif stays:
         _note(execute, node, wish._replace(stays=stays))
         turned.append(held_up(node, stays, signature))
@@ -105,7 +107,7 @@ def stop_drain(server: ApiServer, node: str, by: str = "") -> str:
     if found is None or Drain.of(found) is None:
         raise NotFound(NOT_DRAINED.format(node=node))
     _note(sent_by(by, server.execute), node, None)
-    _tell(server, DrainTurned(node, "given up", by=by))
+    _tell(server, DrainChanged(node, "given up", by=by))
     return GIVEN_UP.format(node=node)
 
 
@@ -117,7 +119,7 @@ class Drains:
         informers: Informers,
         agenda: Agenda[Reconciler],
         execute: Execute,
-        record: Callable[[Happening], None],
+        record: Callable[[JournalEvent], None],
         cluster_id: int,
     ) -> None:
         self._cluster_id = cluster_id
@@ -154,7 +156,7 @@ class Drains:
         execute = sent_by(by, self._execute)
         if not is_closed or not any(map(is_awaited, pods)):
             _note(execute, node, None)
-            self._record(DrainTurned(node, "done" if is_closed else "given up", by))
+            self._record(DrainChanged(node, "done" if is_closed else "given up", by))
         elif (stays := evict_pods(execute, pods)) != wish.stays:
             _note(execute, node, wish._replace(stays=stays))
             if stays:
@@ -185,12 +187,12 @@ def eviction(pod: Obj) -> Request:
     return Request("create", "pods", key.namespace, key.name, subresource="eviction", body=body, user=ADMIN)
 
 
-def held_up(node: str, stays: Mapping[str, str], by: str = "") -> DrainTurned:
+def held_up(node: str, stays: Mapping[str, str], by: str = "") -> DrainChanged:
     """Some pods are not to go yet."""
-    return DrainTurned(node, "held up", by, pods=tuple(stays), why="; ".join(dict.fromkeys(stays.values())))
+    return DrainChanged(node, "held up", by, pods=tuple(stays), why="; ".join(dict.fromkeys(stays.values())))
 
 
-def _tell(server: ApiServer, *turned: DrainTurned) -> None:
+def _tell(server: ApiServer, *turned: DrainChanged) -> None:
     """Have it journaled."""
 
     def record(section: Transaction) -> None:

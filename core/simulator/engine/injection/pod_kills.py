@@ -6,8 +6,8 @@ As with `kill -9` on a real node, the API server learns of it only from the kube
 from collections.abc import Callable, Mapping
 
 from core.journal.events import Effect, Intervened
+from core.journal.events.base import JournalEvent
 from core.journal.fault_verbs import KILLED
-from core.journal.happening import Happening
 from core.kubernetes.client import Informers
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.cri import kill_pod
@@ -28,7 +28,7 @@ def carry_out(
     informers: Informers,
     disks: Mapping[str, Disk],
     tasks: Tasks,
-    record: Callable[[Happening], None],
+    record: Callable[[JournalEvent], None],
     unsaved: dict[int, float] | None = None,
 ) -> None:
     """Kill the processes of every pod that a fault row names, and close the row or add it to `unsaved`.

@@ -10,7 +10,7 @@ import traceback
 from dataclasses import dataclass
 from pathlib import Path
 
-from core.journal.events import Before, LoopTurned
+from core.journal.events import Before, LoopChanged
 from core.kubernetes.client import LoopId
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.backoff import backoff
@@ -149,7 +149,7 @@ def record(section: Transaction, loop_id: LoopId, failing: Failing | None) -> No
     rows = Failure.objects.filter(cluster=section.cluster, **dict(zip(ID, loop_id, strict=True))).values()
     section.record(Before("failure", {"/".join(filter(None, loop_id)): next(map(dict, rows), None)}))
     error, key = (failing.error, failing.key) if failing is not None else ("", "")
-    section.record(LoopTurned(loop_id.target, loop_id.loop, failing is not None, error, key))
+    section.record(LoopChanged(loop_id.target, loop_id.loop, failing is not None, error, key))
 
 
 def words(error: Exception) -> str:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from itertools import chain
 from math import inf
 
-from core.journal.events import Depth, QueuedKey, QueuesStood
+from core.journal.events import Depth, QueuedKey, QueuesChanged
 from core.kubernetes.client import Agenda, Reconciler, WorkQueue
 from core.kubernetes.client.loopid import ELECTION
 from core.kubernetes.client.queue import EMPTY, Look
@@ -29,7 +29,7 @@ class Queues:
         self.agenda = agenda
         self.units = units
         self.notes = notes
-        self._told: dict[str, QueuesStood] = {}
+        self._told: dict[str, QueuesChanged] = {}
         self._by_target: dict[str, list[tuple[str, WorkQueue]]] = {}
         self._listed = -1  # `units.changes` when `_by_target` was built
         self._holds_until = inf  # virtual time up to which nothing of it can have changed by itself
@@ -51,7 +51,7 @@ class Queues:
             self.notes.record(stood)
         self._holds_until = min(chain.from_iterable(map(_ends, self._told.values())), default=inf)
 
-    def _news(self) -> Iterator[QueuesStood]:
+    def _news(self) -> Iterator[QueuesChanged]:
         if self._listed != self.units.changes:
             self._listed, self._by_target = self.units.changes, defaultdict(list)
             for loop_id, loop in self.units.loops.items():
@@ -63,7 +63,7 @@ class Queues:
                 yield stood
 
 
-def _standing(target: str, queues: list[tuple[str, WorkQueue]]) -> QueuesStood:
+def _standing(target: str, queues: list[tuple[str, WorkQueue]]) -> QueuesChanged:
     depths: list[Depth] = []
     keys: list[QueuedKey] = []
     for loop, queue in queues:
@@ -71,7 +71,7 @@ def _standing(target: str, queues: list[tuple[str, WorkQueue]]) -> QueuesStood:
             depth, shown = _rows(loop, look)
             depths.append(depth)
             keys += shown
-    return QueuesStood(target, tuple(depths), tuple(keys))
+    return QueuesChanged(target, tuple(depths), tuple(keys))
 
 
 def _rows(loop: str, look: Look) -> tuple[Depth, list[QueuedKey]]:
@@ -81,7 +81,7 @@ def _rows(loop: str, look: Look) -> tuple[Depth, list[QueuedKey]]:
     return Depth(loop, *look.depths), keys
 
 
-def _ends(stood: QueuesStood) -> Iterator[float]:
+def _ends(stood: QueuesChanged) -> Iterator[float]:
     """When each queue may be another: at once for what is under way."""
     dues = {key.loop: key.due for key in reversed(stood.keys) if key.place == RESTING}
     for depth in stood.depths:

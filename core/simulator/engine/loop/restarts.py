@@ -12,7 +12,7 @@ from django.db import transaction
 from django.db.models import F
 
 from core.journal import announce
-from core.journal.events import Before, ComponentTurned, LeaseLost
+from core.journal.events import Before, ComponentChanged, LeaseLost
 from core.kubernetes.etcd import Transaction
 from core.models import Cluster, Component, State
 
@@ -28,7 +28,7 @@ def restart_after_lost_lease(section: Transaction, target: str) -> None:
         section.record(Before("component", {target: dict(before)}))
         section.record(LeaseLost(target))
         if is_static:
-            section.record(ComponentTurned(target, State.STOPPED))
+            section.record(ComponentChanged(target, State.STOPPED))
             transaction.on_commit(partial(announce, section, topology=True))
     section.cluster.topology += 1
     Cluster.objects.filter(pk=section.cluster.pk).update(topology=section.cluster.topology)

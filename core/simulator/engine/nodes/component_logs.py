@@ -13,8 +13,8 @@ from typing import Any
 import orjson
 from django.db.models import QuerySet
 
-from core.journal.events import ComponentTurned, Decided, EtcdChanged, LeaseLost, RoleChanged, VoteCast
-from core.journal.happening import Happening
+from core.journal.events import ComponentChanged, Decided, EtcdChanged, LeaseLost, RoleChanged, VoteCast
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
 from core.kubernetes.controllers import REGISTRY as CONTROLLERS
 from core.kubernetes.etcd.metadata import Metadata
@@ -59,7 +59,7 @@ class History:
     since: float
     until: float
 
-    def events(self, *kinds: type[Happening], **fields: Any) -> list[Entry[Any]]:
+    def events(self, *kinds: type[JournalEvent], **fields: Any) -> list[Entry[Any]]:
         """Return the newest journal entries of these kinds, oldest first."""
         found = newest(self.cluster.pk, kinds, LINES_MAX, since=self.since, before=self.until, **fields)
         return found[::-1]
@@ -92,8 +92,8 @@ class History:
         return earlier[-1] == State.RUNNING if earlier else self._was_running_before
 
     @cached_property
-    def _turns(self) -> list[Entry[ComponentTurned]]:
-        return newest(self.cluster.pk, [ComponentTurned], LINES_MAX, before=self.until, target=self.target)[::-1]
+    def _turns(self) -> list[Entry[ComponentChanged]]:
+        return newest(self.cluster.pk, [ComponentChanged], LINES_MAX, before=self.until, target=self.target)[::-1]
 
     @property
     def _was_running_before(self) -> bool:
@@ -175,7 +175,7 @@ def _etcd(history: History) -> Iterator[Line]:
     for _, time, event in history.events(RoleChanged, VoteCast, member=history.target):
         for message in _raft_messages(event, own, lambda name: ids.get(name, name)):
             yield time, zap(time, INFO, "raft/raft.go", message)
-    for _, time, event in history.events(ComponentTurned):
+    for _, time, event in history.events(ComponentChanged):
         if event.target in ids and event.target != history.target and time > history.started:
             is_up, peer = event.state == State.RUNNING, {"peer-id": ids[event.target]}
             message = "peer became active" if is_up else "peer became inactive (message send to peer failed)"

@@ -11,7 +11,7 @@ from functools import partial
 from django.db import transaction
 
 from core.journal import announce
-from core.journal.events import Before, ComponentTurned
+from core.journal.events import Before, ComponentChanged
 from core.kubernetes.client import Agenda, Reconciler
 from core.kubernetes.etcd import Transaction
 from core.kubernetes.kubelet import problems
@@ -176,7 +176,7 @@ class Systemd:
             if (before := stored.values().first()) is not None:
                 stored.update(state=row.state, starts=row.starts, since=row.since)
                 section.record(Before("component", {target: dict(before)}))
-                section.record(ComponentTurned(target, row.state))
+                section.record(ComponentChanged(target, row.state))
         self.unsaved.clear()
         section.cluster.topology += 1
         Cluster.objects.filter(pk=section.cluster.pk).update(topology=section.cluster.topology)

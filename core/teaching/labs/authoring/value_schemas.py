@@ -6,7 +6,7 @@ from functools import cache
 from typing import Any, get_origin
 
 from core.journal.events import KINDS
-from core.journal.happening import wire_name
+from core.journal.events.base import wire_name
 from core.lib.apimachinery.cel.types import Type
 from core.lib.apimachinery.cel.values import TYPE_NAMES
 from core.lib.apimachinery.validation import claims, common, cronjobs, ingresses, pods, services, volumes

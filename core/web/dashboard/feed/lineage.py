@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, TypeVar
 from core.journal.actors import OF_NO_PERSON as OF_NO_PERSON
 from core.journal.actors import is_person as is_person
 from core.journal.events import Bound, Decided, Reported, Written
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 
 Name = TypeVar("Name", int, str)
@@ -29,7 +29,7 @@ class Link(NamedTuple):
     cause: int
 
 
-THINGS: dict[type[Happening], Callable[[Any], str]] = {
+THINGS: dict[type[JournalEvent], Callable[[Any], str]] = {
     Decided: lambda event: f"pods/{event.pod}",
     Bound: lambda event: f"pods/{event.pod}",
     Reported: lambda event: "/".join(filter(None, (event.resource, event.namespace, event.name))),

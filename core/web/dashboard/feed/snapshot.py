@@ -20,7 +20,7 @@ from core.journal.events import (
     RequestAnswered,
     Written,
 )
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
 from core.journal.sentences import SENTENCES
 from core.kubernetes.apiserver.server import ApiServer
@@ -183,11 +183,11 @@ def bindings(pods: list[Obj]) -> list[Entry[Bound]]:
     ]
 
 
-def events(cache: WatchCache, revision: int) -> list[Entry[Happening]]:
+def events(cache: WatchCache, revision: int) -> list[Entry[JournalEvent]]:
     """The newest Events of the cluster, told with their own time; and how many older ones are not told, for what is counted
     of them is then not all that happened."""
     newest = cache.newest("events", EVENTS)
-    entries: list[Entry[Happening]] = [
+    entries: list[Entry[JournalEvent]] = [
         Entry(min(revision, revision_of(obj)), happened_at(obj), reported(obj, registry=cache.registry))
         for obj in newest
     ]

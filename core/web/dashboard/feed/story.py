@@ -6,7 +6,7 @@ The journal does not have these, for the revisions do. Their entries are numbere
 from collections.abc import Iterable, Iterator
 
 from core.journal.events import Bound, Dropped, Reported, Written
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 from core.kubernetes.apiserver.store.watchcache import Event
 from core.lib.kube.events import COMBINED, about
@@ -24,7 +24,7 @@ DID = {"ADDED": "created", "MODIFIED": "changed", "DELETED": "deleted"}
 
 def story_of(
     changes: Iterable[Event], versions: Versions, registry: Registry, events_max: int
-) -> Iterator[Entry[Happening]]:
+) -> Iterator[Entry[JournalEvent]]:
     """Yield the events that changes imply. Kubernetes Events beyond `events_max` are only counted, and not parsed."""
     events: list[Event] = []
     for change in changes:

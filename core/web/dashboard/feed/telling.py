@@ -9,13 +9,13 @@ from collections.abc import Iterable
 from typing import Any
 
 from core.journal.events import ClockSet, Dropped, Reconciled, RequestAnswered, RuntimeCalled
-from core.journal.happening import Happening
+from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, RawEntry
 from core.journal.sentences import reason, sentence
 from core.lib.language import retold
 from core.web.dashboard.feed.lineage import Lineage
 
-NOTES: dict[type[Happening], tuple[str, ...]] = {
+NOTES: dict[type[JournalEvent], tuple[str, ...]] = {
     ClockSet: ("did", "then"),
     Reconciled: ("note",),
     RuntimeCalled: ("detail",),
@@ -25,7 +25,7 @@ NOTES: dict[type[Happening], tuple[str, ...]] = {
 
 def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
     """Return an event as the browser gets it, with its sentence, its reason and the write that it follows from."""
-    event: Happening = entry.event
+    event: JournalEvent = entry.event
     made = _fields(entry.seq, entry.time, type(event), event.to_wire())
     if root := lineage.root_of(entry):
         made["root"] = root
@@ -36,7 +36,7 @@ def told(entry: Entry[Any], lineage: Lineage) -> dict[str, Any]:
     return made
 
 
-def _fields(seq: int, time: float, kind: type[Happening], data: dict[str, Any]) -> dict[str, Any]:
+def _fields(seq: int, time: float, kind: type[JournalEvent], data: dict[str, Any]) -> dict[str, Any]:
     made = {"k": kind.kind, "s": seq, "at": time, "actor": data.get(kind.author.rstrip("_"), ""), **data}
     for name in kind.kept:
         made.pop(name, None)
@@ -50,7 +50,7 @@ def _fields(seq: int, time: float, kind: type[Happening], data: dict[str, Any]) 
 def journal_of(entries: Iterable[RawEntry], lineage: Lineage, fine_max: int) -> list[dict[str, Any]]:
     """Return the entries as the browser gets them: up to `fine_max` of each fine kind, then the numbers of the rest."""
     journal = []
-    seen: dict[type[Happening], int] = {}
+    seen: dict[type[JournalEvent], int] = {}
     dropped: dict[str, tuple[int, float, int]] = {}
     for entry in entries:
         seq, time, kind, data = entry

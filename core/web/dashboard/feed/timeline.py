@@ -12,7 +12,7 @@ from django.db.models.functions import Cast, Floor
 
 from core.analysis.readmodel.hidden_components import hidden_in, is_told
 from core.journal.effects import with_effects
-from core.journal.events import ComponentTurned, Intervened, QuorumChanged, RoleChanged
+from core.journal.events import ComponentChanged, Intervened, QuorumChanged, RoleChanged
 from core.journal.reading import newest
 from core.journal.sentences import sentence
 from core.kubernetes.client.transport import WatchEvent
@@ -26,7 +26,7 @@ from core.web.dashboard.feed.lineage import OF_NO_PERSON, is_person
 from core.web.dashboard.feed.traffic import series, series_on_wire
 from core.web.dashboard.moments import seconds_on_clock
 
-MARKED = (RoleChanged, QuorumChanged, Intervened, ComponentTurned)
+MARKED = (RoleChanged, QuorumChanged, Intervened, ComponentChanged)
 MARKS_MAX = 5000
 STEP = 0.01  # seconds: as fine as moments are named
 HEARTBEAT = Q(resource__in=CHATTER) | Q(resource="nodes", actor__startswith=NODE)

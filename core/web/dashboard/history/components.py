@@ -9,7 +9,7 @@ from core.analysis.readmodel.history import ROOT, path_of
 from core.analysis.why.silence import panel_of
 from core.analysis.why.subjects import address_of
 from core.journal.effects import key_of
-from core.journal.events import ComponentTurned, Effect, Intervened, QuorumChanged, RoleChanged
+from core.journal.events import ComponentChanged, Effect, Intervened, QuorumChanged, RoleChanged
 from core.journal.fault_verbs import PAUSED, REMOVED, STOPPED, UNDO
 from core.journal.reading import Entry
 from core.lib.kube.objects import Key
@@ -72,7 +72,7 @@ class _LaneBuilder:
     def apply(self, at: float, event: Any) -> None:
         self.at, self.is_initial = at, False
         match event:
-            case ComponentTurned(target=target, state=state):
+            case ComponentChanged(target=target, state=state):
                 self.states[target] = state
                 if state == STOPPED and target in self.roles:  # a member restarts as a follower
                     self.roles[target] = "follower", self.roles[target][1]

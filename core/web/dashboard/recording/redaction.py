@@ -93,7 +93,7 @@ def _safe_fields(entry: dict[str, Any]) -> dict[str, Any]:
     match entry["k"]:
         case events.RequestAnswered.kind if "stages" in entry:
             return {"message": "", "stages": [events.Line(stage, "") for stage, *_ in entry["stages"]]}
-        case events.RequestAnswered.kind | events.LoopTurned.kind | events.RuntimeCalled.kind:
+        case events.RequestAnswered.kind | events.LoopChanged.kind | events.RuntimeCalled.kind:
             return dict.fromkeys(TEXT_FIELDS & entry.keys(), "")
         case events.RequestSampled.kind:
             return {"spans": []}
@@ -101,7 +101,7 @@ def _safe_fields(entry: dict[str, Any]) -> dict[str, Any]:
             return _safe_event(entry)
         case events.Decided.kind:
             return _requoted(entry, entry.get("message", "").rstrip(": "))
-        case events.DrainTurned.kind:
+        case events.DrainChanged.kind:
             return _requoted(entry, entry.get("why", ""))
         case events.ClockSet.kind:
             return _requoted(entry, entry.get("did", "").partition(": ")[2])

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView, Past
-from core.journal.events import Depth, QueuedKey, QueuesStood
+from core.journal.events import Depth, QueuedKey, QueuesChanged
 from core.kubernetes.client.loopid import ELECTION
 from core.lib.language import tr, trc
 from core.models import State
@@ -38,15 +38,15 @@ class Queue:
         return next((one.due for one in self.keys if (one.key, one.place) == (key, RESTING)), None)
 
 
-def noted(moment: ClusterView, manager: str) -> Past[QueuesStood] | None:
+def noted(moment: ClusterView, manager: str) -> Past[QueuesChanged] | None:
     """How the queues of a controller manager stood last. None when nobody looked yet, and when it does not run: its queues
     were in its memory."""
     processes = [process for process in replicas(moment, manager).processes if process.state != State.STOPPED]
-    found = [past for one in processes for past in moment.journal(QueuesStood, most=1, target=one.target)]
+    found = [past for one in processes for past in moment.journal(QueuesChanged, most=1, target=one.target)]
     return min(found, key=lambda past: past.age, default=None)
 
 
-def queue_of(noted: Past[QueuesStood] | None, loop: str) -> Queue | None:
+def queue_of(noted: Past[QueuesChanged] | None, loop: str) -> Queue | None:
     """That of one loop; the election has none, for it has a single key."""
     if noted is None or loop == ELECTION:
         return None

@@ -18,7 +18,7 @@ def each(make: Callable[[Any], Any]) -> Any:
 
 
 @dataclass(frozen=True, slots=True)
-class Happening:
+class JournalEvent:
     """One thing that happened. A subclass is a kind: its docstring says what happened, its fields are what is told of it.
 
     kind     its name in the journal, on the page and in docs/reference/journal.md
