@@ -62,4 +62,4 @@ class MovedModuleFinder:
     def get_code(self, path: str) -> CodeType | None:
         """Return the code that `python -m` runs for an old path."""
         spec = self.find_spec(path, None)
-        return spec and SourceFileLoader(path, str(spec.origin)).get_code(path)
+        return SourceFileLoader(path, str(spec.origin)).get_code(path) if spec else None
