@@ -76,6 +76,7 @@ MOVED = {
     "kubernetes.apiserver.trace": "kubernetes.apiserver.section.trace",
     "kubernetes.apiserver.watch": "kubernetes.apiserver.store.watch",
     "kubernetes.apiserver.watchcache": "kubernetes.apiserver.store.watchcache",
+    "kubernetes.client.queue": "kubernetes.client.workqueue",
     "kubernetes.controllers.cronjob": "kubernetes.controllers.batch.cronjob",
     "kubernetes.controllers.daemonpods": "kubernetes.controllers.workloads.daemonpods",
     "kubernetes.controllers.daemonset": "kubernetes.controllers.workloads.daemonset",

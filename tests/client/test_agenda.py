@@ -10,8 +10,8 @@ from core.kubernetes.client import Agenda
 def test_loops_are_served_in_the_order_they_became_ready():
     agenda = Agenda(0.0)
     for loop in ("first", "second", "first"):
-        agenda.stand(loop)
-    assert (agenda.standing, agenda.take(), agenda.take(), agenda.standing) == (2, "first", "second", 0)
+        agenda.mark_ready(loop)
+    assert (agenda.ready_count, agenda.take(), agenda.take(), agenda.ready_count) == (2, "first", "second", 0)
 
 
 def test_timers_of_one_moment_fire_in_the_order_they_were_made():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.client.calls import Client, creation, deletion, replacement
+from core.kubernetes.client.calls import Client, create_request, delete_request, update_request
 from core.lib.kube.errors import Conflict, NotFound
 from core.lib.kube.requests import PatchType, Request, User
 from tests.client.script import answered, pod
@@ -58,7 +58,7 @@ def test_a_refusal_is_raised():
 
 def test_of_many_requests_each_has_its_own_answer():
     answers = {"create": POD, "update": Conflict("changed"), "delete": NotFound("gone")}
-    requests = [creation("pods", POD), replacement("pods", POD), deletion("pods", "default", "a")]
+    requests = [create_request("pods", POD), update_request("pods", POD), delete_request("pods", "default", "a")]
     got = answered(Client(ME).batch(requests), lambda request: answers[request.verb])
     assert got == list(answers.values())
 

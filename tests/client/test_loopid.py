@@ -16,7 +16,7 @@ from core.kubernetes.client.loopid import LoopId
     ids=["alone in its process", "one of many", "on a node", "beside another on a node"],
 )
 def test_a_loop_is_called(loop, target, speaker, text):
-    assert (loop.target, loop.speaker, str(loop)) == (target, speaker, text)
+    assert (loop.target, loop.short_name, str(loop)) == (target, speaker, text)
 
 
 def test_a_controller_has_its_name_in_a_standby_too():

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from core.kubernetes.client import Agenda, WorkQueue
-from core.kubernetes.client.queue import Resting
+from core.kubernetes.client.workqueue import DelayedKey
 
 
 @pytest.fixture
@@ -83,7 +83,7 @@ def test_forget_ends_the_bad_record(queue):
 def test_a_loop_stands_once_on_the_agenda(queue):
     queue.add("a")
     queue.add("b")
-    assert (queue.agenda.standing, queue.agenda.take(), queue.agenda.standing) == (1, "loop", 0)
+    assert (queue.agenda.ready_count, queue.agenda.take(), queue.agenda.ready_count) == (1, "loop", 0)
 
 
 def test_loops_are_served_in_the_order_they_became_ready():
@@ -137,7 +137,7 @@ def test_a_look_tells_the_first_keys_of_each_place_and_how_many_there_are(queue)
     queue.add_rate_limited("x")
     queue.add_after("z", 60)
     queue.add_after("y", 30)
-    look = queue.look(1)
+    look = queue.snapshot(1)
     assert (look.waiting, look.working, look.depths) == (("a",), ("c",), (2, 1, 3))
-    assert look.resting == (Resting(100.005, "x", 2),)
-    assert [rest.key for rest in queue.look(9).resting] == ["x", "y", "z"]
+    assert look.resting == (DelayedKey(100.005, "x", 2),)
+    assert [rest.key for rest in queue.snapshot(9).resting] == ["x", "y", "z"]

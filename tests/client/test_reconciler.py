@@ -114,7 +114,7 @@ def test_a_handler_that_fails_takes_down_its_own_loop_and_no_other(script):
     loop, crashed, heard = wired(script, lambda loop: loop.watch("pods", refuses("n3"))), [], []
     loop.agenda.on_crash = lambda owner, error: crashed.append(owner)
     loop.open()
-    loop.informers("pods").on_event(lambda event: heard.append(event.key.name))
+    loop.informers("pods").add_event_handler(lambda event: heard.append(event.key.name))
     script.happens("MODIFIED", pod("a", "n3", 2))
     loop.informers.catch_up()
     assert (crashed, heard) == ([loop], ["a", "b", "a"])
@@ -125,7 +125,7 @@ def test_who_was_told_is_noted(loop, script):
     script.happens("MODIFIED", pod("a", "n2", 2))
     delivery = Delivery()
     loop.informers.catch_up(delivery)
-    assert [told.watchers for told in delivery.told()] == [("controller-manager",)]
+    assert [told.watchers for told in delivery.journal_events()] == [("controller-manager",)]
 
 
 def test_indexes_by_owner_and_by_namespace(script):

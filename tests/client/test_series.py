@@ -25,7 +25,7 @@ def says(agenda, sent):
 
 
 def test_an_event_tells_its_action_and_its_time(says, sent):
-    says.did(POD, "Scheduled", "Binding", "Successfully assigned shop/web to n1")
+    says.record(POD, "Scheduled", "Binding", "Successfully assigned shop/web to n1")
     body = sent[0][0].body
     assert (sent[0][0].verb, sent[0][0].namespace) == ("create", "shop")
     assert body["involvedObject"] == {"apiVersion": "v1", "kind": "Pod", **POD["metadata"]}
@@ -42,7 +42,7 @@ def test_an_event_tells_its_action_and_its_time(says, sent):
 
 def test_what_is_tried_again_makes_a_series_whatever_is_said_of_it(says, sent, agenda):
     for number in range(5):
-        says.did(POD, "FailedScheduling", "Scheduling", f"0/{number} nodes are available", warning=True)
+        says.record(POD, "FailedScheduling", "Scheduling", f"0/{number} nodes are available", warning=True)
         agenda.advance(agenda.now + 10)
     assert [request.verb for request, _ in sent] == ["create", "patch"]
     assert sent[1][0].name == sent[0][0].body["metadata"]["name"]
@@ -51,40 +51,40 @@ def test_what_is_tried_again_makes_a_series_whatever_is_said_of_it(says, sent, a
 
 def test_a_long_series_is_written_every_half_hour(says, sent, agenda):
     for _ in range(40):
-        says.did(POD, "FailedScheduling", "Scheduling", "no", warning=True)
+        says.record(POD, "FailedScheduling", "Scheduling", "no", warning=True)
         agenda.advance(agenda.now + 100)
     assert [request.body["series"]["count"] for request, _ in sent[1:]] == [2, 20, 38]
 
 
 def test_after_six_minutes_it_is_a_new_event(says, sent, agenda):
-    says.did(POD, "FailedScheduling", "Scheduling", "no", warning=True)
+    says.record(POD, "FailedScheduling", "Scheduling", "no", warning=True)
     agenda.advance(361.0)
-    says.did(POD, "FailedScheduling", "Scheduling", "no", warning=True)
+    says.record(POD, "FailedScheduling", "Scheduling", "no", warning=True)
     assert [request.verb for request, _ in sent] == ["create", "create"]
 
 
 def test_what_was_never_stored_is_created_the_next_time(says, sent):
-    says.did(POD, "Scheduled", "Binding", "yes")
+    says.record(POD, "Scheduled", "Binding", "yes")
     sent[0][1]()
-    says.did(POD, "Scheduled", "Binding", "yes")
+    says.record(POD, "Scheduled", "Binding", "yes")
     assert [request.verb for request, _ in sent] == ["create", "create"]
 
 
 def test_another_object_that_took_part_is_named(says, sent):
     other = {"kind": "Pod", "metadata": {"name": "big", "namespace": "shop", "uid": "u2"}}
-    says.did(POD, "Preempted", "Preempting", "by big", related=other)
+    says.record(POD, "Preempted", "Preempting", "by big", related=other)
     assert sent[0][0].body["related"] == {"apiVersion": "v1", "kind": "Pod", **other["metadata"]}
 
 
 def test_recorder_keeps_only_what_can_still_affect_an_event(says, sent, agenda):
     def report(number):
         pod = {"kind": "Pod", "metadata": {"name": f"job-{number}", "uid": f"u{number}"}}
-        says.did(pod, "Scheduled", "Binding", "assigned")
+        says.record(pod, "Scheduled", "Binding", "assigned")
         says.normal(pod, "Started", "started")
 
     for number in range(101):
         agenda.advance(300.0 * number)
         report(number)
-    assert max(len(says._seen), len(says._spent), len(says._series)) <= 4
+    assert max(len(says._seen), len(says._full_at), len(says._series)) <= 4
     report(99)
     assert [request.verb for request, _ in sent[-2:]] == ["patch", "patch"]

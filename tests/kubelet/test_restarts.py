@@ -21,7 +21,7 @@ def starts(world: World, seconds: float) -> list[float]:
         if counts[-1] > counts[-2]:
             moments.append(event.time - began)
 
-    unsubscribe = world.host.informers("pods").on_event(lambda event: hear(event) if event.time else None)
+    unsubscribe = world.host.informers("pods").add_event_handler(lambda event: hear(event) if event.time else None)
     world.run(seconds)
     unsubscribe()
     return moments

@@ -46,7 +46,7 @@ def test_higher_priority_comes_first_then_age(queue):
 def test_queue_stands_once_for_all_its_pods(queue):
     for number in range(3):
         queue.add(pod_info(make_pod(f"p{number}").obj()), 1)
-    assert (queue.agenda.standing, queue.agenda.take()) == (1, "scheduler")
+    assert (queue.agenda.ready_count, queue.agenda.take()) == (1, "scheduler")
     assert len(queue) == 3
 
 

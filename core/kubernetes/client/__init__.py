@@ -14,11 +14,11 @@ from core.kubernetes.client.delivery import Delivery
 from core.kubernetes.client.informer import Informer, Informers
 from core.kubernetes.client.leaderelection import LeaderElection
 from core.kubernetes.client.loopid import LoopId
-from core.kubernetes.client.queue import Queue, WorkQueue
 from core.kubernetes.client.reconciler import DONE, Context, Phase, Reconciler, Result, again
 from core.kubernetes.client.recorder import Recorder
 from core.kubernetes.client.series import SeriesRecorder
 from core.kubernetes.client.transport import Transport
+from core.kubernetes.client.workqueue import Queue, WorkQueue
 
 __all__ = [
     "DONE",

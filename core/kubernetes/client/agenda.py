@@ -25,31 +25,31 @@ class Agenda(Generic[Loop]):
     def __init__(self, now: float) -> None:
         self.now = now
         self.on_crash: Callable[[Loop, Exception], None] | None = None
-        self._line: OrderedDict[Loop, float] = OrderedDict()  # with the time since which each stands
+        self._ready: OrderedDict[Loop, float] = OrderedDict()  # with the time since which each stands
         self._timers: list[tuple[float, int, Callable[[], None], Loop | None]] = []
         self._count = 0
 
     @property
-    def standing(self) -> int:
+    def ready_count(self) -> int:
         """How many loops stand in line."""
-        return len(self._line)
+        return len(self._ready)
 
     @property
     def waiting_since(self) -> float:
         """The earliest time since which a loop has waited for a turn; now, if none does."""
-        return min(self._line.values(), default=self.now)
+        return min(self._ready.values(), default=self.now)
 
-    def stand(self, loop: Loop) -> None:
+    def mark_ready(self, loop: Loop) -> None:
         """`loop` has a ready key. Who stands already keeps the place."""
-        self._line.setdefault(loop, self.now)
+        self._ready.setdefault(loop, self.now)
 
     def skip(self) -> None:
         """Send the first loop to the end of the line without a turn."""
-        self._line.move_to_end(next(iter(self._line)))
+        self._ready.move_to_end(next(iter(self._ready)))
 
     def take(self) -> Loop:
         """Whose turn it is; it no longer stands in line."""
-        return self._line.popitem(last=False)[0]
+        return self._ready.popitem(last=False)[0]
 
     def at(self, due: float, action: Callable[[], None], owner: Loop | None = None) -> None:
         """Call `action` when virtual time reaches `due`. `owner`: who has failed if it raises; None: the driver itself."""
@@ -69,9 +69,11 @@ class Agenda(Generic[Loop]):
         """When the earliest timer is due; None when there is none."""
         return self._timers[0][0] if self._timers else None
 
-    def next_timer(self, is_heard: Callable[[Loop], bool]) -> tuple[float, Loop] | None:
-        """The earliest timer that has an owner who `is_heard`, and whose it is."""
-        owned = ((due, count, owner) for due, count, _, owner in self._timers if owner is not None and is_heard(owner))
+    def next_timer(self, is_included: Callable[[Loop], bool]) -> tuple[float, Loop] | None:
+        """The earliest timer that has an owner who `is_included`, and whose it is."""
+        owned = (
+            (due, count, owner) for due, count, _, owner in self._timers if owner is not None and is_included(owner)
+        )
         found = min(owned, key=lambda timer: timer[:2], default=None)
         return found and (found[0], found[2])
 

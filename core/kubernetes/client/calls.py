@@ -13,8 +13,8 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import PatchType, Request, User
 
-Answers = list[Obj | ApiError]
-OF_STATUS = ("apiVersion", "kind", "metadata", "status")
+Responses = list[Obj | ApiError]
+STATUS_UPDATE_FIELDS = ("apiVersion", "kind", "metadata", "status")
 
 
 @dataclass(slots=True)
@@ -23,7 +23,7 @@ class Call:
 
     requests: Sequence[Request]
 
-    def __await__(self) -> Generator["Call", Answers, Answers]:
+    def __await__(self) -> Generator["Call", Responses, Responses]:
         return (yield self)
 
 
@@ -37,7 +37,7 @@ class Client:
     def __init__(self, user: User) -> None:
         self.user = user
 
-    async def batch(self, requests: Sequence[Request]) -> Answers:
+    async def batch(self, requests: Sequence[Request]) -> Responses:
         """Many requests at once, each with its own answer or error; nothing is raised."""
         for request in requests:
             request.user = self.user
@@ -45,10 +45,10 @@ class Client:
 
     async def request(self, request: Request) -> Obj:
         """One request, whatever it is: the other verbs are this with a name."""
-        (answer,) = await self.batch([request])
-        if isinstance(answer, ApiError):
-            raise answer
-        return answer
+        (response,) = await self.batch([request])
+        if isinstance(response, ApiError):
+            raise response
+        return response
 
     async def get(self, resource: str, namespace: str, name: str, subresource: str = "") -> Obj:
         """The object, or a part of it: `subresource="scale"` answers a Scale."""
@@ -60,11 +60,11 @@ class Client:
 
     async def create(self, resource: str, obj: Obj, *, name: str = "", subresource: str = "") -> Obj:
         """Create `obj`, or post it to a subresource of the object `name` (binding, eviction, token)."""
-        return await self.request(creation(resource, obj, name=name, subresource=subresource))
+        return await self.request(create_request(resource, obj, name=name, subresource=subresource))
 
     async def update(self, resource: str, obj: Obj, subresource: str = "") -> Obj:
         """Replace the object; its resourceVersion is the precondition. `subresource="status"` replaces the status only."""
-        return await self.request(replacement(resource, obj, subresource))
+        return await self.request(update_request(resource, obj, subresource))
 
     async def update_status(self, resource: str, obj: Obj) -> Obj:
         """As `update`, for the status alone: what else differs in `obj` is left as it is stored."""
@@ -85,22 +85,22 @@ class Client:
 
     async def delete(self, resource: str, namespace: str, name: str, **options: Any) -> Obj:
         """`options`: gracePeriodSeconds, propagationPolicy, preconditions={"uid": …, "resourceVersion": …}."""
-        return await self.request(deletion(resource, namespace, name, **options))
+        return await self.request(delete_request(resource, namespace, name, **options))
 
 
-def creation(resource: str, obj: Obj, *, name: str = "", subresource: str = "") -> Request:
+def create_request(resource: str, obj: Obj, *, name: str = "", subresource: str = "") -> Request:
     """The request for `create`, to go into a `batch`."""
     return Request("create", resource, obj["metadata"].get("namespace", ""), name, subresource, obj)
 
 
-def replacement(resource: str, obj: Obj, subresource: str = "") -> Request:
+def update_request(resource: str, obj: Obj, subresource: str = "") -> Request:
     """The request for `update`, to go into a `batch`. With a status goes only what is read of the rest."""
     meta = obj["metadata"]
     if subresource == "status":
-        obj = {name: obj[name] for name in OF_STATUS if name in obj}
+        obj = {name: obj[name] for name in STATUS_UPDATE_FIELDS if name in obj}
     return Request("update", resource, meta.get("namespace", ""), meta["name"], subresource, obj)
 
 
-def deletion(resource: str, namespace: str, name: str, **options: Any) -> Request:
+def delete_request(resource: str, namespace: str, name: str, **options: Any) -> Request:
     """The request for `delete`, to go into a `batch`; `options` as there."""
     return Request("delete", resource, namespace, name, options=options)

@@ -16,27 +16,27 @@ class Delivery:
     deaf   processes whose handlers run but which cannot hear: paused, or on a node that is cut off
     """
 
-    def __init__(self, deaf: Container[str] = ()) -> None:
-        self._deaf = deaf
-        self._heard: dict[int, tuple[WatchEvent, set[str]]] = {}  # by revision: who was told of that change
+    def __init__(self, unreachable: Container[str] = ()) -> None:
+        self._unreachable = unreachable
+        self._received: dict[int, tuple[WatchEvent, set[str]]] = {}  # by revision: who was told of that change
 
     def __bool__(self) -> bool:
-        return bool(self._heard)
+        return bool(self._received)
 
-    def note(self, watchers: Iterable[str], event: WatchEvent) -> None:
+    def record(self, watchers: Iterable[str], event: WatchEvent) -> None:
         """These processes, named as a fault names them, are told of `event`."""
         for watcher in watchers:
-            if watcher not in self._deaf:
-                if (heard := self._heard.get(event.revision)) is None:
-                    heard = self._heard[event.revision] = event, set()
-                heard[1].add(watcher)
+            if watcher not in self._unreachable:
+                if (received := self._received.get(event.revision)) is None:
+                    received = self._received[event.revision] = event, set()
+                received[1].add(watcher)
 
-    def told(self) -> Iterator[WatchDelivered]:
+    def journal_events(self) -> Iterator[WatchDelivered]:
         """What was told to the same watchers is one happening, with the newest of the changes."""
-        alike: dict[tuple[str, ...], list[WatchEvent]] = {}
-        for heard, by in self._heard.values():
-            alike.setdefault(tuple(sorted(by)), []).append(heard)
-        for watchers, events in sorted(alike.items(), key=lambda one: one[1][-1].revision):
+        by_watchers: dict[tuple[str, ...], list[WatchEvent]] = {}
+        for received, by in self._received.values():
+            by_watchers.setdefault(tuple(sorted(by)), []).append(received)
+        for watchers, events in sorted(by_watchers.items(), key=lambda one: one[1][-1].revision):
             event, also = events[-1], tuple(earlier.revision for earlier in events[:-1][-ALSO_MAX:])
             on_nodes = sum("/" in watcher for watcher in watchers)
             if on_nodes > NAMED_MAX:

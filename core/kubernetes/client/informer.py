@@ -17,7 +17,7 @@ IndexFunction = Callable[[Obj], Iterable[str]]
 T = TypeVar("T")
 
 
-class Listed:
+class SyntheticEvent:
     """The event an informer makes of a listed object that it had not seen, or had seen differently."""
 
     __slots__ = ("actor", "cause", "key", "object", "old", "resource", "revision", "time", "type")
@@ -57,7 +57,7 @@ class Informer:
     def __iter__(self) -> Iterator[Obj]:
         return iter(self.objects.values())
 
-    def indexed(self, index: str, value: str) -> list[Obj]:
+    def by_index(self, index: str, value: str) -> list[Obj]:
         """The objects for which the index function `index` named `value`, in the order they came."""
         return list(self._indexes[index].get(value, {}).values())
 
@@ -72,23 +72,23 @@ class Informer:
                 table.setdefault(value, {})[key] = obj
         self._indexes[name] = table
 
-    def on_event(self, handler: Handler) -> Callable[[], None]:
+    def add_event_handler(self, handler: Handler) -> Callable[[], None]:
         """Call `handler` for every change, and at once for every object already here. Answers its removal.
 
         What the handler raises at what is here is raised, and then it is not added."""
         for key, obj in list(self.objects.items()):
-            handler(Listed("ADDED", self.resource, key, obj, None))
+            handler(SyntheticEvent("ADDED", self.resource, key, obj, None))
         self._handlers.append(handler)
         return lambda: self._handlers.remove(handler)
 
-    def on_indexed(self, index: str, value: str, handler: Handler) -> Callable[[], None]:
+    def add_indexed_handler(self, index: str, value: str, handler: Handler) -> Callable[[], None]:
         """As `on_event`, for the objects that the index `index` has under `value`, before or after the change.
 
         A thousand kubelets each hear of their own pods only, and a change costs one look-up, not a thousand calls.
         """
         handlers = self._value_handlers.setdefault(index, {}).setdefault(value, [])
-        for obj in self.indexed(index, value):
-            handler(Listed("ADDED", self.resource, key_of(obj), obj, None))
+        for obj in self.by_index(index, value):
+            handler(SyntheticEvent("ADDED", self.resource, key_of(obj), obj, None))
         handlers.append(handler)
         return lambda: handlers.remove(handler)
 
@@ -132,12 +132,14 @@ class Informer:
         """Take in a fresh list: what differs from the copy becomes events. Answers how many."""
         fresh = {key_of(obj): obj for obj in objects}
         events = [
-            Listed("DELETED", self.resource, key, old, old) for key, old in self.objects.items() if key not in fresh
+            SyntheticEvent("DELETED", self.resource, key, old, old)
+            for key, old in self.objects.items()
+            if key not in fresh
         ]
         for key, obj in fresh.items():
             known = self.objects.get(key)
             if known is not obj and known != obj:
-                events.append(Listed("MODIFIED" if known else "ADDED", self.resource, key, obj, known))
+                events.append(SyntheticEvent("MODIFIED" if known else "ADDED", self.resource, key, obj, known))
         for event in events:
             self.deliver(event)
         return len(events)
@@ -145,7 +147,7 @@ class Informer:
     def resync(self) -> None:
         """Tell the handlers of every object again: the periodic safety net against a missed event."""
         for key, obj in list(self.objects.items()):
-            event = Listed("MODIFIED", self.resource, key, obj, obj)
+            event = SyntheticEvent("MODIFIED", self.resource, key, obj, obj)
             for handler in tuple(self._handlers):
                 handler(event)
             for name, by_value in self._value_handlers.items():
@@ -195,10 +197,10 @@ class Informers:
         """The informer of `resource`, listed and up to this factory's revision."""
         informer = self._informers.get(resource)
         if informer is None:
-            objects, revision = self.first_list(resource)
+            objects, revision = self.initial_list(resource)
             if self._informers and revision > self.revision:
                 self.catch_up()  # so that none of this is told to the new one, whose list holds it
-                objects, revision = self.first_list(resource)
+                objects, revision = self.initial_list(resource)
             informer = self._informers[resource] = Informer(resource)
             informer.replace(objects)
             if len(self._informers) == 1:
@@ -209,7 +211,7 @@ class Informers:
             informer.add_index(name, function)
         return informer
 
-    def first_list(self, resource: str) -> tuple[list[Obj], int]:
+    def initial_list(self, resource: str) -> tuple[list[Obj], int]:
         """What a new informer begins with, and the revision it is of."""
         return self.transport.list_all(resource)
 
@@ -234,11 +236,11 @@ class Informers:
         self.delivery = delivery
         for event in events:
             self.revision = event.revision
-            self.take_in(event)
+            self.dispatch(event)
         self.delivery = None
         return len(events)
 
-    def take_in(self, event: WatchEvent) -> None:
+    def dispatch(self, event: WatchEvent) -> None:
         """Have the informer of its resource deliver it, if there is one."""
         informer = self._informers.get(event.resource)
         if informer is not None:

@@ -90,14 +90,14 @@ class LeaderElection(Reconciler):
         """Renew or take the Lease; run again at the next renewal, or when another holder's Lease expires."""
         began = self.now
         try:
-            left = await self._hold()
+            left = await self._try_acquire_or_renew()
         except ApiError as error:
             self.lease = None  # it was changed or deleted, or the API is away: the next attempt reads it again
-            self._note_failure(began)
+            self._record_failure(began)
             return again(RETRY, error.message)
         self._failing_since, self._may_lead = None, False
         if self.leads != (left == 0):
-            self._turn(left == 0)
+            self._set_leading(left == 0)
         if left and self.now >= self.steady_from:
             left += -(self.now + left) % RENEW_EVERY  # in the transaction of a renewal
         return again(left or self._period - self.now % self._period)
@@ -106,20 +106,20 @@ class LeaderElection(Reconciler):
     def _period(self) -> float:
         return RETRY if self.has_rival and self.now < self.steady_from else RENEW_EVERY
 
-    def _turn(self, leads: bool) -> None:
+    def _set_leading(self, leads: bool) -> None:
         self.leads, self._may_lead = leads, False
         self.on_turn(leads)
 
-    def _note_failure(self, began: float) -> None:
+    def _record_failure(self, began: float) -> None:
         """The renew deadline counts from the first failed attempt, so a driver that is merely late loses no Lease."""
         if self._failing_since is None:
             self._failing_since = max(began, self.now - self.request_timeout)
         if (self.leads or self._may_lead) and self.now >= self._failing_since + RENEW_DEADLINE:
-            self._turn(False)
+            self._set_leading(False)
         if self._observed is None:
             self._unreachable_until = self.now + RETRY
 
-    async def _hold(self) -> float:
+    async def _try_acquire_or_renew(self) -> float:
         """Renew or take the Lease. Returns 0 if this process holds it, else the seconds until it may take it."""
         now, lease = micro_timestamp(self.now), self.lease
         if lease is None:
@@ -136,11 +136,11 @@ class LeaderElection(Reconciler):
                 return left
             transitions = spec.get("leaseTransitions", 0) + 1
             spec = spec | {"holderIdentity": self.identity, "acquireTime": now, "leaseTransitions": transitions}
-        elif _renewed(spec) >= self.now - self.now % self._period:
+        elif _renew_time(spec) >= self.now - self.now % self._period:
             return 0.0  # renewed in this period already, perhaps under another driver
         self.lease = await self.client.update(LEASES, lease | {"spec": spec | {"renewTime": now}})
         if not is_ours:
-            self._announce(self.lease)
+            self._record_event(self.lease)
         return 0.0
 
     def _expires(self, spec: Obj) -> float:
@@ -155,7 +155,7 @@ class LeaderElection(Reconciler):
         if self._observed is None or self._observed[0] != spec:
             self._observed = spec, self.now
         seen = self._observed[1]
-        last_sign = max(min(_renewed(spec), seen), self.running_since, self._unreachable_until)
+        last_sign = max(min(_renew_time(spec), seen), self.running_since, self._unreachable_until)
         return max(last_sign + LEASE_SECONDS, seen + RETRY)
 
     async def _create(self, now: str) -> None:
@@ -172,13 +172,13 @@ class LeaderElection(Reconciler):
             },
         }
         self.lease = await self.client.create(LEASES, lease)
-        self._announce(self.lease)
+        self._record_event(self.lease)
 
-    def _announce(self, lease: Obj) -> None:
+    def _record_event(self, lease: Obj) -> None:
         reason, text = BECAME
         self.events.normal(lease, reason, text.format(identity=self.identity))
 
 
-def _renewed(spec: Obj) -> float:
+def _renew_time(spec: Obj) -> float:
     stamp = spec.get("renewTime") or ""
     return parse_timestamp(stamp) if is_timestamp(stamp) else -inf

@@ -24,7 +24,7 @@ class LoopId(NamedTuple):
         return f"{self.component}/{self.node}" if self.node else self.component
 
     @property
-    def speaker(self) -> str:
+    def short_name(self) -> str:
         """Who is meant where no node is told apart: a controller by its own name, what is on a node by its process."""
         return self.component if self.node else self.loop
 

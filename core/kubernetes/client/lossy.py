@@ -14,7 +14,7 @@ from core.lib.kube.resources import CHATTER
 from core.lib.language import noted
 
 
-class Mended(StrEnum):
+class Recovery(StrEnum):
     """What told of the state that was missed after all."""
 
     CHANGE = noted("a later change")
@@ -35,26 +35,26 @@ class LossyInformers(Informers):
         self.like = like
         self.resource = resource
         self.lost: WatchEvent | None = None
-        self.mended: Mended | None = None
+        self.mended: Recovery | None = None
 
-    def first_list(self, resource: str) -> tuple[list[Obj], int]:
+    def initial_list(self, resource: str) -> tuple[list[Obj], int]:
         """Not newer than what the process was told: what came after may be the event to lose."""
         return list(self.like(resource)), self.like.revision
 
-    def take_in(self, event: WatchEvent) -> None:
+    def dispatch(self, event: WatchEvent) -> None:
         """All but the one."""
         if self.lost is None and self._is_chosen(event) and self.concerns(event):
             self.lost = event
             return
-        super().take_in(event)
+        super().dispatch(event)
         if self.lost is not None and (event.resource, event.key) == (self.lost.resource, self.lost.key):
-            self.mended = self.mended or Mended.CHANGE
+            self.mended = self.mended or Recovery.CHANGE
 
     def relist(self) -> int:
         """Whatever was missed is found."""
         found = super().relist()
         if self.lost is not None:
-            self.mended = self.mended or Mended.LIST
+            self.mended = self.mended or Recovery.LIST
         return found
 
     def _is_chosen(self, event: WatchEvent) -> bool:

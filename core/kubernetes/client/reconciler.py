@@ -25,9 +25,9 @@ from core.kubernetes.client.agenda import Agenda
 from core.kubernetes.client.calls import Client
 from core.kubernetes.client.informer import Handler, Informers
 from core.kubernetes.client.loopid import LoopId
-from core.kubernetes.client.queue import Queue, WorkQueue
 from core.kubernetes.client.recorder import Recorder, Send
 from core.kubernetes.client.transport import WatchEvent
+from core.kubernetes.client.workqueue import Queue, WorkQueue
 from core.lib.kube.objects import Key, Obj, controller_of
 from core.lib.kube.requests import User
 
@@ -159,11 +159,11 @@ class Reconciler:
         among   an index and a value: hear only of the objects that the index has under it
         """
         informer = self.informers(resource, **indexes)
-        heard = self._guarded(handler or self._enqueue_object)
+        guarded = self._guarded(handler or self._enqueue_object)
         if among is None:
-            self.listen(lambda: informer.on_event(heard))
+            self.listen(lambda: informer.add_event_handler(guarded))
         else:
-            self.listen(lambda: informer.on_indexed(*among, heard))
+            self.listen(lambda: informer.add_indexed_handler(*among, guarded))
         return informer
 
     def listen(self, subscribe: "Subscribe") -> None:
@@ -190,11 +190,11 @@ class Reconciler:
     def _guarded(self, handler: Handler) -> Handler:
         """`handler`, whose failure is this loop's own. While the watches begin it is raised, to whoever starts the loop."""
 
-        def heard(event: WatchEvent) -> None:
+        def guarded(event: WatchEvent) -> None:
             if self.phase is Phase.STOPPED:
                 return
             if self.informers.delivery is not None:
-                self.informers.delivery.note((self.target,), event)
+                self.informers.delivery.record((self.target,), event)
             try:
                 handler(event)
             except Exception as error:
@@ -202,7 +202,7 @@ class Reconciler:
                     raise
                 self.agenda.crash(self, error)
 
-        return heard
+        return guarded
 
 
 Subscribe = Callable[[], Callable[[], None]]

@@ -35,9 +35,9 @@ class Recorder:
         self.send = send
         self.host = host
         self._seen: dict[tuple[Any, ...], tuple[str, int, float]] = {}  # → event name, count, last time
-        self._spent: dict[tuple[str, str], float] = {}  # object → when its burst is whole again
+        self._full_at: dict[tuple[str, str], float] = {}  # object → when its burst is whole again
         self._similar: dict[tuple[Any, ...], tuple[list[str], float]] = {}  # → recent messages, last time
-        self._moment, self._order = 0.0, 0
+        self._last_time, self._order = 0.0, 0
         self._forget_at = 0.0
 
     def normal(self, obj: Obj, reason: str, message: str, field_path: str = "") -> None:
@@ -102,8 +102,8 @@ class Recorder:
         if now >= self._forget_at:  # each new Event gets a name, and only new Events add entries
             self._forget_at = now + SAME_FOR
             self.forget_expired(now)
-        self._order = self._order + 1 if now == self._moment else 0
-        self._moment = now
+        self._order = self._order + 1 if now == self._last_time else 0
+        self._last_time = now
         digest = hashlib.sha256(f"{same}{self.component}{self.host}".encode()).hexdigest()[:6]
         return f"{about[:226]}.{time_in_name(now)}{self._order:03x}{digest}"
 
@@ -111,7 +111,7 @@ class Recorder:
         """Drop the entries that no longer affect any Event."""
         self._seen = {same: entry for same, entry in self._seen.items() if now - entry[2] < SAME_FOR}
         self._similar = {key: entry for key, entry in self._similar.items() if now - entry[1] < SAME_FOR}
-        self._spent = {subject: full_at for subject, full_at in self._spent.items() if full_at > now}
+        self._full_at = {subject: full_at for subject, full_at in self._full_at.items() if full_at > now}
 
     def reference(self, obj: Obj) -> Obj:
         """Whom an Event is about: as much as is known of the object."""
@@ -136,12 +136,12 @@ class Recorder:
 
         A token bucket, kept as the moment it is full again: each event moves that on by `REFILL`.
         """
-        full_at = max(self._spent.get(subject, now), now) + REFILL
+        full_at = max(self._full_at.get(subject, now), now) + REFILL
         if full_at - now > BURST * REFILL:
             return True
-        self._spent[subject] = full_at
-        if len(self._spent) > REMEMBERED_MAX:
-            del self._spent[next(iter(self._spent))]
+        self._full_at[subject] = full_at
+        if len(self._full_at) > REMEMBERED_MAX:
+            del self._full_at[next(iter(self._full_at))]
         return False
 
 

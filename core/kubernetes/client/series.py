@@ -40,7 +40,7 @@ class SeriesRecorder(Recorder):
         super().forget_expired(now)
         self._series = {same: series for same, series in self._series.items() if now - series.last < SERIES_FOR}
 
-    def did(
+    def record(
         self, obj: Obj, reason: str, action: str, note: str, *, warning: bool = False, related: Obj | None = None
     ) -> None:
         """`action`: what was done, or tried, to `obj` (and to `related`), in one word."""
@@ -53,9 +53,9 @@ class SeriesRecorder(Recorder):
             series.count, series.last = series.count + 1, now
             if series.count == 2 or now - series.written >= REFRESH:
                 series.written = now
-                told = {"series": {"count": series.count, "lastObservedTime": micro_timestamp(now)}}
+                patch = {"series": {"count": series.count, "lastObservedTime": micro_timestamp(now)}}
                 self.send(
-                    Request("patch", "events", namespace, series.name, "", told, PatchType.MERGE, user=self.user),
+                    Request("patch", "events", namespace, series.name, "", patch, PatchType.MERGE, user=self.user),
                     lambda: self._series.pop(same, None),  # it was never stored: the next time it is created
                 )
             return

@@ -17,7 +17,7 @@ from typing import ClassVar
 
 from core.journal.events import RuntimeCalled
 from core.kubernetes.client import Phase, Reconciler, Result, again
-from core.kubernetes.client.calls import deletion, replacement
+from core.kubernetes.client.calls import delete_request, update_request
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.kubelet.addresses import Addresses
 from core.kubernetes.kubelet.admission import (
@@ -317,21 +317,21 @@ class PodWorkers(Reconciler):
     def _check_volumes(self, node: Obj) -> None:
         """A write from before a restart can be committed after its Pod is gone."""
         reported = set(mounted_on(node))
-        if reported and reported - self.volumes.needed_by(self.pods.indexed(BY_NODE, self.node)):
+        if reported and reported - self.volumes.needed_by(self.pods.by_index(BY_NODE, self.node)):
             self.enqueue(VOLUMES_IN_USE)
 
     async def _say_volumes(self) -> None:
         """Of a pod that is over the volumes are free, if it had any."""
         node = self.nodes.get("", self.node)
         if node is not None and mounted_on(node) and self.has_api:
-            await self.volumes.report(self.pods.indexed(BY_NODE, self.node), self.occupancy.pods)
+            await self.volumes.report(self.pods.by_index(BY_NODE, self.node), self.occupancy.pods)
 
     async def _see_to_volumes(self, pod: Obj) -> None:
         """A node hears of claims from the first pod on that has one."""
         if not self.hears_claims:
             self.hears_claims = True
             self.watch(CLAIMS, self._on_claim)
-        await self.volumes.report(self.pods.indexed(BY_NODE, self.node), self.occupancy.pods)
+        await self.volumes.report(self.pods.by_index(BY_NODE, self.node), self.occupancy.pods)
         if self._is_known(pod):
             await self.volumes.grow(pod, lambda key, size: self.runtime.resize_volume(key, size, self.now))
 
@@ -359,7 +359,7 @@ class PodWorkers(Reconciler):
         return [pod for pod in self._living_or_terminating() if not is_deleting(pod)]
 
     def _living_or_terminating(self) -> list[Obj]:
-        bound = (as_allocated(pod, self.disk) for pod in self.pods.indexed(BY_NODE, self.node) if not is_mirror(pod))
+        bound = (as_allocated(pod, self.disk) for pod in self.pods.by_index(BY_NODE, self.node) if not is_mirror(pod))
         return [pod for pod in (*bound, *self.static.running.values()) if not is_finished(pod)]
 
     def _refuse(self, pod: Obj, demand: Demand) -> Rejection | None:
@@ -390,11 +390,13 @@ class PodWorkers(Reconciler):
         requests = []
         if status is not None and status != pod.get("status"):
             unconditional = {name: value for name, value in meta.items() if name != "resourceVersion"}
-            requests.append(replacement("pods", {**pod, "metadata": unconditional, "status": status}, "status"))
+            requests.append(update_request("pods", {**pod, "metadata": unconditional, "status": status}, "status"))
         if meta.get("deletionGracePeriodSeconds") != 0 or not meta.get("finalizers"):
             precondition = {"uid": meta["uid"]}
             requests.append(
-                deletion("pods", meta["namespace"], meta["name"], gracePeriodSeconds=0, preconditions=precondition)
+                delete_request(
+                    "pods", meta["namespace"], meta["name"], gracePeriodSeconds=0, preconditions=precondition
+                )
             )
         if not requests:
             return None
@@ -430,7 +432,7 @@ class PodWorkers(Reconciler):
     def _on_node(self, event: WatchEvent) -> None:
         """Pods that waited for a network have one; others wait for volumes to be attached to the node."""
         if gets_range(event):
-            for pod in self.pods.indexed(BY_NODE, self.node):
+            for pod in self.pods.by_index(BY_NODE, self.node):
                 self.enqueue(key_of(pod), event.revision)
         if event.old is None or gets_range(event):
             for key in self.static.wanted:
@@ -455,13 +457,13 @@ class PodWorkers(Reconciler):
     def _on_source(self, event: WatchEvent) -> None:
         """The files that are made of it may be others now."""
         source = (event.resource, str(event.key))
-        for pod in self.pods.indexed(BY_NODE, self.node):
+        for pod in self.pods.by_index(BY_NODE, self.node):
             if source in refers_to(pod):
                 self.enqueue(key_of(pod), event.revision)
 
     def _wake_users(self, event: WatchEvent, claim: str = "") -> None:
         """The pods here that have volumes of claims, or one of this claim."""
-        for pod in self.pods.indexed(BY_NODE, self.node):
+        for pod in self.pods.by_index(BY_NODE, self.node):
             if claim in claims_of(pod).values() if claim else claims_of(pod):
                 self.enqueue(key_of(pod), event.revision)
 

@@ -55,8 +55,8 @@ class Rulebook:
         """Call `wake` with the revision of a change, once until `proxy` asked for its table; answers how to end it."""
         if not self._proxies:
             self._subscriptions = [
-                self._services.on_event(self._on_service),
-                self._slices.on_event(self._on_slice),
+                self._services.add_event_handler(self._on_service),
+                self._slices.add_event_handler(self._on_slice),
             ]
         self._proxies[proxy] = self._current[proxy] = wake
         return lambda: self._unsubscribe(proxy)
@@ -76,7 +76,7 @@ class Rulebook:
         """Every port of every Service as of now, for who writes other rules of them; `proxy` as in `table`."""
         self._is_current(proxy)
         for service in sorted(self._services, key=key_of):
-            yield from service_ports(service, self._slices.indexed(OF_SERVICE, str(key_of(service))))
+            yield from service_ports(service, self._slices.by_index(OF_SERVICE, str(key_of(service))))
 
     def _is_current(self, proxy: str) -> None:
         if proxy in self._proxies:
@@ -85,7 +85,7 @@ class Rulebook:
     def _refresh(self) -> None:
         for key in self._stale:
             service = self._services.by_key(key)
-            ports = service_ports(service, self._slices.indexed(OF_SERVICE, key)) if service else ()
+            ports = service_ports(service, self._slices.by_index(OF_SERVICE, key)) if service else ()
             rendered = Rendered()
             for port in ports:
                 if port.depends_on_node:
@@ -123,7 +123,7 @@ class Rulebook:
 
     def _changed(self, event: WatchEvent, *services: str) -> None:
         if self._informers.delivery is not None:
-            self._informers.delivery.note(self._proxies, event)
+            self._informers.delivery.record(self._proxies, event)
         if services:
             self._stale.update(services)
             current, self._current = self._current, {}

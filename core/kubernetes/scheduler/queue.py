@@ -8,7 +8,7 @@
 - *unschedulable*: no node fits; waiting for an event that may help (`events.py`), and for at most five minutes.
 - *gated*: `spec.schedulingGates` not empty; not tried at all.
 
-It meets `core.kubernetes.client.queue.Queue`, so the driver takes pods from it as it takes keys from any work queue. As
+It meets `core.kubernetes.client.workqueue.Queue`, so the driver takes pods from it as it takes keys from any work queue. As
 `pkg/scheduler/backend/queue`; the real one also keeps the events that happen while a pod is in its cycle, which cannot
 happen here: a cycle is synchronous, and the pod waits in its queue again before anything else runs.
 """
@@ -205,7 +205,7 @@ class SchedulingQueue:
         self._ready += 1
         queued.ticket = self._ticket()
         heapq.heappush(self._active, (self.sort_key(queued.info, queued.since), queued.ticket, queued.info.key))
-        self.agenda.stand(self.owner)
+        self.agenda.mark_ready(self.owner)
 
     def _wait(self, queued: QueuedPod, delay: float) -> None:
         self._leave(queued)

@@ -134,7 +134,7 @@ class Scheduler(Reconciler):
         self.queue.remove(pod.key)
         for post_bind in self.profile.post_binds:
             post_bind.post_bind(state, pod, node)
-        self.series.did(pod.pod, "Scheduled", "Binding", SCHEDULED.format(pod=pod.key, node=node))
+        self.series.record(pod.pod, "Scheduled", "Binding", SCHEDULED.format(pod=pod.key, node=node))
         return Result(note=noted("bound to {name}", name=node))
 
     async def _promise(self, pod: PodInfo, node: str) -> None:
@@ -149,7 +149,7 @@ class Scheduler(Reconciler):
             self.context.record(BackedOff(queued.info.key, until, queued.attempts))
 
     def _failed(self, pod: Obj, why: str) -> None:
-        self.series.did(pod, "FailedScheduling", "Scheduling", why, warning=True)
+        self.series.record(pod, "FailedScheduling", "Scheduling", why, warning=True)
 
     def _undo(self, queued: QueuedPod, decision: Decision) -> bool:
         """What was assumed did not come true: others may fit there now. Answers whether this pod still wants a node."""
@@ -218,7 +218,7 @@ class Scheduler(Reconciler):
             except NotFound:
                 continue
             note = PREEMPTED.format(uid=pod.uid, node=nomination.node)
-            self.series.did(victim.pod, "Preempted", "Preempting", note, related=pod.pod)
+            self.series.record(victim.pod, "Preempted", "Preempting", note, related=pod.pod)
 
     def _list(self, resource: str, handler: Any, **indexes: Any) -> None:
         if resource in RESOURCES:

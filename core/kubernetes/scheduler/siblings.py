@@ -46,7 +46,7 @@ class Siblings:
     def _find(self, pod: PodInfo, owner: dict[str, Any]) -> Selector | None:
         labels: dict[str, str] = {}
         expressions: list[dict[str, Any]] = []
-        for service in self._informers["services"].indexed(OF_NAMESPACE, pod.namespace):
+        for service in self._informers["services"].by_index(OF_NAMESPACE, pod.namespace):
             selector = service["spec"].get("selector")
             if selector and selector.items() <= pod.labels.items():
                 labels |= selector

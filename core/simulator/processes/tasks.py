@@ -179,7 +179,7 @@ def drive_with_streams(driver: Driver, frames: list[Frame]) -> None:
     frames.clear()
     if not host.cluster.paused:
         is_busy = run_slice(driver).busy
-        is_busy |= (bool(relay) and relay.serve(host)) or bool(host.agenda.standing)
+        is_busy |= (bool(relay) and relay.serve(host)) or bool(host.agenda.ready_count)
     finish(driver, driver.next_due(), busy=is_busy, within=relay.wall_delay(host) if relay else inf)
 
 

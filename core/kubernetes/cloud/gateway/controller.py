@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from core.kubernetes.client import Reconciler, Result
-from core.kubernetes.client.calls import replacement
+from core.kubernetes.client.calls import update_request
 from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.cloud.gateway import status
@@ -59,7 +59,7 @@ class GatewayController(Reconciler):
             await self.client.create(GATEWAY_CLASSES, OWN_CLASS)
             return None
         requests = [
-            replacement(resource, {**obj, "status": wanted}, "status")
+            update_request(resource, {**obj, "status": wanted}, "status")
             for resource, obj, wanted in self._statuses(timestamp(self.now))
             if obj.get("status") != wanted and self._is_served(resource)
         ]
@@ -74,7 +74,7 @@ class GatewayController(Reconciler):
         watched = self.watched
         lookup = Lookup(
             self._get,
-            lambda namespace: watched[REFERENCE_GRANTS].indexed("namespace", namespace),
+            lambda namespace: watched[REFERENCE_GRANTS].by_index("namespace", namespace),
         )
         for each in sorted(watched[GATEWAY_CLASSES], key=key_of):
             if is_own_class(self._get, key_of(each).name):

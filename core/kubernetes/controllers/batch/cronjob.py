@@ -49,7 +49,7 @@ class CronJobController(Reconciler):
         cron: Obj | None = self.crons.by_key(key)
         if cron is None:
             return None
-        jobs: list[Obj] = self.jobs.indexed("controller_uid", cron["metadata"]["uid"])
+        jobs: list[Obj] = self.jobs.by_index("controller_uid", cron["metadata"]["uid"])
         status = dict(cron.get("status") or {})
         self._follow(cron, status, jobs)
         wait, failure = 0.0, None

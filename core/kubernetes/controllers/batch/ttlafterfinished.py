@@ -5,7 +5,7 @@ the foreground, its pods first. Behaves like the real one's `pkg/controller/ttla
 """
 
 from core.kubernetes.client import Reconciler, Result, again
-from core.kubernetes.client.calls import deletion
+from core.kubernetes.client.calls import delete_request
 from core.kubernetes.controllers.batch.job import finished_at, is_finished
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.objects import Obj, is_deleting
@@ -36,7 +36,7 @@ class TTLAfterFinishedController(Reconciler):
             return again(left)
         meta = job["metadata"]
         options = {"propagationPolicy": "Foreground", "preconditions": {"uid": meta["uid"]}}
-        (answer,) = await self.client.batch([deletion("jobs.batch", meta["namespace"], meta["name"], **options)])
+        (answer,) = await self.client.batch([delete_request("jobs.batch", meta["namespace"], meta["name"], **options)])
         if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
             raise answer
         return Result(note=noted("its TTL has expired"))

@@ -31,7 +31,7 @@ class ClusterRoleAggregationController(Reconciler):
 
     def on_role(self, event: WatchEvent) -> None:
         """Look at every sum."""
-        for role in self.roles.indexed("aggregated", "yes"):
+        for role in self.roles.by_index("aggregated", "yes"):
             self.enqueue(role["metadata"]["name"], event.revision)
 
     async def reconcile(self, key: str) -> Result | None:

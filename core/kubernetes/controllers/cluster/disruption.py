@@ -72,13 +72,13 @@ class DisruptionController(Reconciler):
     def on_pod(self, event: WatchEvent) -> None:
         """A pod that changed its labels concerns the budgets of before as well."""
         self._warn_of_multiple_budgets(event.object)
-        for budget in self.budgets.indexed("namespace", event.key.namespace):
+        for budget in self.budgets.by_index("namespace", event.key.namespace):
             if any(pod is not None and selects(budget, pod) for pod in (event.object, event.old)):
                 self.enqueue(f"{event.key.namespace}/{budget['metadata']['name']}", event.revision)
 
     def _warn_of_multiple_budgets(self, pod: Obj) -> None:
         namespace, name = pod["metadata"]["namespace"], pod["metadata"]["name"]
-        budgets = self.budgets.indexed("namespace", namespace)
+        budgets = self.budgets.by_index("namespace", namespace)
         matching = [budget["metadata"]["name"] for budget in budgets if selects(budget, pod)]
         if len(matching) > 1:
             message = MULTIPLE.format(namespace=namespace, name=name, budget=min(matching))
@@ -88,7 +88,7 @@ class DisruptionController(Reconciler):
         """More or fewer pods are asked for: percentages are of that."""
         if event.type == "MODIFIED" and event.old is not None and replicas_of(event.old) == replicas_of(event.object):
             return
-        for budget in self.budgets.indexed("namespace", event.key.namespace):
+        for budget in self.budgets.by_index("namespace", event.key.namespace):
             self.enqueue(f"{event.key.namespace}/{budget['metadata']['name']}", event.revision)
 
     async def reconcile(self, key: str) -> Result | None:
@@ -96,7 +96,7 @@ class DisruptionController(Reconciler):
         budget: Obj | None = self.budgets.by_key(key)
         if budget is None or is_deleting(budget):
             return None
-        pods = [pod for pod in self.pods.indexed("namespace", budget["metadata"]["namespace"]) if selects(budget, pod)]
+        pods = [pod for pod in self.pods.by_index("namespace", budget["metadata"]["namespace"]) if selects(budget, pod)]
         if not pods:
             self.events.normal(budget, "NoPods", NO_PODS)
         try:

@@ -17,7 +17,7 @@ except while they are listed anew: so an owner that was not seen to go is asked 
 from typing import Any, NamedTuple
 
 from core.kubernetes.client import Informer, Reconciler, Result
-from core.kubernetes.client.calls import deletion
+from core.kubernetes.client.calls import delete_request
 from core.kubernetes.client.discovery import discover
 from core.kubernetes.client.transport import WatchEvent
 from core.lib.kube.errors import ApiError, Conflict, NotFound
@@ -145,7 +145,7 @@ class GarbageCollector(Reconciler):
     # The graph.
 
     def _dependents(self, uid: str) -> list[tuple[str, Obj]]:
-        return [(name, obj) for name, informer in self.graph.items() for obj in informer.indexed("owner_uid", uid)]
+        return [(name, obj) for name, informer in self.graph.items() for obj in informer.by_index("owner_uid", uid)]
 
     def _owner(self, obj: Obj, reference: Obj) -> Obj | None:
         """The owner that a reference names, if it is there; a namesake with another uid is not the owner."""
@@ -277,7 +277,9 @@ class GarbageCollector(Reconciler):
     async def _delete(self, resource: str, obj: Obj, policy: str) -> None:
         meta = obj["metadata"]
         options: dict[str, Any] = {"propagationPolicy": policy, "preconditions": {"uid": meta["uid"]}}
-        (answer,) = await self.client.batch([deletion(resource, meta.get("namespace", ""), meta["name"], **options)])
+        (answer,) = await self.client.batch(
+            [delete_request(resource, meta.get("namespace", ""), meta["name"], **options)]
+        )
         if isinstance(answer, ApiError) and not isinstance(answer, NotFound | Conflict):
             raise answer  # a conflict is a namesake with another uid: not ours to delete
 

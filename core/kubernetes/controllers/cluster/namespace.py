@@ -111,7 +111,7 @@ class NamespaceController(Reconciler):
             self.queue.add_after(key, grace, int(namespace["metadata"]["resourceVersion"]))
             return None
         left = {
-            name: found for name, informer in self._contents().items() if (found := informer.indexed("namespace", key))
+            name: found for name, informer in self._contents().items() if (found := informer.by_index("namespace", key))
         }
         if left.get(PODS):
             left = {PODS: left[PODS]}

@@ -41,7 +41,7 @@ class ResourceQuotaController(Reconciler):
 
     def on_content(self, event: WatchEvent) -> None:
         """Count again when an object is deleted, or changes what it takes."""
-        quotas = self.quotas.indexed("namespace", event.key.namespace)
+        quotas = self.quotas.by_index("namespace", event.key.namespace)
         if quotas and (event.type == "DELETED" or _changes_usage(event)):
             for quota in quotas:
                 key = str(Key(event.key.namespace, quota["metadata"]["name"]))
@@ -55,7 +55,7 @@ class ResourceQuotaController(Reconciler):
         hard: dict[str, str] = quota["spec"].get("hard") or {}
         namespace = quota["metadata"]["namespace"]
         rows = counted_by(hard, discover(self.informers))
-        objects = {row: self._count(row.name).indexed("namespace", namespace) for row in rows}
+        objects = {row: self._count(row.name).by_index("namespace", namespace) for row in rows}
         used = {name: write_like(value, hard[name]) for name, value in sorted(total(quota, objects).items())}
         status = {"hard": dict(hard), "used": used}
         if status != quota.get("status"):

@@ -115,7 +115,7 @@ def services_of(services: Informer, pods: Iterable[Obj | None]) -> list[Key]:
         if pod is None:
             continue
         labels = labels_of(pod).items()
-        for service in services.indexed("namespace", pod["metadata"]["namespace"]):
+        for service in services.by_index("namespace", pod["metadata"]["namespace"]):
             selector = selector_of(service)
             if selector and selector.items() <= labels:
                 found[Key(service["metadata"]["namespace"], service["metadata"]["name"])] = None

@@ -72,7 +72,7 @@ class EndpointsController(Reconciler):
             return None
         if not selector_of(service) or is_deleting(service):
             return None
-        desired, over = subsets(service, self.pods.indexed("namespace", namespace))
+        desired, over = subsets(service, self.pods.by_index("namespace", namespace))
         labels = labels_of(service) | MANAGED_BY | ({HEADLESS: ""} if is_headless(service) else {})
         if current is not None and (current.get("subsets") or []) == desired and labels_of(current) == labels:
             return None

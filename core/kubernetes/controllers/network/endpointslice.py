@@ -11,7 +11,7 @@ no topology hints.
 from typing import Any, NamedTuple
 
 from core.kubernetes.client import Reconciler, Result
-from core.kubernetes.client.calls import creation, deletion, replacement
+from core.kubernetes.client.calls import create_request, delete_request, update_request
 from core.kubernetes.client.reconciler import by_namespace
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.network.endpointfacts import (
@@ -89,7 +89,7 @@ class EndpointSliceController(Reconciler):
         service: Obj | None = self.services.by_key(key)
         if service is None or not selector_of(service) or is_deleting(service):
             return None  # a deleted Service's slices are the garbage collector's
-        existing = [entry for entry in self.slices.indexed("managed_service", key) if not is_deleting(entry)]
+        existing = [entry for entry in self.slices.by_index("managed_service", key) if not is_deleting(entry)]
         requests = self._requests(service, existing)
         for answer in await self.client.batch(requests) if requests else ():
             if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
@@ -106,7 +106,7 @@ class EndpointSliceController(Reconciler):
     def _requests(self, service: Obj, existing: list[Obj]) -> list[Request]:
         labels = slice_labels(service)
         by_ports: dict[tuple[PortOf, ...], list[Endpoint]] = {}
-        for pod in pods_behind(service, self.pods.indexed("namespace", service["metadata"]["namespace"])):
+        for pod in pods_behind(service, self.pods.by_index("namespace", service["metadata"]["namespace"])):
             by_ports.setdefault(ports_of(service, pod), []).append(self._endpoint(service, pod))
         there = [endpoint for entry in existing for endpoint in entry["endpoints"] or ()]
         wanted = [endpoint for endpoints in by_ports.values() for endpoint in endpoints]
@@ -137,11 +137,13 @@ class EndpointSliceController(Reconciler):
             for entry, endpoints in changed:
                 meta = entry["metadata"]
                 if not endpoints and not (keeps_empty and entry is slices[ports][0]):
-                    requests.append(deletion(RESOURCE, meta["namespace"], meta["name"]))
+                    requests.append(delete_request(RESOURCE, meta["namespace"], meta["name"]))
                     continue
                 metadata = meta | {"labels": labels, "annotations": annotations_of(entry) | stamp}
-                requests.append(replacement(RESOURCE, {**entry, "metadata": metadata, "endpoints": endpoints}))
-            requests += [creation(RESOURCE, self._new_slice(service, labels, ports, endpoints)) for endpoints in new]
+                requests.append(update_request(RESOURCE, {**entry, "metadata": metadata, "endpoints": endpoints}))
+            requests += [
+                create_request(RESOURCE, self._new_slice(service, labels, ports, endpoints)) for endpoints in new
+            ]
         return requests
 
     def _new_slice(

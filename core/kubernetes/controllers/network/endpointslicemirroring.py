@@ -9,7 +9,7 @@ one's `pkg/controller/endpointslicemirroring`.
 from collections.abc import Iterator
 
 from core.kubernetes.client import Reconciler, Result
-from core.kubernetes.client.calls import creation, deletion, replacement
+from core.kubernetes.client.calls import create_request, delete_request, update_request
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.network.endpointfacts import TRIGGER_TIME, selector_of
 from core.lib.kube.errors import ApiError, NotFound
@@ -57,7 +57,7 @@ class EndpointSliceMirroringController(Reconciler):
         if endpoints and service and is_mirrored(endpoints, service):
             wanted = list(mirrors(endpoints))
             self._tell_skipped(endpoints)
-        there = [entry for entry in self.slices.indexed("mirrored", key) if not is_deleting(entry)]
+        there = [entry for entry in self.slices.by_index("mirrored", key) if not is_deleting(entry)]
         requests = list(changes(there, wanted))
         for answer in await self.client.batch(requests) if requests else ():
             if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
@@ -115,12 +115,12 @@ def changes(there: list[Obj], wanted: list[Obj]) -> Iterator[Request]:
     for entry in there:
         meta, mirror = entry["metadata"], left.pop(_group(entry), None)
         if mirror is None:
-            yield deletion(RESOURCE, meta["namespace"], meta["name"])
+            yield delete_request(RESOURCE, meta["namespace"], meta["name"])
         elif _meaning(entry) != _meaning(mirror):
             told = {name: mirror["metadata"][name] for name in ("labels", "annotations")}
-            yield replacement(RESOURCE, {**mirror, "metadata": meta | told})
+            yield update_request(RESOURCE, {**mirror, "metadata": meta | told})
     for mirror in left.values():
-        yield creation(RESOURCE, mirror)
+        yield create_request(RESOURCE, mirror)
 
 
 def by_endpoints(entry: Obj) -> list[str]:

@@ -61,7 +61,7 @@ class NodeIPAMController(Reconciler):
     def _free(self) -> str:
         for number in chain(range(self.lowest, RANGES), range(FIRST)):
             found = pod_range(number)
-            if not self.nodes.indexed("pod_range", found) and found not in self.promised:
+            if not self.nodes.by_index("pod_range", found) and found not in self.promised:
                 self.lowest = number
                 return found
         return ""

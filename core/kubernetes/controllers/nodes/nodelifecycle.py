@@ -17,7 +17,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from core.kubernetes.client import Phase, Reconciler, Result, again
-from core.kubernetes.client.calls import replacement
+from core.kubernetes.client.calls import update_request
 from core.kubernetes.client.leaderelection import NAMESPACE as LEADER_NAMESPACE
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.cluster.leaderelection import ControllerManagerLease
@@ -226,14 +226,14 @@ class NodeLifecycleController(Reconciler):
         assert found is not None
         requests: list[Request] = []
         marked: list[Obj] = []
-        for pod in self.pods.indexed("assigned_node", node["metadata"]["name"]):
+        for pod in self.pods.by_index("assigned_node", node["metadata"]["name"]):
             ready = condition(pod, "Ready")
             if is_finished(pod) or ready is None or ready["status"] != "True":
                 continue
             if ready.get("lastTransitionTime", "") > found["lastTransitionTime"]:
                 continue  # said by the kubelet since: it lives, though the node is not well
             marked.append(pod)
-            requests.append(replacement("pods", _unready(pod, self.now), "status"))
+            requests.append(update_request("pods", _unready(pod, self.now), "status"))
         for pod, answer in zip(marked, await self.client.batch(requests) if requests else (), strict=True):
             if isinstance(answer, NotFound | Conflict):
                 continue

@@ -50,7 +50,7 @@ class TaintEvictionController(Reconciler):
         """Only a change of its NoExecute taints concerns the pods there."""
         if event.type == "DELETED" or no_execute(event.object) == (no_execute(event.old) if event.old else []):
             return
-        for pod in self.pods.indexed("assigned_node", event.key.name):
+        for pod in self.pods.by_index("assigned_node", event.key.name):
             meta = pod["metadata"]
             self.enqueue(f"{meta['namespace']}/{meta['name']}", event.revision)
 

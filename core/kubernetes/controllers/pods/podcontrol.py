@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from core.kubernetes.client import Reconciler
-from core.kubernetes.client.calls import creation
+from core.kubernetes.client.calls import create_request
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.lib.kube.errors import NAMESPACE_TERMINATING, ApiError, NotFound
 from core.lib.kube.objects import Obj
@@ -31,7 +31,7 @@ async def create_pods(controller: Reconciler, owner: Obj, pods: Sequence[Obj]) -
     error, size = None, 1
     while error is None and len(created) < len(pods):
         batch = pods[len(created) : len(created) + size]
-        for answer in await controller.client.batch([creation("pods", pod) for pod in batch]):
+        for answer in await controller.client.batch([create_request("pods", pod) for pod in batch]):
             if not isinstance(answer, ApiError):
                 created.append(answer)
                 controller.events.normal(owner, "SuccessfulCreate", CREATED.format(name=answer["metadata"]["name"]))

@@ -2,12 +2,12 @@
 
 from typing import Any
 
-from core.kubernetes.client.calls import deletion
+from core.kubernetes.client.calls import delete_request
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request
 
 
 def pod_deletion(pod: Obj, **options: Any) -> Request:
-    """The request that deletes `pod` and no successor of its name; `options` as of `deletion`."""
+    """The request that deletes `pod` and no successor of its name; `options` as of `delete_request`."""
     meta = pod["metadata"]
-    return deletion("pods", meta["namespace"], meta["name"], preconditions={"uid": meta["uid"]}, **options)
+    return delete_request("pods", meta["namespace"], meta["name"], preconditions={"uid": meta["uid"]}, **options)

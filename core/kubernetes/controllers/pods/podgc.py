@@ -8,7 +8,7 @@ once, without a grace period: there is no kubelet to stop them. Behaves like the
 """
 
 from core.kubernetes.client import Reconciler, Result, again
-from core.kubernetes.client.calls import replacement
+from core.kubernetes.client.calls import update_request
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.pods.poddeletion import pod_deletion
 from core.lib.kube.conditions import disruption, with_condition
@@ -85,7 +85,7 @@ class PodGCController(Reconciler):
     async def _remove(self, pod: Obj) -> None:
         """Mark a pod that had not ended as failed, so that a Job counts it, and remove it."""
         request = pod_deletion(pod, gracePeriodSeconds=0)
-        requests = [request] if is_finished(pod) else [replacement("pods", self._failed(pod), "status"), request]
+        requests = [request] if is_finished(pod) else [update_request("pods", self._failed(pod), "status"), request]
         answer = (await self.client.batch(requests))[-1]
         if isinstance(answer, ApiError) and not isinstance(answer, NotFound):
             raise answer

@@ -54,6 +54,6 @@ class PodOwner(Reconciler):
         return claim(
             owner,
             self.selector(owner),
-            self.pods.indexed("controller_uid", meta["uid"]),
-            [pod for pod in self.pods.indexed("orphan_namespace", meta["namespace"]) if self.can_adopt(owner, pod)],
+            self.pods.by_index("controller_uid", meta["uid"]),
+            [pod for pod in self.pods.by_index("orphan_namespace", meta["namespace"]) if self.can_adopt(owner, pod)],
         )

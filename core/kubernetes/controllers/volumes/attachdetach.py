@@ -104,7 +104,7 @@ class AttachDetachController(Reconciler):
 
     def on_node(self, event: WatchEvent) -> None:
         """What it has mounted, whether it is heard and its taints decide on what is attached there, if anything is."""
-        for attachment in self.attachments.indexed("node", event.key.name):
+        for attachment in self.attachments.by_index("node", event.key.name):
             self.enqueue(volume_of(attachment), event.revision)
             self.enqueue(NODE + event.key.name, event.revision)
 
@@ -114,7 +114,7 @@ class AttachDetachController(Reconciler):
             return await self._report(key.removeprefix(NODE))
         volume = self.volumes.get("", key)
         users = self._users(volume) if volume is not None else {}
-        there = {node_named(each): each for each in own(self.attachments.indexed("volume", key))}
+        there = {node_named(each): each for each in own(self.attachments.by_index("volume", key))}
         waits = [await self._detach(each, volume) for node, each in there.items() if node not in users]
         is_taken = bool(there)
         for node, pods in users.items():
@@ -137,7 +137,7 @@ class AttachDetachController(Reconciler):
         if not is_attachable(volume, self.drivers.get("", driver_of(volume))):
             return {}
         users: dict[str, list[Obj]] = {}
-        for pod in self.pods.indexed("claims", claimed_by(volume)):
+        for pod in self.pods.by_index("claims", claimed_by(volume)):
             if node_of(pod) and not is_finished(pod):
                 users.setdefault(node_of(pod), []).append(pod)
         return users
@@ -209,7 +209,7 @@ class AttachDetachController(Reconciler):
             return None
         volumes = {
             unique_name(volume): volume
-            for attachment in own(self.attachments.indexed("node", name))
+            for attachment in own(self.attachments.by_index("node", name))
             if (attachment.get("status") or {}).get("attached") and not is_deleting(attachment)
             if (volume := self.volumes.get("", volume_of(attachment))) is not None and driver_of(volume)
         }

@@ -104,7 +104,7 @@ class PersistentVolumeController(Reconciler):
 
     def on_supply(self, event: WatchEvent) -> None:
         """Another volume or class: every claim that waits may have something to wait for."""
-        for claim in self.claims.indexed(UNBOUND, UNBOUND):
+        for claim in self.claims.by_index(UNBOUND, UNBOUND):
             self.enqueue(key_of(claim), event.revision)
 
     def on_pod(self, event: WatchEvent) -> None:
@@ -155,7 +155,7 @@ class PersistentVolumeController(Reconciler):
 
     def _consumers(self, claim: Obj) -> tuple[str, str]:
         """Reason and message: a pod that has no node yet, or that there is none."""
-        pods = self.pods.indexed("claims", str(key_of(claim)))
+        pods = self.pods.by_index("claims", str(key_of(claim)))
         names = [pod["metadata"]["name"] for pod in pods if not node_of(pod)]
         if not names:
             return WAITS_FOR_CONSUMER, FIRST_CONSUMER

@@ -32,4 +32,4 @@ class ClaimProtectionController(Protection):
 
     def is_used(self, obj: Obj) -> bool:
         """Whether a pod that was given a node names the claim."""
-        return any(node_of(pod) for pod in self.pods.indexed("claims", str(key_of(obj))))
+        return any(node_of(pod) for pod in self.pods.by_index("claims", str(key_of(obj))))

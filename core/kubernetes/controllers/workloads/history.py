@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 from typing import Any, NamedTuple
 
 from core.kubernetes.client import Client, Informer
-from core.kubernetes.client.calls import deletion
+from core.kubernetes.client.calls import delete_request
 from core.kubernetes.controllers.pods.ownership import Claim, claim
 from core.lib.kube.errors import AlreadyExists
 from core.lib.kube.names import template_hash
@@ -33,8 +33,8 @@ class Found(NamedTuple):
 def claimed(revisions: Informer, owner: Obj) -> Claim:
     """The revisions that the owner controls, and those that it has to adopt or release."""
     meta = owner["metadata"]
-    owned = revisions.indexed("controller_uid", meta["uid"])
-    orphans = revisions.indexed("orphan_namespace", meta["namespace"])
+    owned = revisions.by_index("controller_uid", meta["uid"])
+    orphans = revisions.by_index("orphan_namespace", meta["namespace"])
     return claim(owner, object_selector(owner["spec"]["selector"]), owned, orphans)
 
 
@@ -68,7 +68,7 @@ async def forget_history(client: Client, owner: Obj, known: Iterable[Obj], live:
     if surplus:
         # One that is gone already is as well; others come up again.
         await client.batch(
-            [deletion(RESOURCE, each["metadata"]["namespace"], each["metadata"]["name"]) for each in surplus]
+            [delete_request(RESOURCE, each["metadata"]["namespace"], each["metadata"]["name"]) for each in surplus]
         )
 
 

@@ -26,10 +26,10 @@ class ReplicaSetController(Replication):
         workload = controller_of(owner)
         if workload is None:
             return pods
-        siblings: Iterable[Obj] = self.sets.indexed("controller_uid", workload["uid"])
+        siblings: Iterable[Obj] = self.sets.by_index("controller_uid", workload["uid"])
         return [
             pod
             for sibling in siblings
-            for pod in self.pods.indexed("controller_uid", sibling["metadata"]["uid"])
+            for pod in self.pods.by_index("controller_uid", sibling["metadata"]["uid"])
             if is_active(pod)
         ]

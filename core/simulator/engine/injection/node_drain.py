@@ -128,7 +128,7 @@ class Drains:
         self._execute = execute
         self._record = record
         self._awaited: set[str] = set()
-        self._nodes.on_event(self._on_node)
+        self._nodes.add_event_handler(self._on_node)
 
     def _on_node(self, event: WatchEvent) -> None:
         if Drain.of(event.object) is not None:

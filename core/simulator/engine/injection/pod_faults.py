@@ -52,7 +52,7 @@ class PodFaults:
         self._is_idle = has_api and not links.on_pods
         sync_stressors(self._tasks, links, now)
         if links.on_pods and self._stop_watch is None:
-            self._stop_watch = self._informers("pods").on_event(self._on_pod_event)
+            self._stop_watch = self._informers("pods").add_event_handler(self._on_pod_event)
         elif not links.on_pods and self._stop_watch is not None:
             self._stop_watch()
             self._stop_watch = None

@@ -50,7 +50,7 @@ class Traffic:
     def follow(self) -> None:
         """Read the faults again."""
         for resource in users.RESOURCES if self._faults is None else ():
-            self.informers(resource, **{WITH_USERS: _with_users}).on_event(self._note_change)
+            self.informers(resource, **{WITH_USERS: _with_users}).add_event_handler(self._note_change)
         rows = sorted(Fault.active(self.cluster_id, LOAD), key=lambda row: row.target)
         self._faults = [(row.target, row.peer, row.since) for row in rows]
         self._set_flows()
@@ -77,7 +77,7 @@ class Traffic:
             self.agenda.at(self._next_check, self._set_flows)
 
     def _annotated(self, resource: str) -> list[Obj]:
-        return sorted(self.informers(resource).indexed(WITH_USERS, WITH_USERS), key=key_of)
+        return sorted(self.informers(resource).by_index(WITH_USERS, WITH_USERS), key=key_of)
 
     def _of_faults(self) -> Iterator[Flow]:
         for target, rate, since in self._faults or ():

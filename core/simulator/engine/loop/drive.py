@@ -56,7 +56,7 @@ class Driven:
     @property
     def done(self) -> list[str]:
         """What was done, in the words of the API."""
-        return [f"{deed.loop.speaker}: {describe(deed.request)}" for deed in self.deeds]
+        return [f"{deed.loop.short_name}: {describe(deed.request)}" for deed in self.deeds]
 
 
 class Driver:
@@ -115,7 +115,11 @@ class Driver:
                         self._execute(done, steps=False)  # what the step did is told with it, not with the next one
                     break
                 continue
-            if host.agenda.standing or host.api.has_written or (host.tasks.kernel.next_due() or inf) <= processes_ran:
+            if (
+                host.agenda.ready_count
+                or host.api.has_written
+                or (host.tasks.kernel.next_due() or inf) <= processes_ran
+            ):
                 continue
             if host.slow_writes.has_news or host.has_webhook_news:
                 continue
@@ -161,7 +165,7 @@ class Driver:
                     return one
             if self.reconciles.pending:
                 self._execute(Driven(), steps=False)
-            elif not host.agenda.standing:
+            elif not host.agenda.ready_count:
                 return None
 
     @property
@@ -227,13 +231,13 @@ class Driver:
                 return True
             host.agenda.advance(host.clock.time)
             self._run_processes(deadline)
-            if host.agenda.standing or host.api.has_written or host.control_plane.is_due or host.has_webhook_news:
+            if host.agenda.ready_count or host.api.has_written or host.control_plane.is_due or host.has_webhook_news:
                 return True
 
     def _start_ready(self, most: int, done: Driven) -> None:
         """Give each loop in line a turn, until `most` reconciles stand at an `await`."""
         agenda, pending = self.host.agenda, self.reconciles.pending
-        for _ in range(agenda.standing):
+        for _ in range(agenda.ready_count):
             if len(pending) >= most:
                 agenda.skip()
                 continue
@@ -246,7 +250,7 @@ class Driver:
                 self.reconciles.begin(loop, *item)
             done.reconciles += started
             if loop.queue.has_ready():
-                agenda.stand(loop)
+                agenda.mark_ready(loop)
 
     def _note_progress(self) -> None:
         """A role has progressed up to the oldest loop that awaits its turn, or the oldest reconcile that is under way."""

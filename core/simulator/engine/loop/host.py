@@ -206,7 +206,7 @@ class Host:
         if not isinstance(clock, ManualClock):
             self.agenda.every(REPORT_EVERY, lambda: None)  # a role without any other timer has to report too
         if NODES in roles:
-            self.informers(VOLUMES).on_event(partial(delete_files, self.volumes, self.tasks, self.now))
+            self.informers(VOLUMES).add_event_handler(partial(delete_files, self.volumes, self.tasks, self.now))
             delete_missed_files(self.cluster_id, self.volumes, self.tasks, self.now())
             self.network.late_endpoints.follow(
                 self.agenda, self.now, PROFILES[self.cluster.profile].ingress, self._speed
@@ -274,7 +274,7 @@ class Host:
         if self.informers.catch_up(delivery):
             self.traffic.update()
         self.lapses.catch_up(delivery)
-        for told in delivery.told() if delivery else ():
+        for told in delivery.journal_events() if delivery else ():
             self.notes.record(told)
         if not isinstance(self.clock, ManualClock):  # an inline host also serves watches and views of the past
             self.server.cache.forget(self.informers.revision)

@@ -13,7 +13,7 @@ from math import inf
 from core.journal.events import Depth, QueuedKey, QueuesChanged
 from core.kubernetes.client import Agenda, Reconciler, WorkQueue
 from core.kubernetes.client.loopid import ELECTION
-from core.kubernetes.client.queue import EMPTY, Look
+from core.kubernetes.client.workqueue import EMPTY, QueueSnapshot
 from core.simulator.engine.loop.units import Units
 from core.simulator.engine.notes import Notes
 
@@ -67,14 +67,14 @@ def _standing(target: str, queues: list[tuple[str, WorkQueue]]) -> QueuesChanged
     depths: list[Depth] = []
     keys: list[QueuedKey] = []
     for loop, queue in queues:
-        if (look := queue.look(SHOWN)) is not EMPTY:
+        if (look := queue.snapshot(SHOWN)) is not EMPTY:
             depth, shown = _rows(loop, look)
             depths.append(depth)
             keys += shown
     return QueuesChanged(target, tuple(depths), tuple(keys))
 
 
-def _rows(loop: str, look: Look) -> tuple[Depth, list[QueuedKey]]:
+def _rows(loop: str, look: QueueSnapshot) -> tuple[Depth, list[QueuedKey]]:
     keys = [QueuedKey(loop, WAITING, key) for key in look.waiting]
     keys += [QueuedKey(loop, WORKING, key) for key in look.working]
     keys += [QueuedKey(loop, RESTING, key, due, failures) for due, key, failures in look.resting]

@@ -58,7 +58,7 @@ class Units:
             if not unit.paused:
                 for loop in self._loops_of(unit):
                     if loop.queue.has_ready():
-                        self.agenda.stand(loop)
+                        self.agenda.mark_ready(loop)
 
     def check_leases(self) -> None:
         """The API is away: have the leaders find that out now, so that their renew deadline begins."""

@@ -49,7 +49,7 @@ class ApiServiceChecks:
     def follow(self) -> None:
         """Start to watch, and check again because the state of a node or link has changed."""
         for resource in () if self._is_watching else (API_SERVICES, "services", SLICES):
-            self._network.informers(resource).on_event(self._on_change)
+            self._network.informers(resource).add_event_handler(self._on_change)
         self._is_watching = True
         self._check_in(SETTLE_SECONDS)
 

@@ -38,7 +38,7 @@ class LateEndpoints:
 
         if seconds:
             self.informers(INGRESSES)
-            self.informers(SLICES).on_event(hold_back)
+            self.informers(SLICES).add_event_handler(hold_back)
             self._unknown.clear()
 
     def version(self) -> int:

@@ -85,7 +85,7 @@ class InformedObjects:
         """Return the objects for which `index` gives `value`, ordered by key."""
         informer, name = self.informers(resource), f"network: {index.__name__}"
         informer.add_index(name, index)
-        found = informer.indexed(name, value)
+        found = informer.by_index(name, value)
         return sorted(found, key=key_of) if len(found) > 1 else found
 
 

@@ -37,7 +37,7 @@ class NetworkChanges:
     def version(self) -> tuple[Hashable, int]:
         """Return the number of changes to routes, and to names."""
         for resource in () if self._is_watching else (*OF_ROUTES, *OF_INGRESSES):
-            self.informers(resource).on_event(self._count)
+            self.informers(resource).add_event_handler(self._count)
         self._is_watching = True
         if any(self._rules_of(node) != rules for node, rules in self._rules.items()):
             self._routes += 1

@@ -62,7 +62,7 @@ class JobController(PodOwner):
         if not (found := self.claimed(job)).is_settled:
             await settle(self.client, "pods", job, found, TRACKING)
             return None  # the pods wake this loop again
-        books = Books(job, self.pods.indexed("controller_uid", uid))
+        books = Books(job, self.pods.by_index("controller_uid", uid))
         if is_deleting(job):
             await self._untrack(books.tracked)
             return None
@@ -169,7 +169,7 @@ class JobController(PodOwner):
 
     async def _release(self, key: str, uid: str) -> None:
         """Let go the pods of a Job that is gone, or of an earlier one of this name: nobody counts them any more."""
-        left = [pod for pod in self.pods.indexed("job", key) if is_tracked(pod)]
+        left = [pod for pod in self.pods.by_index("job", key) if is_tracked(pod)]
         left = [pod for pod in left if (controller_of(pod) or {}).get("uid") != uid]
         if not left:
             return

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from core.kubernetes.client import Reconciler, Result, again
-from core.kubernetes.client.calls import replacement
+from core.kubernetes.client.calls import update_request
 from core.kubernetes.client.discovery import discover
 from core.kubernetes.client.transport import WatchEvent
 from core.kubernetes.controllers.workloads.autoscaler.proposals import Answer, Failed, Proposal, proposal
@@ -229,7 +229,7 @@ class AutoscalerController(Reconciler):
         for tries_left in reversed(range(UPDATE_TRIES)):
             try:
                 body = {**scale, "spec": {"replicas": wanted}}
-                await self.client.request(replacement(sync.resource, body, "scale"))
+                await self.client.request(update_request(sync.resource, body, "scale"))
                 break
             except ApiError as error:
                 if isinstance(error, Conflict) and tries_left:

@@ -67,8 +67,8 @@ class DeploymentController(Reconciler):
         found = claim(
             deployment,
             _matches(deployment),
-            self.sets.indexed("controller_uid", deployment["metadata"]["uid"]),
-            self.sets.indexed("orphan_namespace", deployment["metadata"]["namespace"]),
+            self.sets.by_index("controller_uid", deployment["metadata"]["uid"]),
+            self.sets.by_index("orphan_namespace", deployment["metadata"]["namespace"]),
         )
         if not found.is_settled:
             await settle(self.client, "replicasets.apps", deployment, found)

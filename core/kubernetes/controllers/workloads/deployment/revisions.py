@@ -4,7 +4,7 @@ Each set carries the revision at which its template was last the current one, an
 an old template makes its set the newest again, under the next number.
 """
 
-from core.kubernetes.client.calls import deletion
+from core.kubernetes.client.calls import delete_request
 from core.kubernetes.controllers.workloads.deployment import progress
 from core.kubernetes.controllers.workloads.deployment.rollout import Rollout
 from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM, by_age
@@ -100,7 +100,7 @@ async def forget(rollout: Rollout) -> None:
     for entry in surplus_history(rollout.old, limit):
         meta = entry["metadata"]
         options = {"propagationPolicy": "Background", "preconditions": {"uid": meta["uid"]}}
-        requests.append(deletion("replicasets.apps", meta["namespace"], meta["name"], **options))
+        requests.append(delete_request("replicasets.apps", meta["namespace"], meta["name"], **options))
     if requests:
         await rollout.client.batch(requests)  # one that is gone already is as well; others come up at the next step
 

@@ -84,5 +84,5 @@ def _old_pods_left(rollout: Rollout) -> bool:
     return any(
         not is_finished(pod)
         for entry in rollout.old
-        for pod in rollout.pods.indexed("controller_uid", entry["metadata"]["uid"])
+        for pod in rollout.pods.by_index("controller_uid", entry["metadata"]["uid"])
     )

@@ -48,7 +48,7 @@ class ChaosMeshController:
         self._api = Api(server, execute, Recorder("chaos-controller-manager", CONTROLLER, agenda, send))
         self._watched: set[str] = set()
         self._due: dict[tuple[str, Key], float] = {}
-        informers(CRDS).on_event(self._on_definition)
+        informers(CRDS).add_event_handler(self._on_definition)
 
     def _on_definition(self, event: WatchEvent) -> None:
         kind = KINDS.get(event.key.name)
@@ -57,7 +57,7 @@ class ChaosMeshController:
             self._agenda.at(self._agenda.now, partial(self._watch, kind))  # a handler cannot add an informer
 
     def _watch(self, kind: str) -> None:
-        self._informers(RESOURCES[kind]).on_event(partial(self._on_change, kind))
+        self._informers(RESOURCES[kind]).add_event_handler(partial(self._on_change, kind))
         self._end_orphans(kind)
 
     def _on_change(self, kind: str, event: WatchEvent) -> None:

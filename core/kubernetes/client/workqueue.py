@@ -40,7 +40,7 @@ class Queue(Protocol):
         """Whether `get` would answer a key now."""
 
 
-class Resting(NamedTuple):
+class DelayedKey(NamedTuple):
     """A key that comes back at `due`: after so many `failures` in a row, or because its loop wants to look again then."""
 
     due: float
@@ -48,16 +48,16 @@ class Resting(NamedTuple):
     failures: int
 
 
-class Look(NamedTuple):
+class QueueSnapshot(NamedTuple):
     """A queue as it stands: the first keys in each place, and how many there are in each."""
 
     waiting: tuple[str, ...]
     working: tuple[str, ...]
-    resting: tuple[Resting, ...]
+    resting: tuple[DelayedKey, ...]
     depths: tuple[int, int, int]
 
 
-EMPTY = Look((), (), (), (0, 0, 0))
+EMPTY = QueueSnapshot((), (), (), (0, 0, 0))
 
 
 class WorkQueue:
@@ -80,7 +80,7 @@ class WorkQueue:
         self._dirty[key] = cause
         if key not in self._processing:
             self._order.append(key)
-            self.agenda.stand(self.owner)
+            self.agenda.mark_ready(self.owner)
 
     def add_after(self, key: str, delay: float, cause: int = 0) -> None:
         """Add `key` in `delay` seconds; of several delays the shortest counts."""
@@ -116,21 +116,21 @@ class WorkQueue:
         self._processing.discard(key)
         if key in self._dirty:
             self._order.append(key)
-            self.agenda.stand(self.owner)
+            self.agenda.mark_ready(self.owner)
 
     def has_ready(self) -> bool:
         """Whether `get` would answer a key."""
         return bool(self._order)
 
-    def look(self, most: int) -> Look:
+    def snapshot(self, most: int) -> QueueSnapshot:
         """What is in it, for whoever watches: no more than `most` keys of each place."""
         if not (self._order or self._processing or self._delayed):
             return EMPTY
         soonest = nsmallest(most, [(due, key) for key, due in self._delayed.items()])
-        return Look(
+        return QueueSnapshot(
             tuple(islice(self._order, most)),
             tuple(sorted(self._processing)[:most]),
-            tuple(Resting(due, key, self._failures.get(key, 0)) for due, key in soonest),
+            tuple(DelayedKey(due, key, self._failures.get(key, 0)) for due, key in soonest),
             (len(self._order), len(self._processing), len(self._delayed)),
         )
 
