@@ -161,6 +161,7 @@ RENAMED = {
     "web.common.access.rights": {"Act": "Permission"},
     "web.common.guards.middleware": {"doorkeeper": "check_permissions", "is_open": "is_allowed"},
     "web.common.guards.permissions": {"DOORS": "BY_ROUTE", "OTHERWISE": "BY_METHOD", "asked": "required"},
+    "web.dashboard.gallery": {"row_of": "terminal.kubectl.manifest.resources:row_of"},
     "web.dashboard.inspect.widgets.animation": {"Act": "Keyframe", "played": "animation_data"},
     "web.dashboard.inspect.widgets.strips": {"Stretch": "Segment", "since_when": "window_seconds"},
     "web.dashboard.socket_guard": {"AGAIN": "RECHECK_SECONDS", "Line": "GuardedSocket"},

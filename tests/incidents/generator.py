@@ -20,6 +20,7 @@ from core.lib.kubeadm import paths
 from core.linux.network.objects import POLICIES
 from core.simulator.engine.nodes.volume_contents import stored_node_files
 from core.simulator.faults import NothingToDo, act
+from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from core.web.dashboard import gallery
 from tests.load.shop import totals
@@ -73,7 +74,7 @@ def manifests(application: str) -> list[Obj]:
 def running(application: str, layout: str = "managed") -> World:
     world = World(members=1, profile="classroom", layout=layout)
     for obj in manifests(application):
-        world.create(gallery.row_of(obj).name, obj | {"metadata": obj["metadata"] | {"namespace": "default"}})
+        world.create(row_of(obj).name, obj | {"metadata": obj["metadata"] | {"namespace": "default"}})
     world.run(45)
     return world
 
@@ -169,7 +170,7 @@ def _edit(world: World, random: Random, obj: Obj) -> str:
         return ""
     path, old = random.choice(values)
     choices = [0, 1, old + 1, old * 10] if isinstance(old, int) else [f"{old}x", f"{old[:-1]}1", f"90{old}", old[1:]]
-    resource, name = gallery.row_of(obj).name, obj["metadata"]["name"]
+    resource, name = row_of(obj).name, obj["metadata"]["name"]
     parent = stored = clone(world.get(resource, "default", name))
     for step in path[:-1]:
         parent = parent[step] if step != 0 or "env" not in path else parent[-1]  # a harmless variable comes first
@@ -184,12 +185,12 @@ def _add_field(world: World, random: Random, obj: Obj) -> str:
     field, name = random.choice(NEW_FIELDS), obj["metadata"]["name"]
     container = {"name": obj["spec"]["template"]["spec"]["containers"][0]["name"]} | field
     patch = {"spec": {"template": {"spec": {"containers": [container]}}}}
-    world.api("patch", gallery.row_of(obj).name, "default", name, patch, patch_type=PatchType.STRATEGIC, user=CULPRIT)
+    world.api("patch", row_of(obj).name, "default", name, patch, patch_type=PatchType.STRATEGIC, user=CULPRIT)
     return f"add {field} to {name}"
 
 
 def _delete(world: World, random: Random, obj: Obj) -> str:
-    world.api("delete", gallery.row_of(obj).name, "default", obj["metadata"]["name"], user=CULPRIT)
+    world.api("delete", row_of(obj).name, "default", obj["metadata"]["name"], user=CULPRIT)
     return f"delete {obj['kind']} {obj['metadata']['name']}"
 
 

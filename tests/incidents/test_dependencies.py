@@ -8,8 +8,8 @@ import yaml
 
 from core.lib.kubeadm.paths import KUBELET_CONFIG, manifest
 from core.linux.network.objects import POLICIES
+from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.virtual_shell import VirtualShell
-from core.web.dashboard import gallery
 from tests.incidents.readers import causes, why
 from tests.traffic.clusters import kubectl
 from tests.why.test_outlook import get
@@ -23,7 +23,7 @@ CNI, MANIFEST = "/etc/cni/net.d/10-cluster-viz.conflist", manifest("kube-schedul
 def library() -> World:
     world = World(members=1, profile="classroom", layout="kubeadm")
     for obj in yaml.safe_load_all(Path(__file__).with_name("library.yaml").read_text()):
-        world.create(gallery.row_of(obj).name, obj)
+        world.create(row_of(obj).name, obj)
     world.run(50)
     kubectl(world, "set env -n backend deployment/indexer NOTE=1")
     kubectl(world, "set env -n library deployment/portal NOTE=1")

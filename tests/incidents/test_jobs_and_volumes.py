@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.virtual_shell import VirtualShell
-from core.web.dashboard import gallery
 from tests.incidents.readers import causes
 from tests.world import World, played_once
 
@@ -20,7 +20,7 @@ def tickets() -> World:
     world = World(members=1, profile="classroom", layout="kubeadm")
     for obj in yaml.safe_load_all(Path(__file__).with_name("tickets.yaml").read_text()):
         obj["metadata"]["namespace"] = "default"
-        world.create(gallery.row_of(obj).name, obj)
+        world.create(row_of(obj).name, obj)
     world.run(70)
     return world
 

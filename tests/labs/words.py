@@ -7,7 +7,7 @@ from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runs.submissions import create_submission
 from core.teaching.labs.solutions.placeholders import named
 from core.teaching.labs.solutions.player import WORDS, Player, create_cluster
-from core.web.dashboard.gallery import row_of
+from core.terminal.kubectl.manifest.resources import row_of
 from tests.dashboard.hand import kubectl
 from tests.scenarios import commands
 from tests.world import World

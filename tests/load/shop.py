@@ -2,6 +2,7 @@
 
 from core.journal.traffic import by_service, counts_between, totals_of
 from core.simulator.faults import act
+from core.terminal.kubectl.manifest.resources import row_of
 from core.web.dashboard import gallery
 from tests.world import World, played_once
 
@@ -10,7 +11,7 @@ from tests.world import World, played_once
 def shop():
     world = World(workers=3, members=1, profile="classroom")
     for obj in gallery.start_named("shop").objects:
-        world.create(gallery.row_of(obj).name, obj | {"metadata": obj["metadata"] | {"namespace": "default"}})
+        world.create(row_of(obj).name, obj | {"metadata": obj["metadata"] | {"namespace": "default"}})
     world.run(30)
     return world
 

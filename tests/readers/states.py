@@ -14,6 +14,7 @@ from core.teaching.labs.drills.proofs import seeds_to_prove
 from core.teaching.labs.drills.session import DrillSession
 from core.teaching.labs.drills.starting import drill_named, start_drill
 from core.teaching.labs.runner.virtual_cluster import VirtualCluster
+from core.terminal.kubectl.manifest.resources import requests_for
 from core.web.dashboard import gallery
 from tests.drills.proving import FOLDERS
 from tests.histories.history import STEPS, history_of
@@ -40,7 +41,7 @@ def new_cluster(start: str, layout: str) -> Iterator[Cluster]:
     """A starting point of the gallery, before anything has run, and after the loss of a node."""
     world = World(layout=layout, members=1, workers=2, profile="classroom", newborn=True)
     yield _paused(world.cluster, world.now)
-    world.host.transport.execute(gallery.requests_for(gallery.start_named(start).objects))
+    world.host.transport.execute(requests_for(gallery.start_named(start).objects))
     world.run(25)
     act(world.cluster, "kill", "node/worker-1", now=world.clock.now)
     world.run(10)

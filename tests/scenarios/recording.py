@@ -17,7 +17,8 @@ from core.lib.kube.podsummary import summary
 from core.lib.kube.requests import PatchType
 from core.simulator.engine.lifecycle.status import cluster_status
 from core.simulator.faults import act
-from core.web.dashboard.gallery import Start, requests_for
+from core.terminal.kubectl.manifest.resources import requests_for
+from core.web.dashboard.gallery import Start
 from tests.world import World
 
 Frame = dict[str, Any]

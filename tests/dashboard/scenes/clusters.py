@@ -12,7 +12,7 @@ from core.simulator.engine.lifecycle.status import etcd_status
 from core.simulator.faults import act
 from core.teaching.labs.loading.loader import read_lab
 from core.teaching.labs.runs.lab_run import LabSession
-from core.web.dashboard.gallery import row_of
+from core.terminal.kubectl.manifest.resources import row_of
 from tests.builders import make_pod
 from tests.load.shop import change, shop
 from tests.world import World, played_once

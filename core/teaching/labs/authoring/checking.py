@@ -16,7 +16,7 @@ from core.teaching.labs.parsing.problems import BadLab, Problems
 from core.teaching.labs.parsing.sections import split_card
 from core.teaching.labs.worlds.server import Server
 from core.terminal.kubectl.manifest.documents import InvalidManifest, read
-from core.web.dashboard import gallery
+from core.terminal.kubectl.manifest.resources import requests_for
 
 
 def check_lab(folder: Path, *, is_trusted: bool = False, is_upload: bool = False) -> tuple[Lab | None, list[BadLab]]:
@@ -49,7 +49,7 @@ def _rejections(folder: Path, lab: Lab) -> Iterator[BadLab]:
     for document in documents:
         if not isinstance(document.obj.get("metadata"), dict):
             document.obj["metadata"] = {}
-    for document, request in zip(documents, gallery.requests_for(each.obj for each in documents), strict=True):
+    for document, request in zip(documents, requests_for(each.obj for each in documents), strict=True):
         try:
             server.execute(request)
         except ApiError as error:

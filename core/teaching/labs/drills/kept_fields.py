@@ -9,7 +9,7 @@ from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.resources import Resource
 from core.lib.language import noted
 from core.teaching.labs.drills.guard_rails import PROBES, reference
-from core.web.dashboard.gallery import row_of
+from core.terminal.kubectl.manifest.resources import row_of
 
 CHANGED = noted("The {kind} {name} must keep the original value of the field {field}.")
 

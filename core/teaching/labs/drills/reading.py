@@ -23,7 +23,7 @@ from core.teaching.labs.parsing.fields import BadLab, Fields, find_file, text_of
 from core.teaching.labs.parsing.translations import Text
 from core.teaching.labs.parsing.variants import VARIABLE, read_variant
 from core.teaching.labs.steps import Broken
-from core.web.dashboard.gallery import row_of
+from core.terminal.kubectl.manifest.resources import row_of
 
 MINUTES = {"easy": 10, "medium": 15, "hard": 25}
 DEFAULTS = {"members": 1, "workers": 2, "layout": "ticket", "level": "overview"}

@@ -14,7 +14,7 @@ from core.teaching.labs.drills.home_files import provided_files
 from core.teaching.labs.drills.script import DrillScripts, Script
 from core.teaching.labs.model.lab import Beginning
 from core.teaching.labs.runner.virtual_cluster import ScriptFailed, VirtualCluster
-from core.web.dashboard.gallery import requests_for
+from core.terminal.kubectl.manifest.resources import requests_for
 
 NODES_READY = 15.0  # virtual seconds; earlier Pods would get misleading FailedScheduling Events
 BEFORE = AFTER = 30.0  # virtual seconds around the set-up script

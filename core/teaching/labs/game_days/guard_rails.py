@@ -18,7 +18,7 @@ from core.teaching.labs.drills.guard_rails import sentence
 from core.teaching.labs.game_days.step import Experiment
 from core.teaching.labs.model.lab import Beginning
 from core.teaching.labs.model.step import StepStatus
-from core.web.dashboard.gallery import row_of
+from core.terminal.kubectl.manifest.resources import row_of
 
 CONTAINER_FIELDS = ("name", "image", "command", "args", "env", "envFrom", "volumeMounts", "resources")
 FIXED = {"ConfigMap": "data", "ResourceQuota": "spec"}

@@ -23,8 +23,8 @@ from core.teaching.labs.runner.cluster_driver import ClusterDriver, Declined
 from core.teaching.labs.runner.scenario import Exchange
 from core.teaching.labs.runner.script import Script, is_action
 from core.teaching.labs.runner.work import MeteredDriver
+from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.shell_result import ShellResult
-from core.web.dashboard.gallery import row_of
 
 if TYPE_CHECKING:
     from core.terminal.workstation.virtual_shell import VirtualShell

@@ -21,8 +21,8 @@ from core.teaching.labs.runs.setup_runner import SETTLE
 from core.teaching.labs.solutions.editor import Editor
 from core.teaching.labs.solutions.placeholders import NAMES, Seen, named
 from core.teaching.labs.solutions.terminal import Terminal
+from core.terminal.kubectl.manifest.resources import requests_for
 from core.terminal.workstation.shell_result import ShellResult
-from core.web.dashboard.gallery import requests_for
 
 SEED = 1
 NODES_READY, READING = 1.0, 60.0  # virtual seconds before and after the lab's objects are created

@@ -21,16 +21,14 @@ import yaml
 
 from core.lib.apimachinery.plainyaml import LOADER
 from core.lib.instance.paths import COMMAND
-from core.lib.kube.declarations import declared_kinds
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
-from core.lib.kube.requests import ADMIN, Request
-from core.lib.kube.resources import REGISTRY, Resource, find_by_kind
 from core.lib.language import tr
 from core.models import Cluster, SavedCheckpoint
 from core.simulator.engine.creation import clusters, prepared
 from core.simulator.engine.history import checkpoints
 from core.simulator.engine.lifecycle.servers import server_of
+from core.terminal.kubectl.manifest.resources import requests_for
 
 STARTS = ("guestbook", "shop", "election", "quorum", "node", "rollout", "storage")
 APPLICATIONS = ("shop", "guestbook")  # the examples that `cluster create --app` installs
@@ -162,26 +160,3 @@ def furnish(cluster: Cluster, objects: Iterable[Obj]) -> None:
     for answer in server_of(cluster.pk).execute(requests_for(objects)):
         if isinstance(answer, ApiError):
             raise answer
-
-
-def requests_for(objects: Iterable[Obj]) -> list[Request]:
-    """What an administrator asks for to have them made."""
-    objects = list(objects)
-    requests = []
-    for obj in objects:
-        row = row_of(obj, objects)
-        namespace = obj["metadata"].get("namespace", "default") if row.namespaced else ""
-        requests.append(
-            Request(
-                "create", row.name, namespace, body=obj, user=ADMIN, version=row.version * (row.name not in REGISTRY)
-            )
-        )
-    return requests
-
-
-def row_of(obj: Obj, manifest: Iterable[Obj] = ()) -> Resource:
-    """Return the resource of an object: a built-in one, or one that a definition in `manifest` declares."""
-    kind = obj["apiVersion"], obj["kind"]
-    row = find_by_kind(*kind) or declared_kinds(manifest).get(kind)
-    assert row is not None, f"a start has an object of unknown kind {obj['kind']}"
-    return row

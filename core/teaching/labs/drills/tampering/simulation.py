@@ -17,7 +17,7 @@ from core.lib.kube.users import RESOURCES, USERS, users_of
 from core.lib.language import noted
 from core.simulator.engine.loop.host import Host
 from core.teaching.labs.drills.tampering.override import ANNOTATIONS, DESCRIPTIONS, IMAGES, REPLACED, Override, Write
-from core.web.dashboard.gallery import row_of
+from core.terminal.kubectl.manifest.resources import row_of
 
 OWN_DESCRIPTION = noted("The check ignores your change to the image description in the ConfigMap {name}.")
 OLD_DESCRIPTION = noted("The Pod {name} runs with a changed image description. Undo the change, and replace the Pod.")

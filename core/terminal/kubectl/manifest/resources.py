@@ -1,0 +1,31 @@
+"""Finds the resource of each object in a manifest, and builds the requests that create the objects."""
+
+from collections.abc import Iterable
+
+from core.lib.kube.declarations import declared_kinds
+from core.lib.kube.objects import Obj
+from core.lib.kube.requests import ADMIN, Request
+from core.lib.kube.resources import REGISTRY, Resource, find_by_kind
+
+
+def requests_for(objects: Iterable[Obj]) -> list[Request]:
+    """Return the requests that create the objects as the cluster administrator."""
+    objects = list(objects)
+    requests = []
+    for obj in objects:
+        row = row_of(obj, objects)
+        namespace = obj["metadata"].get("namespace", "default") if row.namespaced else ""
+        requests.append(
+            Request(
+                "create", row.name, namespace, body=obj, user=ADMIN, version=row.version * (row.name not in REGISTRY)
+            )
+        )
+    return requests
+
+
+def row_of(obj: Obj, manifest: Iterable[Obj] = ()) -> Resource:
+    """Return the resource of an object: a built-in one, or one that a definition in `manifest` declares."""
+    kind = obj["apiVersion"], obj["kind"]
+    row = find_by_kind(*kind) or declared_kinds(manifest).get(kind)
+    assert row is not None, f"the manifest has an object of unknown kind {obj['kind']}"
+    return row
