@@ -7,8 +7,8 @@ from unittest.mock import Mock
 import pytest
 
 from bench.manifests import config_map, deployment
-from core.kubernetes.apiserver.section import evaluation
-from core.kubernetes.apiserver.section.in_flight import EvaluationWait
+from core.kubernetes.apiserver.processing import evaluation
+from core.kubernetes.apiserver.processing.in_flight import EvaluationWait
 from core.lib.apimachinery.steps import PAUSE_EVERY
 from core.lib.kube.errors import Invalid, TooManyRequests
 from core.lib.kube.requests import ADMIN, Request

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from core.kubernetes.apiserver.section.in_flight import InFlight, is_awaited
+from core.kubernetes.apiserver.processing.in_flight import InFlight, is_awaited
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.store.watch import Watch
 from core.kubernetes.etcd import Change, Outcome, Pending, Transaction, changes_since

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.apiserver.section.options import check
+from core.kubernetes.apiserver.processing.options import check
 from core.lib.kube.errors import Invalid
 from core.lib.kube.requests import Request
 

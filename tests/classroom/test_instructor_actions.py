@@ -12,8 +12,8 @@ from core.journal.actors import STUDENT, TEACHER, author
 from core.journal.events import ClockSet, Continued, ShellUsed
 from core.kubernetes.apiserver.access.kubeconfig import issue_token
 from core.kubernetes.apiserver.access.shells import record_shell
-from core.kubernetes.apiserver.http.door import Door
 from core.kubernetes.apiserver.http.incoming import Incoming
+from core.kubernetes.apiserver.http.router import Door
 from core.lib.kube.errors import Forbidden
 from core.lib.kube.requests import BY_INSTRUCTOR, PatchType, Request
 from core.models import Cluster, ClusterObject, DrillEvent, Fault, JournalEntry, LabRun, Revision

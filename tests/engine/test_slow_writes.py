@@ -6,8 +6,8 @@ import pytest
 
 from core.journal.events import RaftMessage, RequestAnswered
 from core.journal.reading import of_kinds
-from core.kubernetes.apiserver.section.batcher import Batcher
-from core.kubernetes.apiserver.section.in_flight import InFlight
+from core.kubernetes.apiserver.processing.batcher import Batcher
+from core.kubernetes.apiserver.processing.in_flight import InFlight
 from core.kubernetes.etcd import group_status
 from core.lib.kube.errors import AlreadyExists, ApiError
 from core.lib.kube.objects import Obj

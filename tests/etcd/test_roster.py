@@ -10,7 +10,7 @@ from django.test.utils import CaptureQueriesContext
 from core.journal.events import Committed, RaftMessage
 from core.journal.packing import unpack
 from core.kubernetes.etcd import Change, Failure, Group
-from core.kubernetes.etcd.roster import read_rows
+from core.kubernetes.etcd.member_store import read_rows
 from core.models import PARTITION, Cluster, Fault, JournalEntry
 from tests.etcd.conftest import Store, put
 

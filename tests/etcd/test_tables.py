@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.kubernetes.etcd.majority import sizes
+from core.kubernetes.etcd.quorum_state import sizes
 from core.kubernetes.etcd.raft import Log, Progress, Run, Sending, needed, quorum
 from core.kubernetes.etcd.raft.quorum import Vote, Voter, can_elect
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.journal.effects import undo_of
 from core.kubernetes.etcd import Group
-from core.kubernetes.etcd.meeting import belonging
+from core.kubernetes.etcd.connectivity import belonging
 from core.lib.kube.controlplane import member_on
 from core.lib.kube.errors import ApiError
 from core.models import Cluster

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any
 
-from core.kubernetes.apiserver.section.in_flight import Awaited, is_awaited
+from core.kubernetes.apiserver.processing.in_flight import Awaited, is_awaited
 from core.lib.kube.errors import ApiError, Unavailable
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ADMIN, PatchType, Request

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from core.kubernetes.apiserver.http.application import KubernetesApplication
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.models import Cluster
 from tests.http.client import Client
 from tests.told import answers, watch

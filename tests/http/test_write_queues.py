@@ -7,9 +7,9 @@ import orjson
 import pytest
 
 from core.journal import on_commit
-from core.kubernetes.apiserver.http.door import Continuation
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.responses import of_text
+from core.kubernetes.apiserver.http.router import Continuation
 from core.kubernetes.apiserver.http.write_queues import WriteQueues
 from core.simulator.faults import act
 

@@ -7,7 +7,7 @@ import pytest
 from core.journal.events import Dropped, Effect, Intervened, RequestAnswered, RoleChanged, WatchDelivered
 from core.journal.events.base import JournalEvent
 from core.journal.reading import newest
-from core.kubernetes.apiserver.section import asides
+from core.kubernetes.apiserver.processing import trace_buffer
 from core.lib.kube.errors import ApiError
 from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster
@@ -94,10 +94,10 @@ def test_a_read_is_a_request_told_with_the_next_write() -> None:
 def test_reads_are_told_when_nobody_writes() -> None:
     world = watched(workers=0)
     server = world.host.server
-    for _ in range(asides.KEPT + 7):
+    for _ in range(trace_buffer.KEPT + 7):
         server.read(Request("list", "pods", user=ADMIN))
     server.tell_asides()
-    assert requests_of(world) == [("list", "pods", 200)] * asides.KEPT
+    assert requests_of(world) == [("list", "pods", 200)] * trace_buffer.KEPT
     assert told(world, Dropped) == [Dropped("request", 7)]
 
 

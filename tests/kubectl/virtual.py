@@ -5,7 +5,7 @@ from contextlib import closing
 from typing import NamedTuple
 
 from core.kubernetes.apiserver.http.directory import Entry
-from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.terminal.kubectl.client import Client, user_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.kubectl.process import FakeProcess

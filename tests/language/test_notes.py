@@ -10,7 +10,7 @@ from core.journal.fault_verbs import FAULT_VERBS
 from core.journal.sentences import sentence
 from core.kubernetes.apiserver.admission import switching
 from core.kubernetes.apiserver.admission.registry import PLUGINS
-from core.kubernetes.apiserver.section.trace import standing
+from core.kubernetes.apiserver.processing.trace import standing
 from core.lib.language import retold, speaking
 from core.models import Cluster, JournalEntry, Revision
 from core.simulator.engine.injection import chaos, dispatch

@@ -11,7 +11,7 @@ import pytest
 from django.db import DatabaseError, connection, connections, transaction
 from django.test.utils import CaptureQueriesContext
 
-from core.kubernetes.apiserver.section.evaluation import _Pause
+from core.kubernetes.apiserver.processing.evaluation import _Pause
 from core.kubernetes.etcd import Group
 from core.models import Cluster, ClusterObject, RoleState, unit_of_work
 from core.models.store import store

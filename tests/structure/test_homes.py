@@ -126,7 +126,7 @@ RULES = {
         "a handler that forgets to ask stores after all; a batch sees to it for all of them",
         "def store(request, obj):\n    return obj if request.options.get('dryRun') else put(obj)",
         (
-            "core/kubernetes/apiserver/section/options.py",  # what may be said
+            "core/kubernetes/apiserver/processing/options.py",  # what may be said
             "core/kubernetes/apiserver/admission/dynamic.py",  # the field of an AdmissionRequest
             "core/lib/apimachinery/admissioncel.py",  # and its type in CEL
             "core/kubernetes/apiserver/http/query.py",  # and how it is written
@@ -146,7 +146,7 @@ RULES = {
         "class State(StrEnum):\n    STOPPED = 'stopped'\n    PAUSED = 'paused'",
     ),
     "how long a tick of Raft is": Rule(
-        "core/kubernetes/etcd/meeting.py",
+        "core/kubernetes/etcd/connectivity.py",
         (r"^TICK = [\d.]+$",),
         "who waits another time than the members count wakes them for nothing, or late",
         "TICK = 0.1",

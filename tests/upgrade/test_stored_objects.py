@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.apimachinery import validation
 from core.lib.kube.errors import Invalid
 from core.lib.kube.objects import Obj

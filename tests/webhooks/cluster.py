@@ -3,7 +3,7 @@
 import base64
 from typing import Any
 
-from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ADMIN, Request

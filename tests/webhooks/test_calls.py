@@ -5,8 +5,8 @@ import socket
 import pytest
 from django.db import connection
 
-from core.kubernetes.apiserver.section.deferred import TIMED_OUT
-from core.kubernetes.apiserver.section.in_flight import WebhookWait
+from core.kubernetes.apiserver.processing.deferred import TIMED_OUT
+from core.kubernetes.apiserver.processing.in_flight import WebhookWait
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.webhooks import MUTATING_WEBHOOKS
 from core.models import WebhookCall

@@ -3,7 +3,7 @@
 import orjson
 import pytest
 
-from core.kubernetes.apiserver.section.conversion_webhooks import convert_with
+from core.kubernetes.apiserver.processing.conversion_webhooks import convert_with
 from core.lib.kube.errors import ApiError
 from core.lib.kube.requests import ADMIN, Request
 from core.lib.kube.resources import CRDS

@@ -7,7 +7,7 @@ from core.journal.events import DERIVED, JOURNALED
 from core.journal.fault_verbs import FAULT_VERBS, UNDO
 from core.journal.terms import TERMS
 from core.journal.traffic import RECOVERED, REFUSAL_MILLIS, REFUSALS
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.etcd.raft import Role, Type
 from core.kubernetes.scheduler.queue import Where
 from core.lib.impairments import IMPAIRMENTS

@@ -10,7 +10,7 @@ from core.analysis.why.webhooks import failing_webhook
 from core.journal.events import RequestAnswered
 from core.journal.terms import term
 from core.kubernetes.apiserver.admission.verdicts import is_policy_line
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.language import marked, retold, tr, trc
 
 LOOKED_AT = 60  # entries, among which those from outside are few

@@ -5,5 +5,5 @@ authorization, decoding, mutating admission, defaulting, validation, validating 
 a precondition. Watchers are then notified. Each stage is one module, and adds a line to the request's trace. Reads and
 watches are served from the watch cache in `store`.
 
-Start with: `section/pipeline.py`.
+Start with: `processing/pipeline.py`.
 """

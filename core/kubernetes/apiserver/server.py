@@ -22,19 +22,19 @@ from core.kubernetes.apiserver.clientclock import ClientClock, ClockReading
 from core.kubernetes.apiserver.configuration import ConfigurationCache
 from core.kubernetes.apiserver.counting import RequestCounts
 from core.kubernetes.apiserver.load_balancer import LoadBalancer
-from core.kubernetes.apiserver.section import pipeline
-from core.kubernetes.apiserver.section.admitted import AdmissionCache
-from core.kubernetes.apiserver.section.asides import Asides
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.conversion_webhooks import convert_with
-from core.kubernetes.apiserver.section.decisions import Decision, decide_all, settle, want_newest, withdraw_reads
-from core.kubernetes.apiserver.section.deferred import BATCH_STEPS
-from core.kubernetes.apiserver.section.evaluation import Evaluation
-from core.kubernetes.apiserver.section.in_flight import Awaited, EvaluationWait, InFlight, WebhookWait, track
-from core.kubernetes.apiserver.section.trace import Stage, Stopwatch, Trace, standing
-from core.kubernetes.apiserver.section.waits import Waits, conclude
-from core.kubernetes.apiserver.section.webhook_calls import Dispatcher, PendingCall, StoredDispatcher
-from core.kubernetes.apiserver.section.write_filter import WriteFilter
+from core.kubernetes.apiserver.processing import pipeline
+from core.kubernetes.apiserver.processing.admission_cache import AdmissionCache
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.conversion_webhooks import convert_with
+from core.kubernetes.apiserver.processing.decisions import Decision, decide_all, settle, want_newest, withdraw_reads
+from core.kubernetes.apiserver.processing.deferred import BATCH_STEPS
+from core.kubernetes.apiserver.processing.evaluation import Evaluation
+from core.kubernetes.apiserver.processing.in_flight import Awaited, EvaluationWait, InFlight, WebhookWait, track
+from core.kubernetes.apiserver.processing.request_journal import Waits, conclude
+from core.kubernetes.apiserver.processing.trace import Stage, Stopwatch, Trace, standing
+from core.kubernetes.apiserver.processing.trace_buffer import Asides
+from core.kubernetes.apiserver.processing.webhook_calls import Dispatcher, PendingCall, StoredDispatcher
+from core.kubernetes.apiserver.processing.write_filter import WriteFilter
 from core.kubernetes.apiserver.store.kubelets import Kubelets
 from core.kubernetes.apiserver.store.watch import Watch
 from core.kubernetes.apiserver.store.watchcache import WINDOW, WINDOW_BYTES, WatchCache

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from core.kubernetes.etcd.key_index import KeyIndex
-from core.kubernetes.etcd.roster import Roster
+from core.kubernetes.etcd.member_store import Roster
 from core.kubernetes.etcd.transaction import Transaction
 from core.models import Cluster
 from core.models.store import store

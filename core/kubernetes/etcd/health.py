@@ -6,10 +6,10 @@ It follows from the same majority as the quorum gauge, so an election alone make
 from collections.abc import Sequence
 
 from core.kubernetes.etcd.conditions import Conditions
+from core.kubernetes.etcd.connectivity import belonging, leader_of, standings
 from core.kubernetes.etcd.impact import slowdown
-from core.kubernetes.etcd.majority import in_quorum
-from core.kubernetes.etcd.meeting import belonging, leader_of, standings
 from core.kubernetes.etcd.members import Member
+from core.kubernetes.etcd.quorum_state import in_quorum
 from core.lib.kube.health import ETCD_CHECK_SECONDS, Problem
 from core.models import State
 

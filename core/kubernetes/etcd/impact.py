@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 from core.kubernetes.etcd.conditions import Conditions
-from core.kubernetes.etcd.majority import QuorumState, verdict
-from core.kubernetes.etcd.meeting import leader_of, standings
+from core.kubernetes.etcd.connectivity import leader_of, standings
 from core.kubernetes.etcd.members import Member
+from core.kubernetes.etcd.quorum_state import QuorumState, verdict
 from core.kubernetes.etcd.raft.quorum import can_elect, followers, needed
 from core.lib.language import noted
 

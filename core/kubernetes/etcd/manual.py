@@ -1,17 +1,17 @@
 """Raft by hand: checks and starts what a user asks of the members. Each function raises ValueError to refuse."""
 
-from core.kubernetes.etcd import transit
+from core.kubernetes.etcd import latency
+from core.kubernetes.etcd.connectivity import belonging, leader_of
+from core.kubernetes.etcd.election_timers import hears_leader
 from core.kubernetes.etcd.envelopes import Envelope
-from core.kubernetes.etcd.meeting import belonging, leader_of
 from core.kubernetes.etcd.members import Member
-from core.kubernetes.etcd.waiting import hears_leader
-from core.kubernetes.etcd.wires import Wires
+from core.kubernetes.etcd.transport import Wires
 from core.lib.language import noted
 
 
 def find_message(wires: Wires, id: int) -> Envelope:
     """Return the message in flight that has this ID."""
-    for envelope in transit.in_flight(wires.by_id):
+    for envelope in latency.in_flight(wires.by_id):
         if envelope.id == id:
             return envelope
     raise ValueError(noted("message {id:d} is not in flight", id=id))

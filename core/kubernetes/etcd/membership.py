@@ -10,7 +10,7 @@ from collections.abc import Collection
 
 from django.db.models import Q
 
-from core.kubernetes.etcd.meeting import are_joined, leader_of
+from core.kubernetes.etcd.connectivity import are_joined, leader_of
 from core.kubernetes.etcd.members import MEMBERS_MAX, Member
 from core.kubernetes.etcd.metadata import Identity, Metadata
 from core.kubernetes.etcd.raft import Configuration, Raft, needed

@@ -2,9 +2,9 @@
 
 from core.kubernetes.etcd import fsyncs, space
 from core.kubernetes.etcd.conditions import conditions_now
-from core.kubernetes.etcd.meeting import belonging, known_leader
+from core.kubernetes.etcd.connectivity import belonging, known_leader
+from core.kubernetes.etcd.member_store import members_of, read_rows
 from core.kubernetes.etcd.metadata import Metadata
-from core.kubernetes.etcd.roster import members_of, read_rows
 from core.kubernetes.etcd.status import applied_revision
 from core.lib.kube.errors import Unavailable, not_found
 from core.lib.metrics.exposition import Family, render, single

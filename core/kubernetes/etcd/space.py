@@ -13,11 +13,11 @@ from typing import NamedTuple
 from django.db import connection
 
 from core.journal.events import EtcdChanged
+from core.kubernetes.etcd.member_store import members_of, read_rows
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.membership import TIMED_OUT, Refused
 from core.kubernetes.etcd.metadata import Metadata, key_of
 from core.kubernetes.etcd.mvcc import COMPACTED
-from core.kubernetes.etcd.roster import members_of, read_rows
 from core.kubernetes.etcd.transaction import Transaction
 from core.lib.language import noted
 from core.models import Cluster

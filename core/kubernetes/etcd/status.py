@@ -6,16 +6,16 @@ from typing import Any
 from django.db.models import QuerySet
 
 from core.journal.reading import rows_as_of
-from core.kubernetes.etcd import growth
+from core.kubernetes.etcd import member_history
 from core.kubernetes.etcd.conditions import Conditions, conditions_now, conditions_of
+from core.kubernetes.etcd.connectivity import are_joined, belonging, leader_of, standings
+from core.kubernetes.etcd.election_timers import hears_leader, timer_of
 from core.kubernetes.etcd.envelopes import Envelope
 from core.kubernetes.etcd.impact import judge, slowdown
-from core.kubernetes.etcd.meeting import are_joined, belonging, leader_of, standings
+from core.kubernetes.etcd.member_store import members_of, read_rows
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import Configuration, Log
 from core.kubernetes.etcd.raft.quorum import followers
-from core.kubernetes.etcd.roster import members_of, read_rows
-from core.kubernetes.etcd.waiting import hears_leader, timer_of
 from core.lib.language import noted
 from core.models import Cluster, Fault, Revision
 from core.models.prepared import prepared
@@ -48,11 +48,13 @@ def members_then(
 ) -> tuple[list[Member], Conditions]:
     """The members themselves, and the faults that affected them."""
     present = read_rows(cluster_id)  # first: what changes meanwhile is in the notes
-    notes = rows_as_of(cluster_id, seq, growth.MEMBERS, notes=1)
-    members = members_of([growth.row_of(note) for note in notes.values() if note is not None] or present, seed=0)
+    notes = rows_as_of(cluster_id, seq, member_history.MEMBERS, notes=1)
+    members = members_of(
+        [member_history.row_of(note) for note in notes.values() if note is not None] or present, seed=0
+    )
     conditions = conditions_of(members, faults)
     if last is not None:
-        growth.cut_off(members, last, conditions)
+        member_history.cut_off(members, last, conditions)
     return members, conditions
 
 

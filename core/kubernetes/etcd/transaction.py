@@ -12,19 +12,19 @@ from operator import attrgetter
 
 from core.journal.events import Before, QuorumChanged
 from core.journal.events.base import JournalEvent
-from core.kubernetes.etcd import growth, health, history, manual, transit
+from core.kubernetes.etcd import health, history, latency, manual, member_history
+from core.kubernetes.etcd.connectivity import has_messages, has_quorum, leader_of, working_leader
 from core.kubernetes.etcd.impact import judge
 from core.kubernetes.etcd.journal_writer import JournalWriter
 from core.kubernetes.etcd.key_index import KeyIndex
 from core.kubernetes.etcd.keyspace import KeySpace
-from core.kubernetes.etcd.majority import QuorumState
-from core.kubernetes.etcd.meeting import has_messages, has_quorum, leader_of, working_leader
+from core.kubernetes.etcd.member_store import Roster
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.mvcc import Change, Failure, Op, Outcome, Pending
+from core.kubernetes.etcd.quorum_state import QuorumState
 from core.kubernetes.etcd.raft import Configuration, Raft
-from core.kubernetes.etcd.roster import Roster
-from core.kubernetes.etcd.ticking import Ticking
-from core.kubernetes.etcd.wires import Wires
+from core.kubernetes.etcd.ticker import Ticking
+from core.kubernetes.etcd.transport import Wires
 from core.models import Cluster
 from core.models.store import store
 
@@ -229,7 +229,7 @@ class Transaction:
     def save(self) -> None:
         """Write all that the transaction changed; the last thing that is done in it."""
         if has_messages(self.members):
-            transit.discard_orphans(self.wires.by_id, self.now)
+            latency.discard_orphans(self.wires.by_id, self.now)
         is_settled = self._ticking.is_settled
         if self._had_quorum != (is_settled or has_quorum(self.members, self.wires.conditions)):
             found = self.verdict()
@@ -253,9 +253,9 @@ class Transaction:
         """
         before, after = self._found, self._roster.rows
         is_plain = is_settled and self._was_settled and (self.changes or self.minutes)
-        if (is_plain and growth.has_only_grown(before, after)) or list(before) == after:
+        if (is_plain and member_history.has_only_grown(before, after)) or list(before) == after:
             return
-        self.record(Before(growth.MEMBERS, growth.noted(before, after)))
+        self.record(Before(member_history.MEMBERS, member_history.noted(before, after)))
 
 
 def _move(wires: Wires, keyspace: KeySpace) -> None:

@@ -142,7 +142,7 @@ class Request:
     code        HTTP status of a success: 201 when something is there now that was not
     warnings    as in Warning headers
 
-    `work` holds the results of work done outside the transaction (`core.kubernetes.apiserver.section.deferred`).
+    `work` holds the results of work done outside the transaction (`core.kubernetes.apiserver.processing.deferred`).
     `received` is the virtual time of its first transaction, until it is answered.
     With `connect_options`, the API server only admits an exec, attach, port-forward or proxy request. The sender connects.
     """

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from core.kubernetes.etcd import transit
+from core.kubernetes.etcd import latency
 from core.kubernetes.etcd.envelopes import Envelope
 from core.lib.impairments import ETCD
 from core.lib.impairments.impairment import usage_error
@@ -82,7 +82,7 @@ def switch_pre_vote(act: Act) -> str:
 def _handle(act: Act, action: Callable[[int], None]) -> list[dict[str, str]]:
     """Apply `action` to the selected messages, and return the type, sender and receiver of each."""
     names = {member.id: member.name for member in act.section.members}
-    in_flight = sorted(transit.in_flight(act.section.wires.by_id), key=lambda envelope: envelope.id)
+    in_flight = sorted(latency.in_flight(act.section.wires.by_id), key=lambda envelope: envelope.id)
     if not in_flight:
         raise act.refuse(noted("no Raft message is in flight; use `hold etcd` to keep them waiting"))
     selected = [each for each in in_flight if act.peer in ("", ALL, str(each.id), ":".join(_ends(each, names)))]

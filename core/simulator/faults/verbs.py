@@ -15,7 +15,7 @@ from core.journal import announce
 from core.journal.events import Before, ComponentChanged, Intervened
 from core.journal.reading import Rows
 from core.kubernetes.etcd import Group
-from core.kubernetes.etcd.meeting import belonging
+from core.kubernetes.etcd.connectivity import belonging
 from core.kubernetes.etcd.raft import needed
 from core.lib.impairments import APISERVER, ETCD, IMPAIRMENTS, NODES, BadArgument
 from core.lib.kube import controlplane

@@ -1,6 +1,6 @@
 """What a person reads after a fault, next to what decides it: counts of members, and what follows from them."""
 
-from core.kubernetes.etcd.majority import QuorumState
+from core.kubernetes.etcd.quorum_state import QuorumState
 from core.lib.language import noted
 
 PAST = {

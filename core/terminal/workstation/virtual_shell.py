@@ -12,7 +12,7 @@ from typing import Any, TypeVar, cast
 
 from core.kubernetes.apiserver.availability import outage_error, verify_certificate
 from core.kubernetes.apiserver.http.directory import Entry
-from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.lib.kube.requests import ADMIN
 from core.lib.kube.streams import Connection, End, Login, Output, Target
 from core.linux.kernel import outside

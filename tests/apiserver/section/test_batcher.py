@@ -6,7 +6,7 @@ import time
 import pytest
 
 from core.journal import Announcement, notify_listeners
-from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.lib.kube.errors import ApiError, Forbidden, StoreTimeout
 from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster

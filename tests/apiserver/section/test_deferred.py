@@ -71,7 +71,7 @@ def test_work_is_redone_when_the_object_changes_meanwhile(world, review):
 
 
 def test_request_whose_input_never_settles_gets_a_conflict(world, monkeypatch):
-    monkeypatch.setattr("core.kubernetes.apiserver.section.decisions.ATTEMPTS_MAX", 3)
+    monkeypatch.setattr("core.kubernetes.apiserver.processing.decisions.ATTEMPTS_MAX", 3)
     monkeypatch.setattr(ResourceQuota, "validate", lambda self, attempt, batch: batch.outside(id, object()))
     monkeypatch.setattr(ResourceQuota, "configured_by", "")
     (answer,) = world.host.server.execute([create(name="a")])

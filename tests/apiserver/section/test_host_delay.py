@@ -5,9 +5,9 @@ from functools import partial
 
 import pytest
 
-from core.kubernetes.apiserver.section.batcher import Batcher
-from core.kubernetes.apiserver.section.host_delay import SERVER_BUSY, HostDelay
-from core.kubernetes.apiserver.section.webhook_calls import StoredDispatcher
+from core.kubernetes.apiserver.processing.batcher import Batcher
+from core.kubernetes.apiserver.processing.host_delay import SERVER_BUSY, HostDelay
+from core.kubernetes.apiserver.processing.webhook_calls import StoredDispatcher
 from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, RoleState, WebhookCall
 from core.simulator.faults import act

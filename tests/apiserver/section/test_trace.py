@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core.kubernetes.apiserver.section import trace
+from core.kubernetes.apiserver.processing import trace
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.errors import ApiError
 from core.lib.kube.requests import ADMIN, Request

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from core.kubernetes.apiserver.section.batcher import Batcher
+from core.kubernetes.apiserver.processing.batcher import Batcher
 from core.lib.kube.errors import ApiError, StoreTimeout
 from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry

@@ -6,8 +6,8 @@ import orjson
 import pytest
 
 from core.kubernetes.apiserver.admission import switching
-from core.kubernetes.apiserver.section import admitted, pipeline
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing import admission_cache, pipeline
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.verbs import repeated, subresources, writing
 from core.lib.kube.errors import ApiError, Forbidden
@@ -229,10 +229,10 @@ def test_admission_reads_only_the_resources_that_outdate_a_result(world, monkeyp
         record_calls(monkeypatch, Batch, name, read)
     world.api("create", "pods", "default", body=template(runtimeClassName="r"))
     world.create("events", event("e"))
-    assert set(read) - {"pods", "events"} == set(admitted.SOURCES)
+    assert set(read) - {"pods", "events"} == set(admission_cache.SOURCES)
 
 
 def test_the_cache_keeps_a_limited_number_of_templates(world):
-    for number in range(admitted.ENTRIES_MAX + 3):
+    for number in range(admission_cache.ENTRIES_MAX + 3):
         world.api("create", "pods", "default", body=template(hostname=f"h{number}"))
-    assert len(world.host.server.admitted._entries) == admitted.ENTRIES_MAX
+    assert len(world.host.server.admitted._entries) == admission_cache.ENTRIES_MAX

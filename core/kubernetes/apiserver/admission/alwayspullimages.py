@@ -5,7 +5,7 @@ Off by default, as in the real server. Reference: plugin/pkg/admission/alwayspul
 """
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.language import noted
 
 

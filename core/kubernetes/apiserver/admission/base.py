@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from typing import ClassVar
 
 from core.kubernetes.apiserver.admission.reinvocation import Reinvocation
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.errors import Forbidden
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import User

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from core.kubernetes.apiserver.admission.base import Attempt
 from core.kubernetes.apiserver.admission.matching import match_resources
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.apimachinery.conversion import from_stored, stored_row
 from core.lib.apimachinery.customversions import from_storage
 from core.lib.kube.customresources import CustomResource

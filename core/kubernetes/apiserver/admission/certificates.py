@@ -12,7 +12,7 @@ from cryptography.x509.oid import NameOID
 
 from core.kubernetes.apiserver.access.authorization import Attributes
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import MASTERS
 from core.lib.kube.wellknown import API_CLIENT

@@ -7,8 +7,8 @@ from core.kubernetes.apiserver.admission.base import Attempt, Plugin
 from core.kubernetes.apiserver.admission.dynamic import body_row
 from core.kubernetes.apiserver.admission.registry import PLUGINS
 from core.kubernetes.apiserver.admission.verdicts import ADMITTED
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import Request

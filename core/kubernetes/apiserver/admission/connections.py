@@ -7,7 +7,7 @@ from core.kubernetes.apiserver.admission import chain
 from core.kubernetes.apiserver.admission.base import CONNECT, Attempt
 from core.kubernetes.apiserver.admission.dynamic import DynamicPlugin, body_row
 from core.kubernetes.apiserver.admission.registry import PLUGINS
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.errors import success
 from core.lib.kube.objects import Obj

@@ -4,7 +4,7 @@ Reference: plugin/pkg/admission/network/defaultingressclass/admission.go.
 """
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES, IS_DEFAULT, class_of
 from core.lib.kube.objects import annotations_of
 from core.lib.language import noted

@@ -4,7 +4,7 @@ Reference: plugin/pkg/admission/storage/storageclass/setdefault/admission.go.
 """
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.storage import CLAIMS, CLASSES, default_class, names_no_class
 from core.lib.language import noted
 

@@ -7,7 +7,7 @@ Reference: plugin/pkg/admission/defaulttolerationseconds/admission.go.
 from typing import Any
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.taints import NO_EXECUTE, NOT_READY, UNREACHABLE
 from core.lib.language import noted
 

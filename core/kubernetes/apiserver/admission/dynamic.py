@@ -6,7 +6,7 @@ Reference: `admission.k8s.io/v1`, and apiserver `pkg/admission/plugin/webhook/re
 from functools import lru_cache
 
 from core.kubernetes.apiserver.admission.base import CONNECT, Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.verbs.decoding import NAMESPACE_MISMATCH, WITH_SPEC
 from core.lib.apimachinery.causes import invalid, invalid_value
 from core.lib.apimachinery.conversion import from_stored, spoken_row, to_stored

@@ -20,7 +20,7 @@ from core.kubernetes.apiserver.access.authorization import (
     compiled,
 )
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.requests import MASTERS
 from core.lib.language import noted
 

@@ -11,7 +11,7 @@ from core.kubernetes.apiserver.access.attributes import Attributes
 from core.kubernetes.apiserver.access.authorization import Authorizer
 from core.kubernetes.apiserver.admission.base import Attempt
 from core.kubernetes.apiserver.admission.dynamic import admission_request
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.apimachinery import cel
 from core.lib.apimachinery.admissioncel import Environment
 from core.lib.apimachinery.steps import counting

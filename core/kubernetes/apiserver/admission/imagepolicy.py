@@ -7,8 +7,8 @@ import orjson
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
 from core.kubernetes.apiserver.admission.verdicts import ADMITTED, Verdicts
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.apimachinery.serverconfig.admission import IMAGE_POLICY
 from core.lib.apimachinery.serverconfig.decoding import decode
 from core.lib.kube.objects import Obj, annotations_of

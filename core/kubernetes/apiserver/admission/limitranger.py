@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import resources_of
 from core.lib.kube.quantities import amounts, parse, write

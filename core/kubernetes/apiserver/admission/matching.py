@@ -6,7 +6,7 @@ Reference: apiserver `pkg/admission/plugin/webhook/predicates`, `plugin/policy/m
 from collections.abc import Iterable, Sequence
 
 from core.kubernetes.apiserver.admission.base import CONNECT, Attempt
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.apimachinery.conversion import spoken_row, stored_row
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.leniencies import CONNECT_ADMISSION

@@ -14,8 +14,8 @@ from core.kubernetes.apiserver.admission.expressions import Evaluator, Inputs, i
 from core.kubernetes.apiserver.admission.mutations import MutationError, apply_mutation, expression_of
 from core.kubernetes.apiserver.admission.reinvocation import Reinvocation
 from core.kubernetes.apiserver.admission.verdicts import ADMITTED, DENIED, IGNORED, MUTATED, SKIPPED, Verdicts
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.apimachinery import cel
 from core.lib.apimachinery.admissioncel import Environment
 from core.lib.apimachinery.steps import counting

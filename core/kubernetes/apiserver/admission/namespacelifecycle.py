@@ -5,7 +5,7 @@ Reference: apiserver `pkg/admission/plugin/namespace/lifecycle/admission.go`.
 """
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.errors import NAMESPACE_TERMINATING, Forbidden, not_found
 from core.lib.kube.objects import is_deleting
 

@@ -8,7 +8,7 @@ import re
 
 from core.kubernetes.apiserver.access.nodeauthorizer import OTHER_CSI_NODE, OTHER_LEASE
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.objects import annotations_of, labels_of
 from core.lib.kube.requests import node_name_of
 from core.lib.kube.wellknown import MIRROR, NODE_LEASES

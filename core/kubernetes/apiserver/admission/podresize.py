@@ -4,7 +4,7 @@ Reference: plugin/pkg/admission/podresize.
 """
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.pods import node_of, requests_of
 from core.lib.kube.quantities import counts
 

@@ -9,8 +9,8 @@ from collections import defaultdict
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
 from core.kubernetes.apiserver.admission.verdicts import ADMITTED, Verdicts
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.apimachinery.causes import invalid
 from core.lib.apimachinery.podsecurity import labels
 from core.lib.apimachinery.podsecurity.labels import PRIVILEGED, Level, Policy, policy_of

@@ -4,7 +4,7 @@ Reference: plugin/pkg/admission/priority/admission.go.
 """
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.leniencies import FIELD_CHECKS
 from core.lib.language import noted
 

@@ -9,7 +9,7 @@ Reference: apiserver `pkg/admission/plugin/resourcequota`, pkg/quota/v1/evaluato
 from decimal import Decimal
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.objects import Obj, clone
 from core.lib.kube.pods import containers_of, resources_of
 from core.lib.kube.quantities import Amounts, parse, write_like

@@ -5,7 +5,7 @@ Reference: plugin/pkg/admission/runtimeclass/admission.go, pkg/util/tolerations.
 """
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.objects import Obj
 from core.lib.kube.quantities import parse
 from core.lib.language import noted

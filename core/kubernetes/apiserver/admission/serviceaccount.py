@@ -9,7 +9,7 @@ from random import Random
 from typing import Any
 
 from core.kubernetes.apiserver.admission.base import PODS, Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.names import suffix
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import MIRROR

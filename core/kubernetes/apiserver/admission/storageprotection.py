@@ -6,7 +6,7 @@ plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go.
 """
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.objects import finalizers_of
 from core.lib.kube.storage import CLAIM_PROTECTION, CLAIMS, VOLUME_PROTECTION, VOLUMES
 from core.lib.language import noted

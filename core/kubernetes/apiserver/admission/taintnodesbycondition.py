@@ -6,7 +6,7 @@ Reference: plugin/pkg/admission/nodetaint/admission.go.
 """
 
 from core.kubernetes.apiserver.admission.base import Attempt, Plugin
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.taints import NO_SCHEDULE, NOT_READY
 from core.lib.language import noted
 

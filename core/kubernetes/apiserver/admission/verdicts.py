@@ -7,8 +7,8 @@ refusal is the last one.
 from dataclasses import dataclass
 
 from core.journal.events import Line
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage, shortened
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage, shortened
 from core.lib.kube.errors import ApiError
 from core.lib.language import noted
 

@@ -9,7 +9,7 @@ import orjson
 
 from core.kubernetes.apiserver.access.attributes import Attributes, Decision
 from core.kubernetes.apiserver.counting import CONNECTING
-from core.kubernetes.apiserver.section.trace import Trace
+from core.kubernetes.apiserver.processing.trace import Trace
 from core.lib.apimachinery.serverconfig import audit
 from core.lib.apimachinery.serverconfig.decoding import TYPE_META
 from core.lib.kube.errors import ApiError, Unauthorized

@@ -14,7 +14,7 @@ from core.kubernetes.apiserver.access.authorization import Authorizer
 from core.kubernetes.apiserver.audit.events import AuditedRequest
 from core.kubernetes.apiserver.audit.policy import rule_for
 from core.kubernetes.apiserver.configuration import ConfigurationCache
-from core.kubernetes.apiserver.section.trace import Trace
+from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.etcd import Group, Transaction
 from core.lib.kube.errors import ApiError
 from core.lib.kube.names import uid

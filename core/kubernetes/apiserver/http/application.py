@@ -15,10 +15,10 @@ from functools import partial
 from typing import Any
 
 from core.kubernetes.apiserver.http import podlogs, websocket
-from core.kubernetes.apiserver.http.door import Continuation, Door, Lookup, too_many_requests
 from core.kubernetes.apiserver.http.incoming import BODY_MAX, Incoming, too_large
 from core.kubernetes.apiserver.http.paths import meant_by
 from core.kubernetes.apiserver.http.responses import Answer, Deferred, Response, Stream, Upgrade, head_of, of_error
+from core.kubernetes.apiserver.http.router import Continuation, Door, Lookup, too_many_requests
 from core.kubernetes.apiserver.http.streams.socket import Receive, Send, Socket, race
 from core.kubernetes.apiserver.http.write_queues import WriteQueues
 from core.lib.kube.errors import ApiError, MethodNotAllowed, TooManyRequests, Unavailable

@@ -15,8 +15,8 @@ from django.conf import settings
 from core.journal import Announcement, on_announcement
 from core.kubernetes.apiserver.availability import outage_error, verify_certificate
 from core.kubernetes.apiserver.overload import queue_wait
-from core.kubernetes.apiserver.section.batcher import Batcher
-from core.kubernetes.apiserver.section.host_delay import HostDelay
+from core.kubernetes.apiserver.processing.batcher import Batcher
+from core.kubernetes.apiserver.processing.host_delay import HostDelay
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.errors import NotFound
 from core.models import Cluster

@@ -19,8 +19,8 @@ from core.kubernetes.apiserver.http.responses import Answer, of_list, of_object,
 from core.kubernetes.apiserver.http.streams import subresources
 from core.kubernetes.apiserver.http.views import shown
 from core.kubernetes.apiserver.http.watching import WatchStream, check_room
-from core.kubernetes.apiserver.section.batcher import Submission
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batcher import Submission
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.apiserver.store import aggregation
 from core.lib.kube.consumption import KUBELET_PATHS

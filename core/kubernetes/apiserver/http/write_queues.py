@@ -8,9 +8,9 @@ import asyncio
 from concurrent.futures import Executor, Future
 from typing import NamedTuple
 
-from core.kubernetes.apiserver.http.door import Continuation, Door
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.responses import Answer
+from core.kubernetes.apiserver.http.router import Continuation, Door
 from core.kubernetes.apiserver.server import ApiServer
 
 

@@ -17,7 +17,7 @@ import orjson
 
 from core.kubernetes.apiserver.access.authorization import Authorizer
 from core.kubernetes.apiserver.configuration import Configuration
-from core.kubernetes.apiserver.section.trace import Trace
+from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.apiserver.store import listoptions
 from core.kubernetes.apiserver.store.kubelets import Kubelets
 from core.kubernetes.apiserver.store.stored import Stored

@@ -3,7 +3,7 @@
 Reference: kubernetes `pkg/registry/certificates/certificates/strategy.go`.
 """
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
 from core.lib.kube.objects import Obj
 from core.lib.kube.times import timestamp

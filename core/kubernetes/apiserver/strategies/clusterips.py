@@ -8,7 +8,7 @@ for those who ask for a particular one. Reference: kubernetes `pkg/registry/core
 from collections.abc import Iterator
 from ipaddress import IPv4Network, ip_address, ip_network
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.requests import APISERVER, Request

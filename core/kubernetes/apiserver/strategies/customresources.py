@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
 from core.kubernetes.apiserver.strategies.definitions import finish_cleanup
 from core.lib.kube.customresources import CustomResource

@@ -5,7 +5,7 @@ A real kube-apiserver does this in controllers of its own, a moment after the re
 Reference: apiextensions-apiserver `pkg/registry/customresourcedefinition`, `pkg/controller/finalizer`.
 """
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.kubernetes.apiserver.strategies.base import Strategy
 from core.kubernetes.apiserver.strategies.definitionnames import names_in_use, status_of

@@ -4,7 +4,7 @@ With `manualSelector` the client has, and nothing is added. Reference: kubernete
 (generateSelector).
 """
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
 from core.lib.kube.leniencies import JOB_SELECTORS
 from core.lib.kube.objects import Obj

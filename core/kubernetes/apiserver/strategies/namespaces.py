@@ -4,7 +4,7 @@
 when the namespace is empty, and that update removes the object.
 """
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Prepare, Strategy
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import KUBERNETES

@@ -8,7 +8,7 @@ Reference: pkg/registry/core/pod/strategy.go.
 from collections.abc import Iterable
 from typing import Any
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Prepare, Strategy
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import grace_period, is_finished, qos_class

@@ -6,7 +6,7 @@ Kubernetes' token controller adds it a moment after the creation. Here, only the
 import base64
 
 from core.kubernetes.apiserver.access import tokens
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
 from core.lib.apimachinery.validation.configuration import ACCOUNT_ANNOTATION, TOKEN_TYPE
 from core.lib.kube.objects import Obj, annotations_of

@@ -6,7 +6,7 @@ their own (`clusterips.py`).
 
 from typing import Any
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies import clusterips, servicetypes
 from core.kubernetes.apiserver.strategies.base import Strategy
 from core.kubernetes.apiserver.strategies.ipfamilies import family_errors

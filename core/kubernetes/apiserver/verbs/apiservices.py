@@ -6,7 +6,7 @@ A stored APIService for metrics.k8s.io replaces that of the built-in metrics-ser
 from collections.abc import Callable
 from typing import Any
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.store.listing import ReadSource
 from core.kubernetes.apiserver.verbs import computed, deleting, writing
 from core.lib.kube.apiservices import METRICS_SERVICE

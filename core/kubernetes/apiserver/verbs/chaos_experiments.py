@@ -5,7 +5,7 @@ This is not an admission plugin, because a student can turn those off.
 
 from core.kubernetes.apiserver.access.authorization import Attributes, authorize
 from core.kubernetes.apiserver.admission import Attempt
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.apimachinery.causes import forbidden, invalid
 from core.lib.chaos_mesh import kinds
 from core.lib.chaos_mesh.experiment import Experiment, is_paused

@@ -10,9 +10,9 @@ from typing import Any
 
 from core.kubernetes.apiserver import admission
 from core.kubernetes.apiserver.admission import Attempt
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.deferred import Call, Deferred
-from core.kubernetes.apiserver.section.webhook_calls import PendingCall
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.deferred import Call, Deferred
+from core.kubernetes.apiserver.processing.webhook_calls import PendingCall
 from core.kubernetes.apiserver.store import listing
 from core.kubernetes.apiserver.strategies import strategy_of
 from core.kubernetes.apiserver.strategies.base import Strategy

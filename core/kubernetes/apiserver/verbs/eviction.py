@@ -7,8 +7,8 @@ Reference: pkg/registry/core/pod/storage/eviction.go.
 from typing import Any
 
 from core.kubernetes.apiserver.admission import admit_subresource
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.options import check
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.options import check
 from core.kubernetes.apiserver.verbs.deleting import check_wanted, delete
 from core.kubernetes.apiserver.verbs.reading import find
 from core.lib.kube.conditions import disruption, with_condition

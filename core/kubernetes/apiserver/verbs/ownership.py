@@ -7,8 +7,8 @@ thousands of pods, events and leases they write carry none. The rules are `core.
 
 import orjson
 
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.options import MANAGER_MAX
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.options import MANAGER_MAX
 from core.kubernetes.apiserver.verbs import decoding
 from core.lib.apimachinery import customresources
 from core.lib.apimachinery.conversion import from_stored, spoken_row, to_stored

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from core.kubernetes.apiserver.access.authorization import Authorizer
 from core.kubernetes.apiserver.configuration import DEFAULT, Configuration
-from core.kubernetes.apiserver.section.trace import Stage, Trace
+from core.kubernetes.apiserver.processing.trace import Stage, Trace
 from core.kubernetes.apiserver.store import listing
 from core.kubernetes.apiserver.store.encryption import check_readable
 from core.kubernetes.apiserver.store.kubelets import Kubelets

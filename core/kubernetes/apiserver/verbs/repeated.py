@@ -1,7 +1,7 @@
 """Shorter paths for the writes that components repeat most: the Pods of one template, Events and status updates.
 
 The first Pod of a template and the first Event of a namespace take the general path (`writing.py`). Later ones reuse its
-result from `section/admitted.py`, and do only what differs between them. The responses, stored objects, traces and random
+result from `processing/admission_cache.py`, and do only what differs between them. The responses, stored objects, traces and random
 draws equal those of the general path, which also handles every request that is unusual or invalid.
 """
 
@@ -12,9 +12,9 @@ import orjson
 
 from core.kubernetes.apiserver import admission
 from core.kubernetes.apiserver.admission.serviceaccount import VOLUME_PREFIX, with_new_volume_name
-from core.kubernetes.apiserver.section.admitted import Admitted
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.admission_cache import Admitted
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.strategies import strategy_of
 from core.kubernetes.apiserver.verbs import subresources, writing
 from core.kubernetes.apiserver.verbs.deleting import finish_if_released

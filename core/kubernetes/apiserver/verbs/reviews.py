@@ -10,7 +10,7 @@ from core.kubernetes.apiserver.access.attributes import NODE_NAME, Attributes
 from core.kubernetes.apiserver.access.authentication import AUDIENCES, Credentials
 from core.kubernetes.apiserver.access.nodeauthorizer import NO_RULES
 from core.kubernetes.apiserver.admission import admit_subresource
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.verbs import ownership
 from core.kubernetes.apiserver.verbs.decoding import decode
 from core.kubernetes.apiserver.verbs.reading import find

@@ -6,7 +6,7 @@ It lets `kubectl scale` and the horizontal autoscaler work on kinds they do not 
 from typing import Any
 
 from core.kubernetes.apiserver.admission import admit_subresource
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.verbs.reading import find
 from core.kubernetes.apiserver.verbs.writing import check_preconditions, decoded, is_unversioned, patched, replace
 from core.lib.apimachinery.customresources import prune

@@ -8,7 +8,7 @@ from contextlib import suppress
 from itertools import islice
 from typing import NamedTuple
 
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.lib.chaos_mesh import is_chaos_mesh
 from core.lib.kube import gateways
 from core.lib.kube.aliases import aliases_of

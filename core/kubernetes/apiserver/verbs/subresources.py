@@ -8,7 +8,7 @@ import dataclasses
 from collections.abc import Callable
 
 from core.kubernetes.apiserver.admission import admit_subresource
-from core.kubernetes.apiserver.section.batch import Batch
+from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies import strategy_of
 from core.kubernetes.apiserver.verbs.decoding import decode
 from core.kubernetes.apiserver.verbs.eviction import evict

@@ -12,8 +12,8 @@ import orjson
 from core.kubernetes.apiserver import admission
 from core.kubernetes.apiserver.access.authorization import attributes_of, authorize
 from core.kubernetes.apiserver.admission import Attempt
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.store.encryption import record_key
 from core.kubernetes.apiserver.strategies import strategy_of
 from core.kubernetes.apiserver.verbs import (

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from core.kubernetes.apiserver.access.authorization import Attributes, forbidden
-from core.kubernetes.apiserver.section.in_flight import WebhookWait
+from core.kubernetes.apiserver.processing.in_flight import WebhookWait
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.nodes import address_of
 from core.lib.kube.objects import Obj, clone, key_of

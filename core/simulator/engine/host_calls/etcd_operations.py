@@ -8,7 +8,7 @@ from typing import Any
 from core.journal import announce
 from core.journal.events import EtcdChanged
 from core.kubernetes.etcd import Transaction, health, membership, space
-from core.kubernetes.etcd.meeting import belonging, known_leader, leader_of
+from core.kubernetes.etcd.connectivity import belonging, known_leader, leader_of
 from core.kubernetes.etcd.members import MEMBERS_MAX, Member
 from core.kubernetes.etcd.membership import Refused
 from core.kubernetes.etcd.metadata import Metadata, key_of

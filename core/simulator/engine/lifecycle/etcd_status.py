@@ -7,7 +7,7 @@ uses one watch for all keys; a real API server opens one for each resource.
 
 from dataclasses import dataclass
 
-from core.kubernetes.etcd.majority import Size, sizes
+from core.kubernetes.etcd.quorum_state import Size, sizes
 from core.models import Cluster, RoleState
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.shape import MEMBERS

@@ -9,8 +9,8 @@ import time
 from collections.abc import Callable
 
 from core.journal import Announcement, on_announcement
-from core.kubernetes.apiserver.section.evaluation import ThrottledEvaluation
-from core.kubernetes.apiserver.section.webhook_calls import StoredDispatcher
+from core.kubernetes.apiserver.processing.evaluation import ThrottledEvaluation
+from core.kubernetes.apiserver.processing.webhook_calls import StoredDispatcher
 from core.kubernetes.apiserver.server import ApiServer
 from core.models import Cluster
 from core.simulator.engine import memory

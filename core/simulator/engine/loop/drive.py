@@ -15,7 +15,7 @@ from math import inf
 from time import monotonic
 from typing import NamedTuple
 
-from core.kubernetes.apiserver.section.in_flight import is_awaited
+from core.kubernetes.apiserver.processing.in_flight import is_awaited
 from core.kubernetes.client import LoopId, Reconciler
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj

@@ -17,8 +17,8 @@ from core.journal.events import Relisted
 from core.kubernetes.apiserver.availability import handshake_error, rejecting_kubelets
 from core.kubernetes.apiserver.http.signing import ClusterAuthority
 from core.kubernetes.apiserver.load_balancer import running_servers
-from core.kubernetes.apiserver.section.evaluation import BackgroundEvaluation
-from core.kubernetes.apiserver.section.trace import standing
+from core.kubernetes.apiserver.processing.evaluation import BackgroundEvaluation
+from core.kubernetes.apiserver.processing.trace import standing
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client import Agenda, Context, Delivery, Informers, LoopId, Reconciler
 from core.kubernetes.cloud import CloudContext, Machines

@@ -10,7 +10,7 @@ import logging
 from collections.abc import Callable, Iterable
 from functools import partial
 
-from core.kubernetes.apiserver.section.in_flight import WebhookWait, is_awaited
+from core.kubernetes.apiserver.processing.in_flight import WebhookWait, is_awaited
 from core.lib.kube.errors import (
     NAMESPACE_TERMINATING,
     AlreadyExists,

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from math import inf
 
-from core.kubernetes.apiserver.section.in_flight import Awaited, WebhookWait, is_awaited
+from core.kubernetes.apiserver.processing.in_flight import Awaited, WebhookWait, is_awaited
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client import Agenda, Phase, Reconciler
 from core.kubernetes.etcd import Transaction

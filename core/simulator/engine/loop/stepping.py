@@ -6,7 +6,7 @@ write is therefore exactly what the next step does.
 
 from typing import Any, NamedTuple
 
-from core.kubernetes.apiserver.section.in_flight import is_awaited
+from core.kubernetes.apiserver.processing.in_flight import is_awaited
 from core.kubernetes.client import LoopId
 from core.lib.kube.controlplane import kind_of
 from core.lib.kube.errors import ApiError

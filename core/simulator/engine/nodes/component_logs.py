@@ -17,8 +17,8 @@ from core.journal.events import ComponentChanged, Decided, EtcdChanged, LeaseLos
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry, newest
 from core.kubernetes.controllers import REGISTRY as CONTROLLERS
+from core.kubernetes.etcd.member_store import members_of, read_rows
 from core.kubernetes.etcd.metadata import Metadata
-from core.kubernetes.etcd.roster import members_of, read_rows
 from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.records import Container
 from core.lib.kube.controlplane import (

@@ -9,7 +9,7 @@ from core.kubernetes.apiserver.load_balancer import etcd_problem
 from core.kubernetes.client import Agenda, Reconciler
 from core.kubernetes.etcd import health
 from core.kubernetes.etcd.conditions import conditions_now
-from core.kubernetes.etcd.roster import members_of, read_rows
+from core.kubernetes.etcd.member_store import members_of, read_rows
 from core.lib.kube.controlplane import APISERVER, ETCD, STATIC_PODS, is_control_plane, target_on
 from core.lib.kube.health import PROBLEM, Problem
 from core.linux.kernel.calls.replay import UPDATED

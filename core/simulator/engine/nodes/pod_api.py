@@ -11,15 +11,15 @@ from typing import cast
 from urllib.parse import unquote
 
 from core.kubernetes.apiserver.http.directory import Entry
-from core.kubernetes.apiserver.http.door import Door
 from core.kubernetes.apiserver.http.identity import Identities
 from core.kubernetes.apiserver.http.incoming import BODY_MAX, Incoming
 from core.kubernetes.apiserver.http.paths import resource_path, segments
 from core.kubernetes.apiserver.http.rates import Rates
 from core.kubernetes.apiserver.http.resources import STREAMING, Write, verb_of
 from core.kubernetes.apiserver.http.responses import Answer, Response, of_error
-from core.kubernetes.apiserver.section.batcher import Batcher
-from core.kubernetes.apiserver.section.in_flight import WebhookWait
+from core.kubernetes.apiserver.http.router import Door
+from core.kubernetes.apiserver.processing.batcher import Batcher
+from core.kubernetes.apiserver.processing.in_flight import WebhookWait
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.apimachinery.customversions import NeedsWebhook
 from core.lib.kube.controlplane import node_name

@@ -8,7 +8,7 @@ from time import monotonic
 import orjson
 
 from core.journal import announce
-from core.kubernetes.apiserver.section.webhook_calls import WEBHOOK_CALLS, PendingCall
+from core.kubernetes.apiserver.processing.webhook_calls import WEBHOOK_CALLS, PendingCall
 from core.kubernetes.apiserver.server import ApiServer
 from core.kubernetes.client import Agenda, Reconciler
 from core.kubernetes.etcd import Transaction

@@ -7,9 +7,9 @@ from typing import Any, NamedTuple, cast
 
 from core.kubernetes.apiserver.access.authorization import Authorizer
 from core.kubernetes.apiserver.admission.serviceaccount import ServiceAccount
-from core.kubernetes.apiserver.section.admitted import AdmissionCache
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.pipeline import decide
+from core.kubernetes.apiserver.processing.admission_cache import AdmissionCache
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.pipeline import decide
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.errors import ApiError
 from core.lib.kube.leniencies import Allows, allows_nothing

@@ -6,8 +6,8 @@ from dataclasses import replace
 from typing import TypeVar, cast
 
 from core.kubernetes.apiserver.http.directory import Entry
-from core.kubernetes.apiserver.section.batcher import Batcher
-from core.kubernetes.apiserver.section.in_flight import Awaited
+from core.kubernetes.apiserver.processing.batcher import Batcher
+from core.kubernetes.apiserver.processing.in_flight import Awaited
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.kube.requests import ANONYMOUS, Request

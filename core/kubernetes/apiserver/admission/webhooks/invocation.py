@@ -10,7 +10,7 @@ from core.kubernetes.apiserver.admission.dynamic import admission_request
 from core.kubernetes.apiserver.admission.expressions import failed_condition, inputs_of
 from core.kubernetes.apiserver.admission.verdicts import IGNORED, SKIPPED, Verdicts
 from core.kubernetes.apiserver.admission.webhooks import review
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.apimachinery import cel
 from core.lib.chaos_mesh.kinds import is_replaced_webhook
 from core.lib.kube.errors import ApiError, Forbidden, internal_error

@@ -9,8 +9,8 @@ from core.kubernetes.apiserver.admission.dynamic import DynamicPlugin, has_own_k
 from core.kubernetes.apiserver.admission.reinvocation import Reinvocation
 from core.kubernetes.apiserver.admission.verdicts import ADMITTED, MUTATED, Verdicts
 from core.kubernetes.apiserver.admission.webhooks.invocation import Invocation, invocations
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.verbs import decoding
 from core.lib.apimachinery.patches import json
 from core.lib.apimachinery.schema import conform

@@ -4,8 +4,8 @@ from core.kubernetes.apiserver.admission.base import Attempt
 from core.kubernetes.apiserver.admission.dynamic import DynamicPlugin
 from core.kubernetes.apiserver.admission.verdicts import ADMITTED, DENIED, Verdicts
 from core.kubernetes.apiserver.admission.webhooks.invocation import Invocation, invocations
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.kube.errors import ApiError
 from core.lib.kube.webhooks import VALIDATING_WEBHOOKS, Outcome
 

@@ -4,7 +4,7 @@ from collections.abc import Generator
 
 from core.kubernetes.apiserver.access.authorization import attributes_of, authorize
 from core.kubernetes.apiserver.admission.connections import needs_admission
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.tables.columns import selector_text
 from core.lib.kube.errors import ApiError, BadRequest
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, key_of

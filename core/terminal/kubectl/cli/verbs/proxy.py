@@ -8,12 +8,12 @@ from core.kubernetes.apiserver.access.attributes import Attributes
 from core.kubernetes.apiserver.access.impersonation import impersonate
 from core.kubernetes.apiserver.http.application import KubernetesApplication
 from core.kubernetes.apiserver.http.directory import Entry
-from core.kubernetes.apiserver.http.door import Door
 from core.kubernetes.apiserver.http.identity import Identities
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.paths import segments
 from core.kubernetes.apiserver.http.resources import Write
 from core.kubernetes.apiserver.http.responses import Answer, of_text
+from core.kubernetes.apiserver.http.router import Door
 from core.lib.kube.requests import User
 from core.lib.kube.streams import Connection, Open
 from core.lib.language import tr

@@ -1,6 +1,6 @@
 """Whether the API server answers, and what writes wait for."""
 
-from core.kubernetes.apiserver.section.batcher import PATIENCE
+from core.kubernetes.apiserver.processing.batcher import PATIENCE
 from core.lib.language import tr
 from core.web.dashboard.inspect.apiserver.facts import ApiServer
 from core.web.dashboard.inspect.panel import Why, well, wrong

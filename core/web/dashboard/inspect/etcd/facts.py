@@ -1,5 +1,4 @@
-"""What is so of all members together. What the group bears is judged in `core/kubernetes/etcd/majority.py`, and only told
-here."""
+"""Facts about all etcd members together. `core/kubernetes/etcd/quorum_state.py` computes their failure tolerance."""
 
 from dataclasses import dataclass
 

@@ -8,7 +8,7 @@ from core.analysis.why.requests import each_once
 from core.analysis.why.spoken import quoted
 from core.journal.events import Line, RequestAnswered
 from core.kubernetes.apiserver.admission.verdicts import is_policy_line
-from core.kubernetes.apiserver.section import trace
+from core.kubernetes.apiserver.processing import trace
 from core.lib.language import retold, tr
 
 LOOKED_AT = 4  # times as many entries as requests: one that waited has two

@@ -1,7 +1,7 @@
 """How long a request waited, or waits."""
 
 from core.journal.terms import term
-from core.kubernetes.apiserver.section import trace
+from core.kubernetes.apiserver.processing import trace
 from core.lib.language import retold, tr
 from core.simulator.engine.lifecycle.status import Status
 from core.web.dashboard.inspect.request.facts import Request, Stage

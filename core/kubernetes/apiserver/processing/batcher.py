@@ -11,10 +11,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from core.journal import Announcement, on_announcement
-from core.kubernetes.apiserver.section.host_delay import BUSY_WAIT, SERVER_BUSY, HostDelay, blame_server
-from core.kubernetes.apiserver.section.in_flight import REQUEST_TIMEOUT, Awaited, WebhookWait
-from core.kubernetes.apiserver.section.trace import Stage
-from core.kubernetes.apiserver.section.waits import PREMATURE, awaited
+from core.kubernetes.apiserver.processing.host_delay import BUSY_WAIT, SERVER_BUSY, HostDelay, blame_server
+from core.kubernetes.apiserver.processing.in_flight import REQUEST_TIMEOUT, Awaited, WebhookWait
+from core.kubernetes.apiserver.processing.request_journal import PREMATURE, awaited
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.server import ApiServer
 from core.lib.apimachinery.customversions import NeedsWebhook
 from core.lib.kube.errors import ApiError, StoreTimeout, TooManyRequests, Unavailable

@@ -13,11 +13,11 @@ from typing import Any
 from core.kubernetes.apiserver.access.attributes import attributes_of
 from core.kubernetes.apiserver.access.authorization import authorize
 from core.kubernetes.apiserver.admission.connections import admit_connection
-from core.kubernetes.apiserver.section import options
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.conversion_webhooks import convert_with
-from core.kubernetes.apiserver.section.deferred import Deferred
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing import options
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.conversion_webhooks import convert_with
+from core.kubernetes.apiserver.processing.deferred import Deferred
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.store.listing import ReadSource
 from core.kubernetes.apiserver.verbs import apiservices, computed, deleting, measuring, reading, repeated, writing
 from core.kubernetes.apiserver.verbs.customresources import check_request

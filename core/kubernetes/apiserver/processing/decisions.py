@@ -7,10 +7,10 @@ hold something newer (an entry of before, confirmed only now), or find no majori
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from core.kubernetes.apiserver.section import pipeline
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.deferred import Deferred, Work
-from core.kubernetes.apiserver.section.trace import Trace
+from core.kubernetes.apiserver.processing import pipeline
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.deferred import Deferred, Work
+from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.apiserver.verbs import effectless
 from core.kubernetes.apiserver.verbs.writing import is_unversioned
 from core.kubernetes.etcd import Change, Failure, Op, Outcome

@@ -8,7 +8,7 @@ a reset and a restore.
 from collections.abc import Hashable, Mapping
 from typing import NamedTuple
 
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.kubernetes.apiserver.store.watchcache import WatchCache
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import ADMISSION

@@ -25,8 +25,8 @@ from core.kubernetes.apiserver.http.rates import HELD, RETRY_AFTER, TOO_MANY, Ra
 from core.kubernetes.apiserver.http.resources import Write
 from core.kubernetes.apiserver.http.responses import Answer, Response, of_error, of_text, page_not_found
 from core.kubernetes.apiserver.overload import wall_seconds
-from core.kubernetes.apiserver.section.batcher import Batcher
-from core.kubernetes.apiserver.section.trace import Stage
+from core.kubernetes.apiserver.processing.batcher import Batcher
+from core.kubernetes.apiserver.processing.trace import Stage
 from core.lib.kube.errors import ApiError, Forbidden, NotFound, TooManyRequests, Unauthorized, Unavailable
 from core.lib.kube.requests import Request
 from core.models import Cluster

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from math import ceil
 from typing import Any
 
-from core.kubernetes.apiserver.section.webhook_calls import PendingCall
+from core.kubernetes.apiserver.processing.webhook_calls import PendingCall
 from core.lib.apimachinery.steps import STEPS_MAX, StepCounter, counting
 from core.lib.kube.errors import ApiError, ServerTimeout, TooManyRequests
 from core.lib.kube.webhooks import Outcome, Post

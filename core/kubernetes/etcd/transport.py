@@ -10,14 +10,14 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from core.journal.events import Committed, Dropped, RaftMessage, RoleChanged, VoteCast
-from core.kubernetes.etcd import transit
+from core.kubernetes.etcd import latency
 from core.kubernetes.etcd.conditions import Conditions, Wire, conditions_now
+from core.kubernetes.etcd.election_timers import Patience, elected, patience
 from core.kubernetes.etcd.envelopes import Envelope
 from core.kubernetes.etcd.journal_writer import JournalWriter
+from core.kubernetes.etcd.member_store import Roster
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import Message, Raft, ReadState, Role, Type
-from core.kubernetes.etcd.roster import Roster
-from core.kubernetes.etcd.waiting import Patience, elected, patience
 from core.models import Cluster
 
 JOURNALED_MAX = 24  # messages of one section; of more only the number is told
@@ -123,7 +123,7 @@ class Wires:
             self.confirmed += ready.reads
         conditions = self.roster.conditions
         if ready.must_sync and member.id in conditions.fsync:
-            transit.start_fsync(member, conditions.fsync[member.id], self.minutes.time)
+            latency.start_fsync(member, conditions.fsync[member.id], self.minutes.time)
         if ready.committed and member.id in conditions.fsync:
             first, last = ready.committed
             member.fsyncs = member.fsyncs.with_slow(last - first + 1, conditions.fsync[member.id])
@@ -147,7 +147,7 @@ class Wires:
     def _post(self, message: Message, line: deque[Message]) -> bool:
         """Send a message that may take time. Return whether it is on its way."""
         time = self.minutes.time
-        envelope = transit.address(message, self.by_id, self.conditions, time)
+        envelope = latency.address(message, self.by_id, self.conditions, time)
         if envelope is None:
             return False
         if envelope.due > time or self.conditions.is_held:

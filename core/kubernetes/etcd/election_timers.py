@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from core.journal.events import Elected, Waited
 from core.kubernetes.etcd.conditions import Wire
-from core.kubernetes.etcd.meeting import TICK, are_joined
+from core.kubernetes.etcd.connectivity import TICK, are_joined
 from core.kubernetes.etcd.members import Member
 from core.kubernetes.etcd.raft import ELECTION_TICKS
 

@@ -8,8 +8,8 @@ import time
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 
-from core.kubernetes.apiserver.section.deferred import Work
-from core.kubernetes.apiserver.section.in_flight import EvaluationWait
+from core.kubernetes.apiserver.processing.deferred import Work
+from core.kubernetes.apiserver.processing.in_flight import EvaluationWait
 from core.lib.apimachinery.steps import PAUSE_EVERY
 from core.lib.kube.requests import Request
 from core.models.store import store

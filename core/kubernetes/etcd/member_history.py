@@ -10,7 +10,7 @@ from operator import itemgetter
 from typing import Any
 
 from core.kubernetes.etcd.conditions import Conditions
-from core.kubernetes.etcd.meeting import are_joined, is_settled, leader_of
+from core.kubernetes.etcd.connectivity import are_joined, is_settled, leader_of
 from core.kubernetes.etcd.members import COLUMNS, Member, Row
 
 MEMBERS = "members"

@@ -7,7 +7,7 @@ with one of their own when somebody watches and nothing is written.
 import threading
 
 from core.journal.events import Dropped, RequestAnswered, WatchDelivered
-from core.kubernetes.apiserver.section.trace import Trace
+from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.apiserver.store.watchcache import Event
 from core.kubernetes.etcd import Transaction
 

@@ -8,9 +8,9 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import Future
 from typing import NamedTuple
 
-from core.kubernetes.apiserver.section.batch import Batch
-from core.kubernetes.apiserver.section.decisions import Decision, amend
-from core.kubernetes.apiserver.section.webhook_calls import PendingCall
+from core.kubernetes.apiserver.processing.batch import Batch
+from core.kubernetes.apiserver.processing.decisions import Decision, amend
+from core.kubernetes.apiserver.processing.webhook_calls import PendingCall
 from core.kubernetes.etcd import Op, Outcome, Pending, Transaction
 from core.lib.kube.errors import ApiError, StoreTimeout
 from core.lib.kube.objects import Obj

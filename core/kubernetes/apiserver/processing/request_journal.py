@@ -7,8 +7,8 @@ components do the same every second. Those tries are nobody's requests: neither 
 from dataclasses import replace
 
 from core.journal.events import RequestAnswered
-from core.kubernetes.apiserver.section.in_flight import REQUEST_TIMEOUT, InFlight
-from core.kubernetes.apiserver.section.trace import Trace
+from core.kubernetes.apiserver.processing.in_flight import REQUEST_TIMEOUT, InFlight
+from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.etcd import Transaction
 from core.lib.kube.errors import ApiError, StoreTimeout
 from core.lib.kube.objects import Obj

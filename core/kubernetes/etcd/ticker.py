@@ -8,10 +8,10 @@ its own time. While a user holds the messages, no time passes.
 
 from collections.abc import Callable
 
-from core.kubernetes.etcd import transit
+from core.kubernetes.etcd import latency
+from core.kubernetes.etcd.connectivity import TICK, has_messages, has_quorum, is_in_sync, is_settled, leader_of
 from core.kubernetes.etcd.journal_writer import JournalWriter
-from core.kubernetes.etcd.meeting import TICK, has_messages, has_quorum, is_in_sync, is_settled, leader_of
-from core.kubernetes.etcd.wires import HEARTBEATS, Wires
+from core.kubernetes.etcd.transport import HEARTBEATS, Wires
 
 CATCH_UP_MAX = 100  # ticks in one section; an election needs about twenty
 FIRST_ELECTION_MAX = 200  # ticks
@@ -100,7 +100,7 @@ class Ticking:
 
     def _deliver(self, until: float) -> None:
         """Deliver the messages that are due by `until`, and those that they cause, in the order of their arrival."""
-        while due := [envelope for envelope in transit.in_flight(self.wires.by_id) if envelope.due <= until]:
+        while due := [envelope for envelope in latency.in_flight(self.wires.by_id) if envelope.due <= until]:
             envelope = min(due, key=lambda envelope: (envelope.due, envelope.id))
             self.minutes.time = max(self.minutes.time, envelope.due)
             self.wires.deliver(envelope)
@@ -111,7 +111,7 @@ class Ticking:
         """When the messages other than heartbeats arrive. Held messages have no time."""
         if self.wires.conditions.is_held:
             return []
-        return [one.due for one in transit.in_flight(self.wires.by_id) if one.message.type not in HEARTBEATS]
+        return [one.due for one in latency.in_flight(self.wires.by_id) if one.message.type not in HEARTBEATS]
 
     def _note_heard(self) -> None:
         for member in self.members:

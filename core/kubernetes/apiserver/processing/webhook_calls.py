@@ -13,7 +13,7 @@ import orjson
 from django.db import transaction
 
 from core.journal import announce
-from core.kubernetes.apiserver.section.host_delay import BUSY_WAIT, has_workers
+from core.kubernetes.apiserver.processing.host_delay import BUSY_WAIT, has_workers
 from core.kubernetes.etcd import Group
 from core.lib.kube.webhooks import DEADLINE_EXCEEDED, Outcome, Post
 from core.models import Cluster, WebhookCall

@@ -13,11 +13,11 @@ from typing import TypeVar, TypeVarTuple
 
 from core.kubernetes.apiserver.access.authorization import Authorizer
 from core.kubernetes.apiserver.configuration import DEFAULT, Configuration
-from core.kubernetes.apiserver.section.admitted import AdmissionCache
-from core.kubernetes.apiserver.section.deferred import Call, Deferred, Work
-from core.kubernetes.apiserver.section.trace import Stage, Trace
-from core.kubernetes.apiserver.section.webhook_calls import PendingCall
-from core.kubernetes.apiserver.section.write_filter import WriteFilter
+from core.kubernetes.apiserver.processing.admission_cache import AdmissionCache
+from core.kubernetes.apiserver.processing.deferred import Call, Deferred, Work
+from core.kubernetes.apiserver.processing.trace import Stage, Trace
+from core.kubernetes.apiserver.processing.webhook_calls import PendingCall
+from core.kubernetes.apiserver.processing.write_filter import WriteFilter
 from core.kubernetes.apiserver.store.encryption import record_key
 from core.kubernetes.apiserver.store.kubelets import Kubelets
 from core.kubernetes.apiserver.store.listing import in_order

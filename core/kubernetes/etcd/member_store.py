@@ -12,7 +12,7 @@ import orjson
 from django.db import connection
 
 from core.kubernetes.etcd.conditions import Conditions
-from core.kubernetes.etcd.growth import has_only_grown
+from core.kubernetes.etcd.member_history import has_only_grown
 from core.kubernetes.etcd.members import COLUMNS, COMMIT, NODE_ID, PK, STATE, Member, Row, text
 from core.models import Cluster, EtcdMember
 from core.models.prepared import prepared_cursor
